@@ -25,8 +25,13 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- VersionsTest compares these with the POM above -->
     <version.jackson>2.20.1</version.jackson>
+    <version.jspecify>1.0.0</version.jspecify>
     <version.awaitility>4.3.0</version.awaitility>
   </properties>
+
+  <dependencies>
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${version.jspecify}</version></dependency>
+  </dependencies>
 
   <build>
     <sourceDirectory>java</sourceDirectory>
