@@ -176,6 +176,8 @@ public final class LocalPostgres implements AutoCloseable {
             .setServerConfig("full_page_writes", "on")
             .setServerConfig("synchronous_commit", "on")
             .setServerConfig("max_connections", Integer.toString(maxConnections))
+            // for XA data sources of applications
+            .setServerConfig("max_prepared_transactions", "32")
             .setServerConfig("unix_socket_directories", "")
             .setServerConfig("log_checkpoints", "off")
             .setOutputRedirector(output)
