@@ -4,7 +4,7 @@ COPY pom.xml .
 COPY server-config server-config
 COPY db-migrations db-migrations
 COPY src src
-RUN mvn -B -q package -DskipTests \
+RUN mvn -B -q package -DskipTests -Dchecks.skip=true \
  && sh server-config/image.sh target/server target/lockstep.war /opt/lockstep
 
 FROM eclipse-temurin:17-jre

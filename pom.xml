@@ -13,6 +13,7 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
+    <checks.phase>process-test-classes</checks.phase>
     <test.forks>2</test.forks>
     <!-- the optimising compiler costs a short test run more than it gains -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
@@ -421,9 +422,78 @@
   </build>
 
   <profiles>
+    <!-- Lint and type checks of the files that src/checks/exempt.properties does not name. `-Dchecks.skip=true` does without. -->
+    <profile>
+      <id>checks</id>
+      <activation><property><name>checks.skip</name><value>!true</value></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId><artifactId>properties-maven-plugin</artifactId><version>1.2.1</version>
+            <executions>
+              <execution>
+                <id>check-options</id><phase>initialize</phase><goals><goal>read-project-properties</goal></goals>
+                <configuration><files><file>src/checks/exempt.properties</file><file>src/checks/errorprone.properties</file></files></configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-checkstyle-plugin</artifactId><version>3.6.0</version>
+            <dependencies>
+              <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>12.1.2</version></dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <id>lint</id><phase>${checks.phase}</phase><goals><goal>check</goal></goals>
+                <configuration>
+                  <configLocation>src/checks/checkstyle.xml</configLocation>
+                  <sourceDirectories><directory>src</directory><directory>docs</directory></sourceDirectories>
+                  <excludes>**/target/**,**/node_modules/**,${checks.exempt}</excludes>
+                  <includeResources>false</includeResources>
+                  <includeTestResources>false</includeTestResources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Compiles main source again, for the findings alone. Only the tests' class path has all that it needs. See also .mvn/jvm.config. -->
+                <id>types</id><phase>${checks.phase}</phase><goals><goal>testCompile</goal></goals>
+                <configuration>
+                  <compileSourceRoots>
+                    <root>${project.basedir}/src/main/java</root>
+                    <root>${project.basedir}/src/api/java</root>
+                    <root>${project.basedir}/src/client/java</root>
+                    <root>${project.basedir}/src/testkit/java</root>
+                  </compileSourceRoots>
+                  <testExcludes>${checks.exempt}</testExcludes>
+                  <outputDirectory>${project.build.directory}/checked-classes</outputDirectory>
+                  <implicit>none</implicit>
+                  <failOnWarning>true</failOnWarning>
+                  <compilerArgs combine.self="override">
+                    <arg>-Xlint:rawtypes,unchecked</arg>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne ${checks.errorprone} ${checks.nullaway}</arg>
+                  </compilerArgs>
+                  <annotationProcessorPaths>
+                    <!-- the last Error Prone that runs on JDK 17 -->
+                    <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>2.42.0</version></path>
+                    <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>0.12.15</version></path>
+                  </annotationProcessorPaths>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- `mvn -Prun`: database, server and application until Ctrl-C. It builds what they need and nothing else, for the sake of its time. -->
     <profile>
       <id>run</id>
+      <properties><checks.phase>none</checks.phase></properties>
       <build>
         <defaultGoal>package exec:java</defaultGoal>
         <plugins>
