@@ -4,7 +4,9 @@ COPY pom.xml .
 COPY server-config server-config
 COPY db-migrations db-migrations
 COPY src src
-RUN mvn -B -q package -DskipTests -Dchecks.skip=true \
+# what /health shows: --build-arg COMMIT=$(git rev-parse --short HEAD)
+ARG COMMIT=unknown
+RUN mvn -B -q package -DskipTests -Dlockstep.commit=$COMMIT -Dchecks.skip=true \
  && sh server-config/image.sh target/server target/lockstep.war /opt/lockstep
 
 FROM eclipse-temurin:17-jre

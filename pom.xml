@@ -379,6 +379,19 @@
         <configuration><skip>${server.current}</skip></configuration>
         <executions>
           <execution>
+            <!-- for version.properties; a build without git or its repository is told by -Dlockstep.commit -->
+            <id>commit</id><phase>initialize</phase><goals><goal>run</goal></goals>
+            <configuration>
+              <skip>false</skip>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <exec executable="git" outputproperty="lockstep.commit" discardError="true" resultproperty="git.status" failifexecutionfails="false">
+                  <arg line="--git-dir=.git describe --always --dirty --exclude=*"/>
+                </exec>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <id>drop-stale-server</id><phase>prepare-package</phase><goals><goal>run</goal></goals>
             <configuration>
               <target>

@@ -771,7 +771,7 @@ paths:
       description: >-
         The most urgent items first, 200 at most. The verdict is `attention` if one of them is urgent: work stands still, or is lost, until
         somebody acts. Kinds: stuck, retrying, behind, unread, paused, dead_letters, timers_overdue, maintenance, statistics_old, old_snapshot,
-        job_failed.
+        job_failed, unreadable_payload, unopened_data, older_nodes.
       parameters:
         - {name: queue, in: query, description: What concerns this queue only, schema: {type: string}}
         - {name: limit, in: query, description: Items, schema: {type: integer, default: 200, minimum: 1, maximum: 200}, example: 10}
@@ -2582,7 +2582,7 @@ components:
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Health'}
-          example: {status: healthy, engine: lockstep, version: 1.0.0}
+          example: {status: healthy, engine: lockstep, version: 1.0.0, commit: 4bdeb47, dataFormat: 3}
     Unhealthy:
       description: Its database does not answer
       content: {application/json: {schema: {$ref: '#/components/schemas/Health'}}}
@@ -3159,7 +3159,8 @@ components:
     Health:
       type: object
       required: [status, engine, version]
-      properties: {status: {type: string, enum: [healthy, settling, unhealthy]}, engine: {type: string}, version: {type: string}}
+      properties: {status: {type: string, enum: [healthy, settling, unhealthy]}, engine: {type: string}, version: {type: string},
+                   commit: {type: string}, dataFormat: {type: integer}}
     Pagination:
       type: object
       required: [limit, offset]

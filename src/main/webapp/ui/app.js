@@ -99,7 +99,7 @@ function draw() {
           @click=${hold}>${state.live ? html`<i class=${state.problem ? 'off' : ''}></i>${state.problem ? 'No answer' : 'Live'}` : html`${icon('pause')}Paused`}</button>
         <button class="plain" aria-label="Theme: ${state.theme}" title="Theme: ${state.theme}" @click=${changeTheme}>${icon({ auto: 'auto', light: 'sun', dark: 'moon' }[state.theme])}</button>
         <button class="plain" aria-label="Keyboard shortcuts" title="Keyboard shortcuts" @click=${help}>${icon('help')}</button>
-        ${state.me ? html`<p>${state.me.tokensRequired ? html`${state.me.subject ?? 'No name'} · ${state.me.role} · <button class="link" @click=${logout}>Log out</button>` : state.me.role === 'admin' ? 'Everybody is admin' : nothing}${state.me.version ? html`<br>Version ${state.me.version}` : nothing}</p>` : nothing}
+        ${state.me ? html`<p>${state.me.tokensRequired ? html`${state.me.subject ?? 'No name'} · ${state.me.role} · <button class="link" @click=${logout}>Log out</button>` : state.me.role === 'admin' ? 'Everybody is admin' : nothing}${state.me.version ? html`<br>Version ${state.me.version}<br>${state.me.commit} · data format ${state.me.dataFormat}` : nothing}</p>` : nothing}
       </div>
     </header>
     <main id="main" class=${state.problem ? 'old' : ''}>

@@ -31,7 +31,8 @@ const turn = ([name, what, route, , pausedValue, field], isPaused) => ask({
 export function view({ metrics, pauses, switches }, { me }) {
   const { node, database, connections, tables } = metrics
   return html`${heading('System')}
-    ${section('This node', facts([['Up for', duration(node.uptimeSeconds)], ['Heap', `${bytes(node.heapUsedBytes)} of ${bytes(node.heapMaxBytes)}`], ['Load', html`${number(node.loadAverage)} on ${number(node.processors)} processors`], ['Threads', number(node.threads)], ['Version', me.version]]))}
+    ${section('This node', facts([['Up for', duration(node.uptimeSeconds)], ['Heap', `${bytes(node.heapUsedBytes)} of ${bytes(node.heapMaxBytes)}`], ['Load', html`${number(node.loadAverage)} on ${number(node.processors)} processors`], ['Threads', number(node.threads)], ['Version', me.version],
+      ['Commit', me.commit], ['Data format', me.dataFormat]]))}
     ${section('Paused', pauses.length ? paused(pauses, me) : html`<p class="soft">No queue, group or partition is paused.</p>`)}
     ${switches ? section('For all queues', html`<table class="rows switches"><tbody>${SWITCHES.map(one => {
       const isPaused = switches[one[3]] === one[4]

@@ -28,7 +28,8 @@ public class HealthResource {
     @Produces(MediaType.APPLICATION_JSON)
     public Response health() {
         boolean healthy = database.answers();
-        HealthResponse response = new HealthResponse(healthy ? "healthy" : "unhealthy", "lockstep", BuildVersion.application());
+        HealthResponse response = new HealthResponse(healthy ? "healthy" : "unhealthy", "lockstep", BuildVersion.application(),
+            BuildVersion.commit(), BuildVersion.DATA_FORMAT);
         return Response.status(healthy ? Status.OK : Status.SERVICE_UNAVAILABLE).entity(response).build();
     }
 
@@ -36,6 +37,6 @@ public class HealthResource {
      * @param status {@code healthy} or {@code unhealthy}
      * @param engine the name of this broker
      */
-    public record HealthResponse(String status, String engine, String version) {
+    public record HealthResponse(String status, String engine, String version, String commit, int dataFormat) {
     }
 }

@@ -31,9 +31,11 @@ public class MeResource {
      * @param mayAdminister whether it may call routes of the level admin
      * @param mayChangeServer whether it may also change what concerns all tenants, such as the switches for maintenance
      * @param version of the server
+     * @param commit that the server was built from
+     * @param dataFormat that the server writes
      */
     public record Me(String subject, UUID tenant, String role, boolean mayReadPayloads, boolean mayOperate, boolean mayAdminister,
-                     boolean mayChangeServer, boolean tokensRequired, String version) {
+                     boolean mayChangeServer, boolean tokensRequired, String version, String commit, int dataFormat) {
     }
 
     @GET
@@ -42,6 +44,7 @@ public class MeResource {
         Role role = caller.roles().stream().min(Role::compareTo).orElseThrow();
         return new Me(caller.get().producerSub(), caller.get().tenant(), role.name().toLowerCase(Locale.ROOT).replace('_', '-'),
             caller.mayReadPayloads(), role.may(AccessLevel.READ_WRITE), role.may(AccessLevel.ADMIN),
-            role.may(AccessLevel.ADMIN) && caller.get().isOperator(), access.requiresTokens(), BuildVersion.application());
+            role.may(AccessLevel.ADMIN) && caller.get().isOperator(), access.requiresTokens(), BuildVersion.application(),
+            BuildVersion.commit(), BuildVersion.DATA_FORMAT);
     }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.platform.rest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.platform.BuildVersion;
 import dev.lockstep.platform.database.DatabaseProbe;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
@@ -37,6 +38,7 @@ class HealthIT {
         assertEquals(200, response.status());
         assertEquals("healthy", response.json().get("status").asText());
         assertEquals("lockstep", response.json().get("engine").asText());
+        assertEquals(BuildVersion.commit(), response.json().get("commit").asText());
     }
 
     @Test
