@@ -133,6 +133,8 @@ public enum Setting {
     ENCRYPTION_KEY("lockstep.encryption-key", Shape.secret(""),
         "The key for payloads at rest: 64 hexadecimal digits. Without a valid key nothing is encrypted.",
         "QUEEN_ENCRYPTION_KEY"),
+    DECRYPTION_KEYS("lockstep.decryption-keys", Shape.secret(""),
+        "Further keys, with commas between, that only decrypt: former ones, and the next one."),
     ENCRYPTION_REQUIRED("lockstep.encryption-required", Shape.flag(false),
         "Whether configure refuses a queue with encryption if the server has no key. Otherwise the server warns."),
     RETENTION_INTERVAL_MS("lockstep.retention.interval-ms", Shape.number("milliseconds", 50, 3_600_000, 5000),

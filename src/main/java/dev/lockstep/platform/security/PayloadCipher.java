@@ -1,8 +1,6 @@
 package dev.lockstep.platform.security;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
@@ -14,19 +12,14 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
-import java.util.Arrays;
-import java.util.HexFormat;
+import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
-import java.util.regex.Pattern;
-import javax.crypto.Cipher;
-import javax.crypto.SecretKey;
-import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Encrypts payloads at rest with AES-256-GCM and the server's one key (contract section H).
+ * Encrypts payloads at rest with AES-256-GCM and the server's key. Further keys only decrypt, so that the key can be changed.
  *
  * <p>An encrypted payload is bound to the place of its message. Copied into another queue, or under another message id, it does not
  * decrypt, so write access to the database does not help anybody to read payloads. Without a key nothing is encrypted or decrypted.
@@ -35,11 +28,7 @@ import javax.crypto.spec.SecretKeySpec;
 @ApplicationScoped
 public class PayloadCipher {
     private static final System.Logger LOG = System.getLogger(PayloadCipher.class.getName());
-    private static final Pattern KEY = Pattern.compile("[0-9a-fA-F]{64}");
-    private static final String ALGORITHM = "AES/GCM/NoPadding";
-    private static final int IV_BYTES = 12;
-    private static final int TAG_BYTES = 16;
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String CHANGED = "It was changed in the database, or copied from another message";
 
     /** The place of a message: it stays the same while the message waits as a timer or in the maintenance buffer. */
     public record Place(UUID tenant, String queue, String partition, UUID messageId) {
@@ -49,42 +38,49 @@ public class PayloadCipher {
         }
     }
 
-    /** An encrypted payload as it is stored: JSON with three base64 texts. */
-    private record Envelope(@JsonProperty(required = true) byte[] encrypted, @JsonProperty(required = true) byte[] iv,
-                            @JsonProperty(required = true) byte[] authTag) {
-        static Optional<Envelope> parse(String text) {
-            try {
-                Envelope envelope = JSON.readValue(text, Envelope.class);
-                boolean isComplete = envelope != null && envelope.encrypted != null && envelope.iv != null && envelope.iv.length > 0
-                    && envelope.authTag != null && envelope.authTag.length == TAG_BYTES;
-                return isComplete ? Optional.of(envelope) : Optional.empty();
-            } catch (JsonProcessingException e) {
-                return Optional.empty();
-            }
-        }
-    }
-
     private final FailureLog failures = new FailureLog(LOG, "A payload was stored in plain text, because encrypting it failed");
-    private final SecureRandom random = new SecureRandom();
-    private SecretKey key;
+    private final UnreadablePayloads unreadable = new UnreadablePayloads(System::nanoTime);
+    /** All that decrypt. */
+    private final Set<EncryptionKey> keys = new LinkedHashSet<>();
+    private EncryptionKey key;
 
     /** For the container's proxy. */
     protected PayloadCipher() {
     }
 
-    /** Reads the key from the settings. An invalid key is logged and ignored. */
+    /**
+     * Reads the keys from the settings. An invalid key for encryption is logged and ignored.
+     *
+     * @throws IllegalStateException if one of the further keys is invalid
+     */
     @Inject
     public PayloadCipher(Settings settings) {
         String text = settings.text(Setting.ENCRYPTION_KEY).trim();
-        if (KEY.matcher(text).matches()) {
-            key = new SecretKeySpec(HexFormat.of().parseHex(text), "AES");
+        key = EncryptionKey.parse(text).orElse(null);
+        if (key != null) {
+            keys.add(key);
         } else if (!text.isEmpty()) {
             LOG.log(System.Logger.Level.WARNING, "{0} is not 64 hexadecimal digits: payloads are stored in plain text, and encrypted ones "
                 + "are returned as they are stored", Setting.ENCRYPTION_KEY.property());
         }
+        for (String further : settings.text(Setting.DECRYPTION_KEYS).split("[,\\s]+")) {
+            if (!further.isEmpty()) {
+                keys.add(EncryptionKey.parse(further).orElseThrow(() -> new IllegalStateException(
+                    "LOCKSTEP_DECRYPTION_KEYS must be keys of 64 hexadecimal digits, with commas between")));
+            }
+        }
+        if (!keys.isEmpty()) {
+            LOG.log(System.Logger.Level.INFO, "Ids of the keys for payloads: {0} encrypts, {1} decrypt", key == null ? "none" : key.id(),
+                keys.stream().map(EncryptionKey::id).toList());
+        }
     }
 
-    /** Whether there is a key. */
+    /** Whether the settings name more than one key. */
+    public boolean hasSeveralKeys() {
+        return keys.size() > 1;
+    }
+
+    /** Whether there is a key that encrypts. */
     public boolean isActive() {
         return key != null;
     }
@@ -94,30 +90,35 @@ public class PayloadCipher {
         if (key == null) {
             return Optional.empty();
         }
-        byte[] iv = new byte[IV_BYTES];
-        random.nextBytes(iv);
         try {
-            byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, iv, place).doFinal(payload);
-            int end = encrypted.length - TAG_BYTES;
-            return Optional.of(JSON.writeValueAsString(
-                new Envelope(Arrays.copyOf(encrypted, end), iv, Arrays.copyOfRange(encrypted, end, encrypted.length))));
+            return Optional.of(key.encrypt(payload, place.bytes()).text());
         } catch (GeneralSecurityException | JsonProcessingException e) {
             failures.add(place.queue(), e);
             return Optional.empty();
         }
     }
 
-    /** Decrypts a stored payload. Returns nothing if it belongs to another key or place, if it was changed, or if it is not encrypted. */
+    /** Decrypts a stored payload. If it belongs to another key or place, or if it was changed, this reports it and returns nothing. */
     public Optional<byte[]> decrypt(String stored, Place place) {
-        return key == null ? Optional.empty() : Envelope.parse(stored).flatMap(envelope -> {
-            byte[] encrypted = Arrays.copyOf(envelope.encrypted, envelope.encrypted.length + TAG_BYTES);
-            System.arraycopy(envelope.authTag, 0, encrypted, envelope.encrypted.length, TAG_BYTES);
-            try {
-                return Optional.of(cipher(Cipher.DECRYPT_MODE, envelope.iv, place).doFinal(encrypted));
-            } catch (GeneralSecurityException e) {
-                return Optional.empty();
-            }
-        });
+        Optional<Envelope> envelope = Envelope.parse(stored);
+        Optional<byte[]> payload = envelope.flatMap(
+            found -> keys.stream().flatMap(candidate -> candidate.decrypt(found, place.bytes()).stream()).findFirst());
+        if (payload.isEmpty()) {
+            unreadable.add(place, envelope.map(this::whyUnreadable).orElse(CHANGED));
+        }
+        return payload;
+    }
+
+    private String whyUnreadable(Envelope envelope) {
+        return envelope.keyId()
+            .map(id -> keys.stream().anyMatch(known -> known.id().equals(id)) ? CHANGED
+                : "Add the key with the id " + id + " to LOCKSTEP_DECRYPTION_KEYS")
+            .orElse("An earlier release wrote it; add the key of that time to LOCKSTEP_DECRYPTION_KEYS");
+    }
+
+    /** For each queue of the tenant with a payload that this node could not decrypt in the last hour: which one, and what helps. */
+    public Map<String, String> unreadable(UUID tenant) {
+        return unreadable.of(tenant);
     }
 
     /** Decrypts a stored payload to JSON text. Returns the stored text if it does not decrypt to JSON. */
@@ -133,12 +134,5 @@ public class PayloadCipher {
         } catch (Refusal e) {
             return false;
         }
-    }
-
-    private Cipher cipher(int mode, byte[] iv, Place place) throws GeneralSecurityException {
-        Cipher cipher = Cipher.getInstance(ALGORITHM);
-        cipher.init(mode, key, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, iv));
-        cipher.updateAAD(place.bytes());
-        return cipher;
     }
 }
