@@ -21,6 +21,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -104,7 +105,9 @@ public final class LocalPostgres implements AutoCloseable {
 
     private void keep(String newPassword) throws IOException {
         // data that was created with another password is useless
-        Files.deleteIfExists(complete());
+        if (!new PasswordlessData(data()).exists()) {
+            Files.deleteIfExists(complete());
+        }
         Files.deleteIfExists(passwordFile());
         Files.createFile(passwordFile(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Files.writeString(passwordFile(), newPassword);
@@ -127,6 +130,8 @@ public final class LocalPostgres implements AutoCloseable {
     /** Ends the processes that a killed run has left in the folder, and starts. The data of earlier runs is kept. */
     public synchronized LocalPostgres start() {
         launch();
+        PasswordlessData.setAsideIn(folder).forEach(aside -> System.out.println(
+            aside + " holds data of an earlier release, which is not served; docs/upgrading.md says how to open it"));
         watch.scheduleWithFixedDelay(this::restartIfKilled, 1, 1, TimeUnit.SECONDS);
         return this;
     }
@@ -147,6 +152,7 @@ public final class LocalPostgres implements AutoCloseable {
         try {
             postgres = builder().start();
             process = ProcessHandle.of(pid()).orElseThrow();
+            new PasswordlessData(data()).protect(postgres.getPostgresDatabase(Map.of("password", password)), password);
             // the library makes this folder writable for everybody
             Files.setPosixFilePermissions(programs(), OWNER_ONLY);
             Files.writeString(complete(), "");
