@@ -26,12 +26,13 @@ function remedy(item) {
     case 'stuck': case 'retrying': return item.partitionId ? ['See what blocks', to(['partitions', item.partitionId], { group: item.consumerGroup })] : ['Open the queue', to(queue)]
     case 'dead_letters': return ['See the reasons', to(['dead-letters'], { queue: item.queue })]
     case 'timers_overdue': return ['Open timers', to(['timers'])]
-    case 'unread': case 'behind': case 'paused': return item.queue === undefined || item.queue === null ? ['Open system', to(['system'])] : ['Open the queue', to(queue)]
+    case 'unreadable_payload': case 'unread': case 'behind': case 'paused': return item.queue === undefined || item.queue === null ? ['Open system', to(['system'])] : ['Open the queue', to(queue)]
     default: return ['Open system', to(['system'])]
   }
 }
 const WORDS = { stuck: 'Stuck', retrying: 'Retrying', unread: 'No reader', behind: 'Behind', dead_letters: 'Dead letters', timers_overdue: 'Timers late', paused: 'Paused',
-  maintenance: 'Maintenance', statistics_old: 'Old figures', old_snapshot: 'Old snapshot', job_failed: 'Job failed' }
+  maintenance: 'Maintenance', statistics_old: 'Old figures', old_snapshot: 'Old snapshot', job_failed: 'Job failed',
+  unreadable_payload: 'Cannot decrypt', unopened_data: 'Old data not served', older_nodes: 'Upgrade under way' }
 
 /** What the title and the figures of a card do not say. */
 function about(item) {
@@ -66,7 +67,8 @@ const tile = (name, value, more, link) => html`<a class="tile" href=${link}><spa
 export function view({ attention: verdict, activity, backlogs, all }) {
   const { items, capturedAt, total, urgent } = all ?? verdict
   if (backlogs.total === 0) {
-    return html`<h1 tabindex="-1" class="alone">Ready for the first message</h1><div class="empty"><p class="title">Push a message</p><p>This creates the queue. It appears here by itself.</p>
+    return html`<h1 tabindex="-1" class="alone">Ready for the first message</h1>${items.length ? attention(items, capturedAt) : nothing}
+      <div class="empty"><p class="title">Push a message</p><p>This creates the queue. It appears here by itself.</p>
         ${command(curl('POST', 'api/v1/push', { items: [{ queue: 'orders', partition: 'customer-1', payload: { total: 120.5 } }] }))}</div>
       <div class="empty"><p class="title">Read it as the group billing</p><p>Each group gets all messages. Without <code>autoAck</code> a worker has to ack them.</p>
         ${command(curl('GET', 'api/v1/pop/queue/orders?consumerGroup=billing&subscriptionMode=all&autoAck=true'))}</div>`

@@ -56,8 +56,9 @@ final class Attention {
 
     /** What an item is about, the most urgent first. */
     enum Kind {
-        STATISTICS_OLD(true), STUCK(true), RETRYING(false), TIMERS_OVERDUE(true), DEAD_LETTERS(true), JOB_FAILED(true), BEHIND(false),
-        UNREAD(false), PAUSED(false), MAINTENANCE(false), OLD_SNAPSHOT(false);
+        STATISTICS_OLD(true), UNREADABLE_PAYLOAD(true), STUCK(true), RETRYING(false), TIMERS_OVERDUE(true), DEAD_LETTERS(true),
+        JOB_FAILED(true), UNOPENED_DATA(true), BEHIND(false), UNREAD(false), PAUSED(false), MAINTENANCE(false), OLDER_NODES(false),
+        OLD_SNAPSHOT(false);
 
         private final boolean isUrgent;
 
@@ -75,6 +76,10 @@ final class Attention {
      */
     record Item(Kind kind, boolean isUrgent, String queue, String consumerGroup, Place place, Instant since, Long waiting,
                 Instant oldestAt, Long secondsToCatchUp, String error, String message) {
+        static Item ofQueue(Kind kind, String queue, String message) {
+            return new Item(kind, kind.isUrgent, queue, null, null, null, null, null, null, null, message);
+        }
+
         static Item ofServer(Kind kind, Instant since, String message) {
             return new Item(kind, kind.isUrgent, null, null, null, since, null, null, null, null, message);
         }

@@ -12,7 +12,10 @@ import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.PayloadCipher;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.platform.upgrade.OlderNodes;
+import dev.lockstep.platform.upgrade.UnopenedData;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -41,6 +44,12 @@ public class AttentionResource {
     private Switches switches;
     @Inject
     private PeriodicJobs jobs;
+    @Inject
+    private PayloadCipher cipher;
+    @Inject
+    private OlderNodes olderNodes;
+    @Inject
+    private UnopenedData unopened;
     @Inject
     private CurrentCaller caller;
 
@@ -82,6 +91,7 @@ public class AttentionResource {
         Figures figures = latest.get();
         List<Item> items = new ArrayList<>(Attention.items(figures.of(caller.get().tenant()), figures.capturedAt()));
         items.addAll(ofServer(figures.capturedAt()));
+        cipher.unreadable(caller.get().tenant()).forEach((name, text) -> items.add(Item.ofQueue(Kind.UNREADABLE_PAYLOAD, name, text)));
         if (ofQueue != null) {
             items.removeIf(item -> !ofQueue.equals(item.queue()));
         }
@@ -102,6 +112,11 @@ public class AttentionResource {
         maintenance(items, Switch.TIMERS_SCHEDULE, false, "No timers can be scheduled: this is paused");
         maintenance(items, Switch.TIMERS_FIRE, false, "Timers do not fire: this is paused");
         if (caller.get().tenant().equals(Caller.DEFAULT_TENANT)) {
+            unopened.advice().ifPresent(advice -> items.add(Item.ofServer(Kind.UNOPENED_DATA, null, advice)));
+            if (olderNodes.mayBeRunning()) {
+                items.add(Item.ofServer(Kind.OLDER_NODES, null, "Nodes of the previous release may still be running. What they would "
+                    + "get wrong is refused until the upgrade is finished (docs/upgrading.md)"));
+            }
             jobs.failing().forEach(job -> items.add(Item.ofServer(Kind.JOB_FAILED, null,
                 "The periodic job " + job + " fails; the log says why")));
             Duration snapshot = Duration.ofSeconds((long) latest.oldestSnapshotSeconds());

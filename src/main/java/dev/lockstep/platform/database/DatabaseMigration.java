@@ -4,6 +4,8 @@ import dev.lockstep.platform.StartStep;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.platform.upgrade.UnopenedData;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Resource;
 import jakarta.ejb.DependsOn;
@@ -12,6 +14,7 @@ import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
 import jakarta.inject.Inject;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import javax.sql.DataSource;
 
@@ -32,6 +35,10 @@ public class DatabaseMigration {
     private Schema schema;
     @Inject
     private DatabaseProbe probe;
+    @Inject
+    private PayloadCipher cipher;
+    @Inject
+    private UnopenedData unopened;
     @Resource(lookup = "java:comp/env/jdbc/lockstep")
     private DataSource database;
 
@@ -46,7 +53,19 @@ public class DatabaseMigration {
                 + "connections would be dropped while their statements may still run");
         }
         Duration limit = Duration.ofSeconds(settings.number(Setting.DATABASE_WAIT_S));
-        Cell.all().forEach(cell -> cell.run(
-            () -> probe.expectSchema(new SchemaMigration(database, schema, settings.databaseAddress()).run(limit))));
+        // before anything is migrated, because an invalid key stops the start
+        boolean hasSeveralKeys = cipher.hasSeveralKeys();
+        Cell.all().forEach(cell -> cell.run(() -> migrate(cell, limit, hasSeveralKeys)));
+    }
+
+    private void migrate(Cell cell, Duration limit, boolean hasSeveralKeys) {
+        Duration uptime = Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime());
+        EarlierFormats earlier = new EarlierFormats(database, schema, cell.isFirst(), uptime);
+        probe.expectSchema(new SchemaMigration(database, schema, settings.databaseAddress()).run(limit, earlier::prepare));
+        earlier.unopened().ifPresent(old -> unopened.found(old, cell.name()));
+        if (hasSeveralKeys && earlier.mayHaveOlderNodes()) {
+            throw new IllegalStateException("nodes of the previous release may still be running, and they have one key only: start with "
+                + "their key and without LOCKSTEP_DECRYPTION_KEYS, and change keys when the upgrade is finished (docs/upgrading.md)");
+        }
     }
 }

@@ -8,6 +8,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.callback.Callback;
@@ -54,29 +55,38 @@ final class SchemaMigration {
     }
 
     /**
-     * Applies the missing scripts. Each one is a transaction, so if the connection is lost, this starts again.
+     * Applies the missing scripts. Each one is a transaction, so if the connection is lost or there is a deadlock, this starts again.
      *
      * @param limit how long to wait for the database
      * @return the version of the schema
      * @throws IllegalStateException if there is no connection in time, or if the schema is newer than the code
      */
     String run(Duration limit) {
+        return run(limit, scripts -> { });
+    }
+
+    /** The same, with work that comes before the scripts, and is repeated with them. */
+    String run(Duration limit, Consumer<Flyway> preparation) {
         long start = System.nanoTime();
         while (true) {
             awaitConnection(start, limit);
             try {
-                return migrate();
+                return migrate(preparation);
             } catch (RuntimeException e) {
-                if (DatabaseFailure.of(e) != DatabaseFailure.DISCONNECTED || System.nanoTime() - start > limit.toNanos()) {
+                DatabaseFailure failure = DatabaseFailure.of(e);
+                boolean isLost = failure == DatabaseFailure.DISCONNECTED;
+                if (!isLost && failure != DatabaseFailure.CONTENTION || System.nanoTime() - start > limit.toNanos()) {
                     throw e;
                 }
-                LOG.log(System.Logger.Level.WARNING, "The connection was lost during the schema migration; starting again");
+                LOG.log(System.Logger.Level.WARNING, isLost ? "The connection was lost during the schema migration; starting again"
+                    : "The schema migration met a conflicting call of a running node; starting again");
             }
         }
     }
 
-    private String migrate() {
+    private String migrate(Consumer<Flyway> preparation) {
         try {
+            preparation.accept(flyway);
             MigrateResult result = flyway.migrate();
             if (result.migrationsExecuted > 0) {
                 LOG.log(System.Logger.Level.INFO, "Migrated the schema to version {0}", result.targetSchemaVersion);

@@ -18,7 +18,9 @@ public enum Switch {
     /** The firing of timers. Timers that become due while it is off fire later. */
     TIMERS_FIRE(true, null),
     /** The recording of what steps do. */
-    RECORD_STEPS(false, null);
+    RECORD_STEPS(false, null),
+    /** Nodes of the previous data format may still be running. The nodes switch this themselves. */
+    OLDER_NODES(false, null);
 
     private final boolean isOnByDefault;
     private final ErrorCode whenOff;

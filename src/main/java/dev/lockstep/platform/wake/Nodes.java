@@ -1,5 +1,6 @@
 package dev.lockstep.platform.wake;
 
+import dev.lockstep.platform.BuildVersion;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Map;
 import java.util.UUID;
@@ -13,7 +14,7 @@ class Nodes {
     /** After this time without a notification, another node counts as gone. */
     static final long SILENCE_NANOS = 3 * HEARTBEAT_NANOS;
 
-    private final String self = UUID.randomUUID().toString();
+    private final String self = BuildVersion.DATA_FORMAT + "@" + UUID.randomUUID();
     private final Map<String, Long> lastSeen = new ConcurrentHashMap<>();
     private volatile boolean others;
 

@@ -2,14 +2,15 @@ package dev.lockstep.platform.wake;
 
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
-import dev.lockstep.platform.wake.NotificationRepository.Subscription;
 import dev.lockstep.platform.job.PeriodicJob;
+import dev.lockstep.platform.upgrade.OlderNodes;
+import dev.lockstep.platform.wake.NotificationRepository.Subscription;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 
 /**
  * Receives the notifications of other nodes. It sends heartbeats and must receive its own: that is how it notices a dead connection, or a
@@ -27,6 +28,8 @@ public class NotificationListener implements PeriodicJob {
     private Settings settings;
     @Inject
     private Nodes nodes;
+    @Inject
+    private OlderNodes olderNodes;
     @Inject
     private NotificationRepository notifications;
     @Inject
@@ -66,13 +69,17 @@ public class NotificationListener implements PeriodicJob {
     private void listen(Subscription subscription, Run run) {
         ownHeartbeatAt = System.nanoTime();
         nextHeartbeatAt = ownHeartbeatAt;
+        OlderHeartbeats older = new OlderHeartbeats(ownHeartbeatAt, olderNodes::report);
         while (run.continues()) {
             if (System.nanoTime() - nextHeartbeatAt >= 0) {
                 nodes.forgetSilent();
                 subscription.send(nodes.self());
                 nextHeartbeatAt = System.nanoTime() + Nodes.HEARTBEAT_NANOS;
             }
-            subscription.receive(RECEIVE_MILLIS).forEach(text -> Notification.read(text).ifPresent(this::receive));
+            subscription.receive(RECEIVE_MILLIS).forEach(text -> Notification.read(text).ifPresent(notification -> {
+                receive(notification);
+                older.heard(notification.node(), System.nanoTime());
+            }));
             if (System.nanoTime() - ownHeartbeatAt > Nodes.SILENCE_NANOS) {
                 throw new IllegalStateException("the database delivers no notifications; a proxy that pools transactions does not");
             }

@@ -1,0 +1,140 @@
+package dev.lockstep.platform.database;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.Http;
+import dev.lockstep.testing.ServerProcess;
+import dev.lockstep.testing.TestDatabase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A server starts on the data of each release, and clients go on where they were. */
+class ReleasedDataIT {
+    private static final ConditionFactory SOON = Awaitility.await().atMost(Duration.ofSeconds(60));
+
+    private final TestDatabase database = TestDatabase.create("released-data");
+    private final ServerProcess server = ServerProcess.named("released-data").on(database)
+        .with("LOCKSTEP_TENANCY_HEADER", "true").with("LOCKSTEP_TRUSTED_PROXY", "true").with("LOCKSTEP_METRICS_INTERVAL_S", "1");
+    private final Http http = server.http();
+    private final Broker broker = new Broker(http);
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    @Test
+    void opensFormat1() throws IOException {
+        ReleasedData.load(1, database);
+        server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();
+
+        clientsGoOn();
+        assertFalse(attention(Map.of()).containsKey("unopened_data"));
+        reportsAPayloadOfAnUnknownKey();
+    }
+
+    @Test
+    void opensFormat2WithANewKeyAndTellsOfFormat1BesideIt() throws IOException {
+        ReleasedData.load(1, database);
+        ReleasedData.load(2, database);
+        server.with("LOCKSTEP_ENCRYPTION_KEY", "02".repeat(32)).with("LOCKSTEP_DECRYPTION_KEYS", ReleasedData.KEY).start();
+
+        clientsGoOn();
+        assertEquals("30 2 * * *", http.get("/api/v1/schedules/nightly").json().path("cron").asText());
+        assertEquals("the bank is closed", http.get("/api/v1/pauses").json().at("/pauses/0/reason").asText());
+        assertTold("unopened_data", "start a server with LOCKSTEP_SCHEMA");
+
+        assertFalse(attention(Map.of()).containsKey("older_nodes"));
+        SOON.until(() -> {
+            database.execute("select pg_notify('lockstep', ?)", UUID.randomUUID().toString());
+            return attention(Map.of()).containsKey("older_nodes");
+        });
+    }
+
+    private void clientsGoOn() {
+        assertEquals(3, http.get("/health").json().get("dataFormat").asInt());
+        timersAndBufferedPushesArriveDecrypted();
+        theGroupKeepsPositionsLeasesAndRetries();
+        keysKeepTheirVersions();
+        assertEquals("duplicate", broker.push("orders", "read", "read-1", 1).json().at("/0/status").asText());
+        assertEquals("queued", broker.push("new", "new", "new", 1).json().at("/0/status").asText());
+        assertEquals(1, broker.drain("new").size());
+        assertEquals(8, broker.drain("orders").size());
+        assertEquals(List.of("of-tenant"), http.send("GET", "/api/v1/pop/queue/orders?batch=10", null,
+            Map.of("x-queen-tenant", ReleasedData.TENANT)).json().findValuesAsText("of"));
+        assertEquals("charged", http.get("/api/v1/traces/by-name/checkout").json().findPath("step").asText());
+    }
+
+    private void timersAndBufferedPushesArriveDecrypted() {
+        assertEquals(List.of("stored"), secrets());
+        http.post("/api/v1/system/maintenance", Map.of("enabled", false));
+        SOON.untilAsserted(() -> assertEquals(List.of("stored", "buffered"), secrets()));
+        http.post("/api/v1/system/kv-timers", Map.of("timersFire", true));
+        SOON.untilAsserted(() -> assertEquals(List.of("stored", "buffered", "due"), secrets()));
+        assertEquals("tomorrow", http.get("/api/v1/timers/orders/tomorrow").json().path("txn").asText());
+    }
+
+    private void theGroupKeepsPositionsLeasesAndRetries() {
+        assertEquals("{\"of\":\"read-2\",\"text\":\"caf\u00e9\"}", next("read").get(0).get("data").toString());
+
+        assertEquals(List.of(), next("leased"));
+        http.post("/api/v1/ack", Map.of("transactionId", "leased-1", "partitionId", "5", "consumerGroup", "billing", "status", "completed",
+            "leaseId", database.text("select lease_id from lockstep.cursor where partition_id = 5")));
+        assertEquals("leased-2", next("leased").get(0).get("transactionId").asText());
+
+        // two of its three attempts are used up
+        broker.ack(next("failing").get(0), "failed");
+        assertEquals(List.of("failing-1", "dead-1"), http.get("/api/v1/dlq?queue=orders").json().findValuesAsText("transactionId"));
+    }
+
+    private void keysKeepTheirVersions() {
+        JsonNode results = http.post("/api/v1/kv", """
+            [{"op": "putIfAbsent", "ns": "paid", "key": "read-1", "value": true, "ttlSeconds": 60},
+             {"op": "put", "ns": "stock", "key": "pens", "value": 3, "expect": 2, "ttlSeconds": 60}]""").json();
+        assertEquals(List.of("false", "true"), results.findValuesAsText("applied"), results.toString());
+        assertTrue(broker.key("stock", "pens").get("version").asLong() > 3);
+    }
+
+    private void reportsAPayloadOfAnUnknownKey() throws IOException {
+        assertFalse(attention(Map.of()).containsKey("unreadable_payload"));
+        database.execute("update lockstep.message set payload = regexp_replace(payload, '\"iv\":\"LS03.{8}', '\"iv\":\"LS030000aaaa')");
+
+        assertEquals(List.of("stored", "buffered", ""), secrets());
+        assertTold("unreadable_payload", "Add the key with the id 0000aaaa");
+    }
+
+    /** In the log, and in the console of the default tenant alone. */
+    private void assertTold(String kind, String advice) throws IOException {
+        SOON.until(() -> attention(Map.of()).getOrDefault(kind, "").contains(advice));
+        assertFalse(attention(Map.of("x-queen-tenant", ReleasedData.TENANT)).containsKey(kind));
+        assertTrue(Files.readString(server.log()).contains(advice));
+    }
+
+    private Map<String, String> attention(Map<String, String> headers) {
+        Map<String, String> messages = new HashMap<>();
+        http.send("GET", "/api/v1/attention", null, headers).json().get("items")
+            .forEach(item -> messages.put(item.get("kind").asText(), item.get("message").asText()));
+        return messages;
+    }
+
+    private List<String> secrets() {
+        return broker.drain("secrets").stream().map(message -> message.at("/data/of").asText()).toList();
+    }
+
+    private List<JsonNode> next(String partition) {
+        return Broker.messages(broker.pop("orders/partition/" + partition, "consumerGroup=billing&batch=1"));
+    }
+}

@@ -1,0 +1,50 @@
+#!/bin/bash
+# write.sh URL FORMAT > format-FORMAT.sql: fills an empty server of a release, and dumps its database, which the PG… variables name.
+#
+# The server needs the tenancy header, the encryption key 0101…01, and a handler that archives the messages of the queue "archived".
+set -euo pipefail
+H=$1 FORMAT=$2 TENANT=00000000-0000-0000-0000-000000000001
+call() { curl -sS --fail-with-body -H "x-queen-tenant: $TENANT" -H 'Content-Type: application/json' "$H/$1" "${@:2}"; }
+post() { call "api/v1/$1" -d "$2" "${@:3}" >&2; }
+field() { sed "s/.*\"$1\":\"\([^\"]*\)\".*/\1/"; }
+push() { post push '{"items":[{"queue":"'$1'","partition":"'$2'","transactionId":"'$3'","payload":{"of":"'$3'","text":"café"}}]}'; }
+pop() { POP=$(call "api/v1/pop/queue/orders/partition/$1?consumerGroup=billing&subscriptionMode=all&batch=1"); }
+popped() { echo '"transactionId":"'$(field transactionId <<< "$POP")'","partitionId":"'$(field partitionId <<< "$POP")'"'; }
+settle() {
+  pop $1
+  post ack '{'$(popped)',"leaseId":"'$(field leaseId <<< "$POP")'","consumerGroup":"billing","status":"'$2'","error":"card 42 refused"}'
+}
+timer() {
+  post timers '[{"op":"schedule","queue":"'$1'","partition":"p","timerKey":"'$2'","txn":"'$2'","delayMs":'$3',
+    "payload":"'$(printf '{"of":"%s","text":"café"}' $2 | base64)'"}]'
+}
+
+post configure '{"queue":"orders","options":{"leaseTime":3000,"retryLimit":2,"retentionEnabled":true,"retentionSeconds":86400}}'
+post configure '{"queue":"secrets","options":{"encryptionEnabled":true}}'
+push archived p archived-1
+for partition in read failing dead leased; do push orders $partition $partition-1; push orders $partition $partition-2; done
+settle read completed
+post traces '{'$(popped)',"traceNames":["checkout"],"eventType":"info","data":{"step":"charged"}}'
+settle failing failed
+settle failing failed
+settle dead dlq
+pop leased
+push secrets p stored
+TENANT=00000000-0000-0000-0000-000000000002 push orders read of-tenant
+for value in 1 2; do post kv/stock/pens '{"value":'$value',"ttlSeconds":86400}' -X PUT; done
+post kv '[{"op":"putIfAbsent","ns":"paid","key":"read-1","value":true,"ttlSeconds":86400}]'
+if [ "$FORMAT" -ge 2 ]; then
+  post schedules/nightly '{"cron":"30 2 * * *","queue":"reports","payload":1}' -X PUT
+  post pauses '{"queue":"archived","reason":"the bank is closed"}'
+  call streams/v1/queries -d '{"name":"sums","source_queue":"orders","config_hash":"sum-v1"}' >&2
+fi
+post system/kv-timers '{"timersFire":false}'
+timer secrets due 1000
+timer orders tomorrow 86400000
+post system/maintenance '{"enabled":true}'
+push secrets p buffered
+# until the counters of the queues have been sampled
+sleep 70
+
+echo "-- written at $(psql -Atc 'select now()')"
+pg_dump --inserts --no-owner --no-privileges | grep -vE '^(--|\\|$)'
