@@ -13,10 +13,18 @@ public class StepFailedException extends RuntimeException {
     private final String code;
     private final boolean retryable;
     private final boolean outcomeUnknown;
+    private final String idempotencyKey;
 
     /** For {@link Lockstep} only. */
     public StepFailedException(String code, String message, boolean retryable, boolean outcomeUnknown, Throwable cause) {
+        this(code, message, retryable, outcomeUnknown, cause, null);
+    }
+
+    /** For {@link Lockstep} only. */
+    public StepFailedException(String code, String message, boolean retryable, boolean outcomeUnknown, Throwable cause,
+                               String idempotencyKey) {
         super(message, cause);
+        this.idempotencyKey = idempotencyKey;
         this.code = code;
         this.retryable = retryable;
         this.outcomeUnknown = outcomeUnknown;
@@ -38,5 +46,13 @@ public class StepFailedException extends RuntimeException {
      */
     public boolean isOutcomeUnknown() {
         return outcomeUnknown;
+    }
+
+    /**
+     * The key with which a client sent the step. The same step with this key is applied once, whatever became of this call. Null inside
+     * the server, and for a step that only reads.
+     */
+    public String idempotencyKey() {
+        return idempotencyKey;
     }
 }

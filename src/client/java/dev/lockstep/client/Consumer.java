@@ -5,10 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.client.StepHandler.Delivery;
 import dev.lockstep.step.Ack;
-import dev.lockstep.step.KeyResult;
 import dev.lockstep.step.Step;
-import dev.lockstep.step.StepRefusedException;
-import dev.lockstep.step.StepRefusedException.Reason;
 import dev.lockstep.worker.spi.Message;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -84,7 +81,7 @@ public final class Consumer implements AutoCloseable {
         }
     }
 
-    private boolean isClosing() {
+    boolean isClosing() {
         return closing.getCount() == 0;
     }
 
@@ -105,7 +102,7 @@ public final class Consumer implements AutoCloseable {
         }
     }
 
-    private void awaitClosing(long millis) {
+    void awaitClosing(long millis) {
         try {
             closing.await(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
@@ -123,13 +120,17 @@ public final class Consumer implements AutoCloseable {
                 pop.cancel(true);
             }
             HttpResponse<String> response = pop.join();
-            if (response.statusCode() != OK && response.statusCode() != NOTHING) {
+            JsonNode body = ResponseJson.read(response.body());
+            if (response.statusCode() != NOTHING && !(response.statusCode() == OK && body.has("messages"))) {
                 throw new IOException("a pop was answered " + response.statusCode() + " " + response.body());
             }
-            return first(Calls.json(response));
+            return first(body);
         } catch (CancellationException closed) {
             return null;
         } catch (CompletionException e) {
+            if (isClosing()) {
+                return null;
+            }
             throw new IOException("a pop failed: " + e.getCause(), e.getCause());
         } finally {
             waiting.remove(pop);
@@ -153,28 +154,11 @@ public final class Consumer implements AutoCloseable {
     private JsonNode handle(JsonNode popped) {
         Message message = StepJson.message(popped);
         Ack ack = Ack.of(message.transactionId(), message.partitionId(), popped.path("consumerGroup").textValue(), popped.path("leaseId").textValue());
-        if (isClosing()) {
-            return settle(ack.retry());
-        }
-        Step step;
-        try {
-            step = withAck(call(message, new Delivery(popped.path("deliveryAttempt").asInt(), ack)), ack);
-        } catch (Throwable e) {
-            LOG.log(System.Logger.Level.WARNING, "The handler of queue " + subscription.queue() + " failed for message " + message.transactionId(), e);
-            return settle(ack.failed(e.toString()));
-        }
-        try {
-            return commit(step);
-        } catch (StepRefusedException e) {
-            return refused(e, message, ack);
-        }
-    }
-
-    private Step call(Message message, Delivery delivery) throws Exception {
+        Delivery delivery = new Delivery(popped.path("deliveryAttempt").asInt(), ack);
         long third = Math.max(1, TimeUnit.SECONDS.toMillis(subscription.leaseSeconds()) / 3);
         ScheduledFuture<?> renewal = renewals.scheduleWithFixedDelay(() -> renew(delivery.ack().leaseId()), third, third, TimeUnit.MILLISECONDS);
         try {
-            return handler.onMessage(message, delivery);
+            return first(new Handling(this, message, delivery).run(handler).path("pop"));
         } finally {
             renewal.cancel(false);
         }
@@ -182,7 +166,7 @@ public final class Consumer implements AutoCloseable {
 
     private void renew(String leaseId) {
         try {
-            calls.post("/api/v1/lease/" + encoded(leaseId) + "/extend", "{\"seconds\":" + subscription.leaseSeconds() + "}");
+            calls.post("/api/v1/lease/" + encoded(leaseId) + "/extend", "{\"seconds\":" + subscription.leaseSeconds() + "}", null);
         } catch (IOException | RuntimeException e) {
             // an exception would end the renewals
             LOG.log(System.Logger.Level.DEBUG, "a lease was not renewed; the next renewal may be in time", e);
@@ -191,43 +175,9 @@ public final class Consumer implements AutoCloseable {
         }
     }
 
-    private static Step withAck(Step step, Ack ack) {
-        if (step == null) {
-            return new Step().ack(ack);
-        }
-        boolean isAcked = step.operations().stream().anyMatch(operation -> operation instanceof Ack own && own.partitionId() == ack.partitionId()
-            && own.transactionId().equals(ack.transactionId()) && own.consumerGroup().equals(ack.consumerGroup()));
-        return isAcked ? step : step.ack(ack);
-    }
-
-    /** A step that was applied before completes its message, every other refused one is a failure of the handler. */
-    private JsonNode refused(StepRefusedException e, Message message, Ack ack) {
-        boolean wasApplied = switch (e.reason()) {
-            case DUPLICATE -> true;
-            case PRECONDITION_FAILED -> e.precondition().result().reason() == KeyResult.Reason.EXISTS;
-            default -> false;
-        };
-        if (e.reason() == Reason.REJECTED_ACK) {
-            LOG.log(System.Logger.Level.DEBUG, "a message was settled before, or its lease is lost", e);
-            return null;
-        }
-        if (!wasApplied) {
-            LOG.log(System.Logger.Level.WARNING, "The step of message " + message.transactionId() + " of queue " + subscription.queue() + " was refused", e);
-        }
-        return settle(wasApplied ? ack : ack.failed(e.getMessage()));
-    }
-
-    private JsonNode settle(Ack ack) {
-        try {
-            return commit(new Step().ack(ack));
-        } catch (StepRefusedException e) {
-            LOG.log(System.Logger.Level.DEBUG, "a message was settled before, or its lease is lost", e);
-            return null;
-        }
-    }
-
-    private JsonNode commit(Step step) {
-        return first(calls.commit(step, isClosing() ? null : next(), calls.newKey()).path("pop"));
+    /** The step, with the pop of the next message unless this consumer is closing. */
+    Submission submission(Step step) {
+        return new Submission(calls, step, isClosing() ? null : next(), calls.newKey());
     }
 
     private ObjectNode next() {

@@ -7,6 +7,7 @@ import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.step.StepResult;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -35,7 +36,24 @@ public final class LockstepClient implements Lockstep {
      * @param token asked before each call, so it may return a new token at any time; null for none
      */
     public LockstepClient(URI server, Supplier<String> token) {
-        this.calls = new Calls(Objects.requireNonNull(server), Objects.requireNonNull(token));
+        this(new Calls(Objects.requireNonNull(server), Objects.requireNonNull(token), Duration.ofSeconds(30)));
+    }
+
+    private LockstepClient(Calls calls) {
+        this.calls = calls;
+    }
+
+    /**
+     * A new client for the same server that repeats a failed call for so long, instead of 30 seconds.
+     *
+     * @param patience zero for no repetition
+     * @throws IllegalArgumentException if it is negative
+     */
+    public LockstepClient patience(Duration patience) {
+        if (patience.isNegative()) {
+            throw new IllegalArgumentException("the patience is zero or more, not " + patience);
+        }
+        return new LockstepClient(calls.with(patience));
     }
 
     /**
@@ -44,7 +62,7 @@ public final class LockstepClient implements Lockstep {
      *
      * @throws StepRefusedException if the step is invalid or conflicts with what is stored
      * @throws StepFailedException if there was no response in this time. If {@link StepFailedException#isOutcomeUnknown()} is true, the
-     *     step may have been applied.
+     *     step may have been applied: repeat it with {@link StepFailedException#idempotencyKey()}.
      * @throws IllegalArgumentException if the step names a tenant or a producer: over HTTP the token decides both
      */
     @Override
@@ -52,7 +70,7 @@ public final class LockstepClient implements Lockstep {
         // a step that only reads needs no key, and what it reads may be large
         boolean writes = !step.operations().isEmpty() || !step.timers().isEmpty() || !step.positions().isEmpty()
             || step.keys().stream().anyMatch(KeyOperation.Write.class::isInstance);
-        return StepJson.result(step, calls.commit(step, null, writes ? calls.newKey() : null));
+        return StepJson.result(step, new Submission(calls, step, null, writes ? calls.newKey() : null).commit());
     }
 
     /**
@@ -63,7 +81,7 @@ public final class LockstepClient implements Lockstep {
      * @throws StepRefusedException also if another step had this key
      */
     public StepResult apply(Step step, String key) {
-        return StepJson.result(step, calls.commit(step, null, Objects.requireNonNull(key)));
+        return StepJson.result(step, new Submission(calls, step, null, Objects.requireNonNull(key)).commit());
     }
 
     /**

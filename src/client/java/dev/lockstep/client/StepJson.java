@@ -1,13 +1,11 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Expiry;
-import dev.lockstep.step.Json;
 import dev.lockstep.step.KeyOperation;
 import dev.lockstep.step.KeyResult;
 import dev.lockstep.step.Position;
@@ -173,12 +171,12 @@ final class StepJson {
         String why = text(result, reason);
         long version = result.path("version").asLong();
         return new KeyResult.Written(key, why == null ? null : KeyResult.Reason.valueOf(why.toUpperCase(Locale.ROOT)),
-            version == 0 ? null : Json.of(result.get("value")), version);
+            version == 0 ? null : ResponseJson.value(result.get("value")), version);
     }
 
     private static KeyResult.Entry entry(JsonNode row) {
-        return new KeyResult.Entry(text(row, "key"), row.has("value") ? Json.of(row.get("value")) : null, row.path("version").asLong(),
-            instant(row, "expiresAt"), instant(row, "updatedAt"));
+        return new KeyResult.Entry(text(row, "key"), row.has("value") ? ResponseJson.value(row.get("value")) : null,
+            row.path("version").asLong(), instant(row, "expiresAt"), instant(row, "updatedAt"));
     }
 
     /** The precondition that made the server refuse a step; null if that was not the reason. */
@@ -194,7 +192,8 @@ final class StepJson {
     static Message message(JsonNode message) {
         return new Message(uuid(message, "id"), text(message, "transactionId"), uuid(message, "traceId"), text(message, "queue"),
             text(message, "partition"), Long.parseLong(text(message, "partitionId")), message.path("offset").asLong(),
-            Json.of(message.get("data")).text(), text(message, "producerSub"), instant(message, "createdAt"), text(message, "traceparent"));
+            ResponseJson.value(message.get("data")).text(), text(message, "producerSub"), instant(message, "createdAt"),
+            text(message, "traceparent"));
     }
 
     private static Stream<JsonNode> stream(JsonNode array) {

@@ -1,0 +1,100 @@
+package dev.lockstep.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.step.Step;
+import dev.lockstep.step.StepFailedException;
+import dev.lockstep.step.StepRefusedException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.http.HttpConnectTimeoutException;
+import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** One step on its way to the server. Each call for it has the same body and key, so it is committed once. */
+@NullMarked
+final class Submission {
+    private final Calls calls;
+    private final Step step;
+    private final String body;
+    private final @Nullable String key;
+    /** The last failure after which the step may be committed. */
+    private @Nullable StepFailedException unknown;
+
+    /**
+     * Sends nothing yet.
+     *
+     * @param key the {@code Idempotency-Key}; null if the step writes nothing
+     * @throws IllegalArgumentException if HTTP cannot express the step
+     */
+    Submission(Calls calls, Step step, @Nullable ObjectNode pop, @Nullable String key) {
+        this.calls = calls;
+        this.step = step;
+        this.body = StepJson.body(step, pop).toString();
+        this.key = key;
+    }
+
+    /**
+     * Repeats the call until the server has decided, or the client's patience has ended. May be called again after an exception.
+     *
+     * @return the response of the committed step
+     */
+    JsonNode commit() {
+        long firstFailure = 0;
+        for (int attempt = 1;; attempt++) {
+            try {
+                return send();
+            } catch (StepFailedException e) {
+                unknown = e.isOutcomeUnknown() ? e : unknown;
+                firstFailure = attempt == 1 ? System.nanoTime() : firstFailure;
+                if (Duration.ofNanos(System.nanoTime() - firstFailure).compareTo(calls.patience()) >= 0 || !pause(attempt)) {
+                    throw unknown == null ? e : unknown;
+                }
+            }
+        }
+    }
+
+    private JsonNode send() {
+        StepAnswer answer = answer();
+        if (answer.isCommitted()) {
+            return answer.body();
+        }
+        // a refused token or route says nothing of an earlier call
+        if (answer.isRefusal() && (unknown == null || answer.isAboutStep())) {
+            throw new StepRefusedException(answer.code(), answer.message(), StepJson.precondition(step, answer.body()));
+        }
+        throw failure(answer.code(), answer.message(), answer.isUnknown(), null);
+    }
+
+    private StepAnswer answer() {
+        try {
+            return StepAnswer.of(calls.post("/api/v1/transaction", body, key));
+        } catch (ConnectException | HttpConnectTimeoutException e) {
+            throw failure("unreachable", "cannot connect to " + calls.server(), false, e);
+        } catch (IOException e) {
+            throw failure("outcome_unknown", "the response was lost", true, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw failure("interrupted", "the thread was interrupted", true, e);
+        } catch (RuntimeException e) {
+            // of the supplier of tokens, for example
+            throw unknown == null ? e : failure("outcome_unknown", "the call could not be repeated", true, e);
+        }
+    }
+
+    private StepFailedException failure(String code, String message, boolean isUnknown, @Nullable Throwable cause) {
+        return new StepFailedException(code, message, !isUnknown, isUnknown, cause, key);
+    }
+
+    /** Returns false if the thread is interrupted. */
+    private static boolean pause(int attempt) {
+        try {
+            Thread.sleep(Math.min(1000, 50L << Math.min(attempt, 5)));
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}

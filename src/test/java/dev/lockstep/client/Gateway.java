@@ -1,0 +1,72 @@
+package dev.lockstep.client;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+
+/** A proxy in front of the test server, which may answer steps in its place. */
+final class Gateway implements AutoCloseable {
+    static final URI SERVER = URI.create("http://localhost:" + Integer.getInteger("test.http.port"));
+
+    /** @param forwards whether the server gets the step all the same */
+    record Answer(boolean forwards, int status, String body) {
+    }
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final AtomicInteger steps = new AtomicInteger();
+    private final HttpServer proxy = HttpServer.create(new InetSocketAddress("localhost", 0), 0);
+
+    /** @param answers for each step by its number, from 0; null for the answer of the server */
+    Gateway(IntFunction<Answer> answers) throws IOException {
+        proxy.setExecutor(threads);
+        proxy.createContext("/", exchange -> {
+            try (exchange) {
+                Answer own = exchange.getRequestURI().getPath().endsWith("/transaction") ? answers.apply(steps.getAndIncrement()) : null;
+                Answer real = own == null || own.forwards() ? forward(exchange) : null;
+                Answer answer = own == null ? real : own;
+                byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
+                exchange.sendResponseHeaders(answer.status(), body.length == 0 ? -1 : body.length);
+                exchange.getResponseBody().write(body);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        proxy.start();
+    }
+
+    private Answer forward(HttpExchange exchange) throws IOException, InterruptedException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(SERVER.resolve(exchange.getRequestURI().toString()))
+            .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(exchange.getRequestBody().readAllBytes()));
+        exchange.getRequestHeaders().getOrDefault("Idempotency-Key", List.of()).forEach(key -> request.header("Idempotency-Key", key));
+        HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        return new Answer(true, response.statusCode(), response.body());
+    }
+
+    LockstepClient client(Duration patience) {
+        return new LockstepClient(URI.create("http://localhost:" + proxy.getAddress().getPort())).patience(patience);
+    }
+
+    /** How many steps have arrived. */
+    int steps() {
+        return steps.get();
+    }
+
+    @Override
+    public void close() {
+        proxy.stop(0);
+        threads.shutdownNow();
+    }
+}
