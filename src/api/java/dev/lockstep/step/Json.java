@@ -5,37 +5,20 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.type.TypeFactory;
-import com.fasterxml.jackson.databind.util.LRUMap;
-import com.fasterxml.jackson.databind.util.LookupCache;
-import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.ref.SoftReference;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import java.util.Objects;
-import java.util.WeakHashMap;
 
 /** A JSON value as text: the payload of a message, or the value of a key. Numbers keep all their digits. */
 public final class Json {
     /** The maximum depth of arrays and objects. */
     public static final int MAX_DEPTH = 1000;
 
-    private static final JsonFactory PARSERS = JsonFactory.builder()
-        .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-        .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH)
-            .maxStringLength(Integer.MAX_VALUE).maxNumberLength(Integer.MAX_VALUE).maxNameLength(Integer.MAX_VALUE).build())
-        .build();
+    private static final JsonFactory PARSERS = parsers();
     private static final Json NULL = checked("null");
 
     private final String text;
@@ -49,6 +32,15 @@ public final class Json {
         this.text = text;
     }
 
+    /** New parsers that accept all that the server accepts. */
+    static JsonFactory parsers() {
+        return JsonFactory.builder()
+            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+            .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH)
+                .maxStringLength(Integer.MAX_VALUE).maxNumberLength(Integer.MAX_VALUE).maxNameLength(Integer.MAX_VALUE).build())
+            .build();
+    }
+
     /** For text that is known to be JSON, such as a value of a parsed body. It is not checked again. */
     public static Json checked(String text) {
         return new Json(text, true);
@@ -56,18 +48,24 @@ public final class Json {
 
     /**
      * Converts a value: a {@code Json} stays as it is, everything else is written by Jackson. So a Java string becomes a JSON string; for
-     * JSON text use {@code new Json(text)}.
+     * JSON text use {@code new Json(text)}. A {@link PayloadMapper} configures Jackson.
      *
-     * @throws IllegalArgumentException if Jackson cannot write the value
+     * @throws IllegalArgumentException if Jackson cannot write the value, or would leave out a field that holds data
      */
     public static Json of(Object value) {
+        return value instanceof Json json ? json : of(value, Mappers.current());
+    }
+
+    /** The same with a mapper for this value alone. */
+    public static Json of(Object value, ObjectMapper mapper) {
         if (value instanceof Json json) {
             return json;
         }
         try {
-            return value == null ? NULL : new Json(Mappers.current().writeValueAsString(value));
+            return value == null ? NULL : new Json(WriteLosses.write(mapper, value));
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("cannot be written as JSON: " + value.getClass().getName(), e);
+            throw new IllegalArgumentException("cannot be written as JSON: " + value.getClass().getName() + ": " + e.getOriginalMessage(),
+                e);
         }
     }
 
@@ -107,7 +105,7 @@ public final class Json {
 
     /** The value as a tree. */
     public JsonNode tree() {
-        return as(JsonNode.class);
+        return as(JsonNode.class, Mappers.TREES);
     }
 
     /**
@@ -126,11 +124,22 @@ public final class Json {
      * @throws IllegalArgumentException if Jackson cannot read it as this type
      */
     public Object as(Type type) {
-        ObjectMapper mapper = Mappers.current();
-        try {
-            return mapper.readValue(text, mapper.constructType(type));
+        return read(type, Mappers.current());
+    }
+
+    /** The value as an object that this mapper reads from it. */
+    @SuppressWarnings("unchecked")
+    public <T> T as(Class<T> type, ObjectMapper mapper) {
+        return (T) read(type, mapper);
+    }
+
+    private Object read(Type type, ObjectMapper mapper) {
+        try (JsonParser parser = ReadLosses.parser(mapper, text)) {
+            return mapper.readValue(parser, mapper.constructType(type));
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("cannot be read as " + type.getTypeName() + ": " + e.getOriginalMessage(), e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -172,47 +181,5 @@ public final class Json {
     @Override
     public String toString() {
         return text;
-    }
-
-    /** One mapper for each deployment that calls. A mapper caches the classes it has seen, and must not keep those of a deployment that is gone. */
-    private static final class Mappers {
-        private static final Map<ClassLoader, SoftReference<ObjectMapper>> BY_DEPLOYMENT = new WeakHashMap<>();
-        private static final int CACHED_TYPES = 200;
-
-        static ObjectMapper current() {
-            ClassLoader deployment = Thread.currentThread().getContextClassLoader();
-            synchronized (BY_DEPLOYMENT) {
-                SoftReference<ObjectMapper> cached = BY_DEPLOYMENT.get(deployment);
-                ObjectMapper mapper = cached == null ? null : cached.get();
-                if (mapper == null) {
-                    mapper = create();
-                    BY_DEPLOYMENT.put(deployment, new SoftReference<>(mapper));
-                }
-                return mapper;
-            }
-        }
-
-        private static ObjectMapper create() {
-            LookupCache<Object, JavaType> types = new LRUMap<>(CACHED_TYPES, CACHED_TYPES);
-            JsonMapper.Builder mapper = JsonMapper.builder()
-                .typeFactory(TypeFactory.defaultInstance().withCache(types))
-                .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
-                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);
-            try {
-                mapper.addModule(JavaTime.module());
-            } catch (NoClassDefFoundError missing) {
-                // a server without this module can still write everything but the types of java.time, which Jackson then refuses
-            }
-            return mapper.build();
-        }
-    }
-
-    /** In a class of its own, because the module is loaded together with the class that names it. */
-    private static final class JavaTime {
-        static Module module() {
-            return new JavaTimeModule();
-        }
     }
 }
