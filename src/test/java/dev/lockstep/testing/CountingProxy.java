@@ -7,19 +7,29 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * Forwards connections from clients to a server and counts their round trips. A round trip begins when the client sends after it has
  * received something, or for the first time. Several writes before a response count as one round trip, as on a slow network.
  */
 public final class CountingProxy implements AutoCloseable {
+    /** A text that marks the transactions that send or receive it. */
+    public static final String MARK = "counted-by-the-proxy";
+    /** PostgreSQL's message that it is ready, and in no transaction. */
+    private static final String IDLE = "Z\0\0\0\5I";
+
     private final ServerSocket listener;
     private final int targetPort;
     private final AtomicLong roundTrips = new AtomicLong();
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    private final List<Integer> marked = new CopyOnWriteArrayList<>();
 
     private CountingProxy(int targetPort) throws IOException {
         this.targetPort = targetPort;
@@ -47,6 +57,11 @@ public final class CountingProxy implements AutoCloseable {
         return roundTrips.get();
     }
 
+    /** The round trips of each marked transaction that has ended. */
+    public List<Integer> markedTransactions() {
+        return List.copyOf(marked);
+    }
+
     private void acceptAll() throws IOException {
         while (!listener.isClosed()) {
             Socket client = listener.accept();
@@ -64,26 +79,38 @@ public final class CountingProxy implements AutoCloseable {
     /** Which side of a connection sends. */
     private final class Turn {
         private boolean clientSpoke;
+        private int ofTransaction;
+        private boolean isMarked;
 
-        synchronized void clientSpeaks() {
+        synchronized void clientSpeaks(String bytes) {
             if (!clientSpoke) {
                 roundTrips.incrementAndGet();
+                ofTransaction++;
             }
             clientSpoke = true;
+            isMarked |= bytes.contains(MARK);
         }
 
-        synchronized void serverSpeaks() {
+        synchronized void serverSpeaks(String bytes) {
             clientSpoke = false;
+            isMarked |= bytes.contains(MARK);
+            if (bytes.endsWith(IDLE)) {
+                if (isMarked) {
+                    marked.add(ofTransaction);
+                }
+                ofTransaction = 0;
+                isMarked = false;
+            }
         }
     }
 
-    private void pump(Socket from, Socket to, Runnable count) {
+    private void pump(Socket from, Socket to, Consumer<String> count) {
         try (from; to) {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             byte[] buffer = new byte[64 * 1024];
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                count.run();
+                count.accept(new String(buffer, 0, read, StandardCharsets.ISO_8859_1));
                 out.write(buffer, 0, read);
             }
         } catch (IOException closed) {

@@ -17,13 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * Commits calls, and those with an {@code Idempotency-Key} once: their response is kept in the same transaction, and a repetition gets it
- * again. A key needs no round trip to the database of its own.
+ * again. Keeping it takes one more round trip to the database.
  */
 @ApplicationScoped
 public class IdempotentCalls {
@@ -70,31 +69,12 @@ public class IdempotentCalls {
     }
 
     private <R> R commit(IdempotencyKey key, Supplier<R> service, Function<R, Object> response) {
-        return key == null ? transactions.retry(service) : unlessCommitted(committed -> once(key, () -> {
+        return key == null ? transactions.retry(service) : once(key, () -> {
             responses.claim(List.of(key), true);
             R result = service.get();
-            keepAndCommit(Map.of(key, json(response.apply(result))));
-            committed.set(result);
+            keep(Map.of(key, json(response.apply(result))));
             return result;
-        }));
-    }
-
-    /**
-     * Returns the result of a committed call even if the container reports that its transaction was rolled back. That happens if the
-     * transaction times out after the statement that commits it.
-     *
-     * @param call sets its result as soon as it is committed
-     */
-    private static <R> R unlessCommitted(Function<AtomicReference<R>, R> call) {
-        AtomicReference<R> committed = new AtomicReference<>();
-        try {
-            return call.apply(committed);
-        } catch (RuntimeException e) {
-            if (committed.get() == null) {
-                throw e;
-            }
-            return committed.get();
-        }
+        });
     }
 
     /** Runs the code in a transaction, unless the key has a response. */
@@ -120,7 +100,7 @@ public class IdempotentCalls {
      */
     public <C extends KeyedCall<R>, R> List<Optional<R>> commitTogether(List<C> calls, Function<List<C>, List<Optional<R>>> service) {
         List<IdempotencyKey> keys = calls.stream().map(KeyedCall::key).filter(Objects::nonNull).toList();
-        return keys.isEmpty() ? service.apply(calls) : unlessCommitted(committed -> newTransaction.call(() -> {
+        return keys.isEmpty() ? service.apply(calls) : newTransaction.call(() -> {
             responses.claim(keys, false);
             List<Optional<R>> results = service.apply(calls);
             Map<IdempotencyKey, String> kept = new HashMap<>();
@@ -130,15 +110,14 @@ public class IdempotentCalls {
                 response.ifPresent(body -> kept.put(call.key(), json(body)));
             }
             if (!kept.isEmpty()) {
-                keepAndCommit(kept);
-                committed.set(results);
+                keep(kept);
             }
             return results;
-        }));
+        });
     }
 
-    private void keepAndCommit(Map<IdempotencyKey, String> kept) {
-        responses.keepAndCommit(kept, settings.number(Setting.IDEMPOTENCY_RETENTION_S));
+    private void keep(Map<IdempotencyKey, String> kept) {
+        responses.keep(kept, settings.number(Setting.IDEMPOTENCY_RETENTION_S));
     }
 
     /**

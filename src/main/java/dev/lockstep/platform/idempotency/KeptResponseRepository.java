@@ -60,13 +60,13 @@ public class KeptResponseRepository extends PipelineRepository {
         return Optional.ofNullable(entities.find(KeptResponse.class, new KeptResponse.Id(key)));
     }
 
-    /** Keeps responses, as JSON texts, to calls of one tenant, and commits the transaction. */
-    void keepAndCommit(Map<IdempotencyKey, String> responses, long seconds) {
+    /** Keeps responses, as JSON texts, to calls of one tenant. */
+    void keep(Map<IdempotencyKey, String> responses, long seconds) {
         List<IdempotencyKey> keys = List.copyOf(responses.keySet());
         Pipeline pipeline = new Pipeline();
         pipeline.update(KEEP, keys.get(0).tenant(), seconds, SqlArray.texts(keys, IdempotencyKey::text),
             SqlArray.uuids(keys, IdempotencyKey::fingerprint), SqlArray.texts(keys, responses::get));
-        runAndCommit(pipeline);
+        run(pipeline);
     }
 
     /**

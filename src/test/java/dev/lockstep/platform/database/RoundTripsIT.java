@@ -20,6 +20,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -170,11 +172,11 @@ class RoundTripsIT {
         atMost(5, "configure", i -> broker.http().post("/api/v1/configure", Map.of("queue", "push", "options", Map.of("leaseTime", i))));
     }
 
-    /** An Idempotency-Key needs none. */
+    /** An Idempotency-Key needs one, to keep the response. */
     private void keyed() {
-        atMost(3, "push with a key", i -> keyed("push", "/api/v1/push", i, Map.of("items", List.of(Broker.item("push", "p", null, i)))));
-        atMost(3, "step with a key", i -> keyed("step", "/api/v1/transaction", i, new StepRequest().push("out", "p", null, i).increment("steps", "n")));
-        atMost(3, "KV incr with a key", i -> keyed("kv", "/api/v1/kv", i,
+        atMost(4, "push with a key", i -> keyed("push", "/api/v1/push", i, Map.of("items", List.of(Broker.item("push", "p", null, i)))));
+        atMost(4, "step with a key", i -> keyed("step", "/api/v1/transaction", i, new StepRequest().push("out", "p", null, i).increment("steps", "n")));
+        atMost(4, "KV incr with a key", i -> keyed("kv", "/api/v1/kv", i,
             List.of(Map.of("op", "incr", "ns", "keys", "key", "counter", "delta", 1, "forever", true))));
         atMost(6, "repetition of a push", i -> keyed("push", "/api/v1/push", i, Map.of("items", List.of(Broker.item("push", "p", null, i)))));
     }
@@ -183,24 +185,31 @@ class RoundTripsIT {
         return broker.http().send("POST", path, body, Map.of("Idempotency-Key", kind + i));
     }
 
-    /**
-     * The push needs three of them, and the handler five: claim, its own statement, load for its push, settlement, commit. Such a pass
-     * takes long enough for one or two of the server's periodic queries to join in. The test's queries do not go through the proxy.
-     */
+    /** The push needs three of them, and the handler five: claim, its own statement, ack and load for its push, the push, commit. */
     private void handlers() {
         database.execute(PassingHandler.TABLE);
         broker.push(PassingHandler.QUEUE, "p", null, 0);
         broker.push(PassingHandler.NEXT_QUEUE, "p", null, 0);
-        long withWork = atMost(11, "push and a handler's row and push", i -> {
-            Response push = broker.push(PassingHandler.QUEUE, "p", "m" + i, i);
-            Awaitility.await().pollInterval(Duration.ofMillis(5)).until(() -> database.number(SCHEMA.sql(PassingHandler.HANDLED)) == i + 2);
-            return push;
+        handled(8, "push and a handler's row and push", PassingHandler.QUEUE);
+        handled(6, "push and a handler that does nothing", GrouplessHandler.QUEUE);
+    }
+
+    /** Counts only the two transactions that see the message: this takes so long that the server's periodic queries often join in. */
+    private void handled(long most, String kind, String queue) {
+        compare(most, kind, i -> {
+            int before = proxy.markedTransactions().size();
+            broker.push(queue, "p", "m" + i, CountingProxy.MARK);
+            return Awaitility.await().pollInterval(Duration.ofMillis(5)).until(proxy::markedTransactions, all -> all.size() >= before + 2)
+                .stream().skip(before).mapToLong(Integer::longValue).sum();
         });
-        // periodic queries join in here too, but a busy machine slows down both
-        atMost(withWork - 1, "push and a handler that does nothing", i -> {
-            Response push = broker.push(GrouplessHandler.QUEUE, "p", "m" + i, i);
-            Awaitility.await().pollInterval(Duration.ofMillis(5)).until(() -> database.number(SCHEMA.sql(GrouplessHandler.HANDLED)) == i + 1);
-            return push;
+    }
+
+    private void atMost(long most, String kind, IntFunction<Response> call) {
+        compare(most, kind, i -> {
+            long before = proxy.roundTrips();
+            Response response = call.apply(i);
+            assertTrue(response.status() < 300, kind + " answered " + response.status() + " " + response.text());
+            return proxy.roundTrips() - before;
         });
     }
 
@@ -208,22 +217,13 @@ class RoundTripsIT {
      * Compares the lower quartile of the calls: on a busy machine, the server's periodic queries meet more than half of them. The first
      * calls do not count: they open connections and prepare statements.
      */
-    private long atMost(long most, String kind, IntFunction<Response> call) {
-        long[] roundTrips = new long[CALLS];
-        for (int i = 0; i < WARM_UP + CALLS; i++) {
-            long before = proxy.roundTrips();
-            Response response = call.apply(i);
-            assertTrue(response.status() < 300, kind + " answered " + response.status() + " " + response.text());
-            if (i >= WARM_UP) {
-                roundTrips[i - WARM_UP] = proxy.roundTrips() - before;
-            }
-        }
+    private void compare(long most, String kind, IntToLongFunction call) {
+        long[] roundTrips = Arrays.copyOfRange(IntStream.range(0, WARM_UP + CALLS).mapToLong(call).toArray(), WARM_UP, WARM_UP + CALLS);
         Arrays.sort(roundTrips);
         long usual = roundTrips[CALLS / 4];
         table.add("  %-45s %d (at most %d)".formatted(kind, usual, most));
         if (usual > most) {
             tooMany.add(kind);
         }
-        return usual;
     }
 }

@@ -17,7 +17,7 @@ import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
 
-/** Calls whose transaction the container rolls back after the statement that has committed it. */
+/** Calls whose transaction the container rolls back at the last moment: nothing but JTA commits. */
 @ArquillianTest
 class CommittedCallsIT {
     private static final UUID TENANT = UUID.randomUUID();
@@ -70,21 +70,23 @@ class CommittedCallsIT {
     }
 
     @Test
-    void aCommittedCallHasItsResult() {
+    void aCallThatIsRolledBackKeepsNoResponse() {
         IdempotencyKey key = newKey();
 
-        assertEquals("done", calls.commit(key, () -> failAtTheEnd("done")));
+        assertThrows(RuntimeException.class, () -> calls.commit(key, () -> failAtTheEnd("done")));
 
-        assertThrows(RepeatedCallException.class, () -> calls.commit(key, () -> "again"));
+        assertEquals("again", calls.commit(key, () -> "again"));
+        assertThrows(RepeatedCallException.class, () -> calls.commit(key, () -> "once more"));
     }
 
     @Test
-    void aCommittedBatchHasItsResults() {
+    void aBatchThatIsRolledBackKeepsNoResponse() {
         Call call = new Call(newKey(), "done");
 
-        assertEquals(List.of(Optional.of("done")), calls.commitTogether(List.of(call), batch -> failAtTheEnd(List.of(Optional.of("done")))));
+        assertThrows(RuntimeException.class,
+            () -> calls.commitTogether(List.of(call), batch -> failAtTheEnd(List.of(Optional.of("done")))));
 
-        assertThrows(RepeatedCallException.class, () -> calls.commit(call, () -> "again"));
+        assertEquals("again", calls.commit(call, () -> "again"));
     }
 
     @Test
