@@ -1,5 +1,7 @@
 package dev.lockstep.step;
 
+import java.time.Duration;
+
 /**
  * What to do with a message that was popped.
  *
@@ -8,12 +10,16 @@ package dev.lockstep.step;
  * @param consumerGroup the group that popped it; null or empty for queue mode
  * @param leaseId the lease of the pop. Without one the message is acked even if another worker holds it.
  * @param error the reason that a dead letter records, or null
+ * @param delay before a message that is retried or has failed is delivered again, 0 to {@link #MAX_DELAY}; null for the queue's own
  */
-public record Ack(String transactionId, long partitionId, String consumerGroup, String leaseId, Status status, String error)
+public record Ack(String transactionId, long partitionId, String consumerGroup, String leaseId, Status status, String error,
+                  Duration delay)
     implements Step.Operation {
 
     /** The consumer group of pops and acks that name none. */
     public static final String QUEUE_MODE = "__QUEUE_MODE__";
+    /** The longest delay, about 285 years. */
+    public static final Duration MAX_DELAY = Duration.ofMillis(9_007_199_254_740L);
 
     /** What becomes of the message. If several acks name one message, the last status in this order counts. */
     public enum Status {
@@ -39,6 +45,14 @@ public record Ack(String transactionId, long partitionId, String consumerGroup, 
         status = status == null ? Status.COMPLETED : status;
         // the database stores no NUL
         error = error == null ? null : error.replace('\0', '\uFFFD');
+        if (delay != null && (delay.isNegative() || delay.compareTo(MAX_DELAY) > 0)) {
+            throw new IllegalArgumentException("the delay of an ack is 0 to " + MAX_DELAY.toMillis() + " ms, not " + delay);
+        }
+    }
+
+    /** An ack without a delay of its own. */
+    public Ack(String transactionId, long partitionId, String consumerGroup, String leaseId, Status status, String error) {
+        this(transactionId, partitionId, consumerGroup, leaseId, status, error, null);
     }
 
     /** Acks a completed message. */
@@ -48,12 +62,12 @@ public record Ack(String transactionId, long partitionId, String consumerGroup, 
 
     /** Asks for the message to be delivered again, without counting an attempt. */
     public Ack retry() {
-        return new Ack(transactionId, partitionId, consumerGroup, leaseId, Status.RETRY, null);
+        return new Ack(transactionId, partitionId, consumerGroup, leaseId, Status.RETRY, null, delay);
     }
 
     /** Counts a failed attempt. */
     public Ack failed(String why) {
-        return new Ack(transactionId, partitionId, consumerGroup, leaseId, Status.FAILED, why);
+        return new Ack(transactionId, partitionId, consumerGroup, leaseId, Status.FAILED, why, delay);
     }
 
     /** Makes the message a dead letter. */
@@ -61,8 +75,13 @@ public record Ack(String transactionId, long partitionId, String consumerGroup, 
         return new Ack(transactionId, partitionId, consumerGroup, leaseId, Status.DEAD_LETTER, why);
     }
 
+    /** The same ack, after which a message that is retried or has failed waits so long. */
+    public Ack delay(Duration wait) {
+        return new Ack(transactionId, partitionId, consumerGroup, leaseId, status, error, wait);
+    }
+
     /** The same ack under a lease. */
     public Ack lease(String id) {
-        return new Ack(transactionId, partitionId, consumerGroup, id, status, error);
+        return new Ack(transactionId, partitionId, consumerGroup, id, status, error, delay);
     }
 }

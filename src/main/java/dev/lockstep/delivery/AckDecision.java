@@ -154,6 +154,11 @@ public final class AckDecision {
         return !deadLetters.isEmpty();
     }
 
+    /** Whether a message has failed and is delivered again. */
+    public boolean hasRetries() {
+        return !retried.isEmpty();
+    }
+
     List<DeadLettered> deadLetters() {
         return deadLetters;
     }
@@ -163,7 +168,7 @@ public final class AckDecision {
     }
 
     /** Adds what is known beyond the error, such as the first frames of an exception. */
-    AckDecision withDetail(String text) {
+    public AckDecision withDetail(String text) {
         detail = text;
         return this;
     }
@@ -252,6 +257,8 @@ public final class AckDecision {
     /** An ack that only gives the message back, without an error, is no failure. */
     private void addRetried(CursorKey key, long offset, Ack.Status status, CursorState cursor, Map<Integer, Long> offsets) {
         String error = errorOf(offset, offsets, any -> any != Ack.Status.COMPLETED);
+        offsets.entrySet().stream().filter(entry -> entry.getValue() == offset).map(entry -> acks.get(entry.getKey()).delay())
+            .filter(Objects::nonNull).findFirst().ifPresent(delay -> changes.delay(key, delay));
         if (status.isFailure() || error != null) {
             retried.add(new Retried(key, offset, cursor.retriesUsed() + 1, error));
         }

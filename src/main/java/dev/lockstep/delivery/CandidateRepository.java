@@ -103,7 +103,7 @@ public class CandidateRepository extends PipelineRepository {
             case when q.max_deliveries <= coalesce(c.expired_count, 0) + 1 and q.max_deliveries > 0 and c.lease_until <= clock_timestamp()
                  then (select array[m.message_id::text, m.payload] from lockstep.message m
                        where m.partition_id = p.id and m.message_offset = c.lease_end and m.encrypted) end as encrypted_message,
-            (select clock_timestamp()) as now
+            %s as reserved_until, (select clock_timestamp()) as now
         from (%s) as a (consumer_group, partition_id)
         cross join (select ?::bigint as messages, ?::bigint as share, ?::bigint as most, ?::bigint as per_message, ?::bigint as ahead) b
         cross join lateral %s p
@@ -125,8 +125,8 @@ public class CandidateRepository extends PipelineRepository {
 
     private static final String LOCK_BY_ID = LOCK.formatted(BY_ID, CURSOR);
     private static final String LOCK_BY_NAME = LOCK.formatted(BY_NAME, CURSOR);
-    private static final String CANDIDATES_BY_ID = CANDIDATES.formatted(BY_ID, PARTITION, CURSOR);
-    private static final String CANDIDATES_BY_NAME = CANDIDATES.formatted(BY_NAME, PARTITION, CURSOR);
+    private static final String CANDIDATES_BY_ID = CANDIDATES.formatted(ReservationRepository.UNTIL, BY_ID, PARTITION, CURSOR);
+    private static final String CANDIDATES_BY_NAME = CANDIDATES.formatted(ReservationRepository.UNTIL, BY_NAME, PARTITION, CURSOR);
 
     /** What only the lock of a cursor guarantees. */
     private record LockedCursor(long partitionId, long committed, Lease lease, Instant notBefore, Long attemptOffset, int attemptCount) {
@@ -206,7 +206,8 @@ public class CandidateRepository extends PipelineRepository {
             isLocked, isLocked ? locked.committed() + 1 : row.getLong("next_read"), endsAtKey ? Math.min(row.getLong("ripe_end"), Long.parseLong(run.get(1))) : row.getLong("ripe_end"),
             Columns.instant(row, "ripe_at"), Columns.instant(row, "quiet_at"), row.getBoolean("conflation"), row.getBoolean("is_aging"),
             isLocked ? locked.lease() : null,
-            isLocked ? locked.notBefore() : null, isLocked ? locked.attemptOffset() : null, isLocked ? locked.attemptCount() : 0,
+            isLocked ? ClaimDecision.latest(locked.notBefore(), Columns.instant(row, "reserved_until")) : null,
+            isLocked ? locked.attemptOffset() : null, isLocked ? locked.attemptCount() : 0,
             row.getLong("largest_message"), measured(row), Columns.longs(row, "not_for_group"), isLocked ? cap(row) : null, limits(row),
             run == null ? null : run.get(0));
     }

@@ -32,7 +32,7 @@ final class ClaimDecision {
      * @param quietAt when the window buffer ends, null without one
      * @param isAging whether retention may remove the next message at any moment
      * @param lease null if the cursor records none
-     * @param notBefore when the delay of a retry ends, null without one
+     * @param notBefore when the delay of a retry or a reservation ends, null without one
      * @param largestMessage the bytes of the largest message that was ever stored here
      * @param measured null if the next messages are too small to be measured
      * @param notForGroup which of the next {@link #LOOK_AHEAD} messages another group alone gets; null if there are none up to the end
@@ -45,7 +45,7 @@ final class ClaimDecision {
                      long ripeEnd, Instant ripeAt, Instant quietAt, boolean conflation, boolean isAging, Lease lease, Instant notBefore,
                      Long attemptOffset, int attemptCount, long largestMessage, Measured measured, List<Long> notForGroup,
                      DeliveryCap cap, Limits limits, String limitValue) {
-        /** Whether no option of the queue or the group has a say in claims. Then {@link HeldRepository#holdNext} can claim its next message. */
+        /** Whether {@link FastClaimRepository} is worth a try for its next message. */
         boolean isPlain() {
             return ripeAt == null && quietAt == null && !conflation && !isAging && cap == null && limits == null;
         }
@@ -342,7 +342,7 @@ final class ClaimDecision {
         return start >= candidate.ripeEnd() ? latest(at, candidate.ripeAt()) : at;
     }
 
-    private static Instant latest(Instant a, Instant b) {
+    static Instant latest(Instant a, Instant b) {
         return a == null || b != null && b.isAfter(a) ? b : a;
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.delivery;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
 public final class CursorChanges {
     private final Map<CursorKey, CursorState> before;
     private final Map<CursorKey, CursorState> now;
+    private final Map<CursorKey, Duration> delays = new HashMap<>();
 
     public CursorChanges(Map<CursorKey, CursorState> locked) {
         before = locked;
@@ -24,10 +26,25 @@ public final class CursorChanges {
 
     public void put(CursorKey key, CursorState state) {
         now.put(key, state);
+        if (state.attemptOffset() == null) {
+            // a new position ends the delay
+            delays.remove(key);
+        }
     }
 
     public void remove(CursorKey key) {
         now.remove(key);
+    }
+
+    /** Delays the next delivery of a cursor that has released its lease. */
+    void delay(CursorKey key, Duration delay) {
+        if (!delay.isZero()) {
+            delays.put(key, delay);
+        }
+    }
+
+    Map<CursorKey, Duration> delays() {
+        return delays;
     }
 
     /** New and changed cursors, in lock order. */

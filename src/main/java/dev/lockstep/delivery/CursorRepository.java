@@ -19,6 +19,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,7 +32,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** Locks, loads and writes cursors. Cursors are always locked in the order of {@link CursorKey}. */
 @ApplicationScoped
@@ -153,6 +153,13 @@ public class CursorRepository extends PipelineRepository {
         delete from lockstep.cursor c
         using unnest(?, ?) as a (partition_id, consumer_group) cross join lateral %s newest
         where c.ctid = newest.place""".formatted(NEWEST);
+
+    /** The cursors are locked. Up to 2^53 microseconds the multiplication is exact. */
+    private static final String DELAY = """
+        update lockstep.cursor c
+        set not_before = statement_timestamp() + a.millis::float8 * interval '1 millisecond'
+        from unnest(?, ?, ?) as a (partition_id, consumer_group, millis) cross join lateral %s newest
+        where c.ctid = newest.place and c.lease_id is null""".formatted(NEWEST);
 
     private static final String END_DELAY = """
         update lockstep.cursor c
@@ -314,6 +321,17 @@ public class CursorRepository extends PipelineRepository {
             List<Object> parameters = parameters(created);
             parameters.add(created.size());
             pipeline.query(CREATE, row -> null, parameters.toArray());
+        }
+        Map<CursorKey, Duration> delays = new HashMap<>();
+        changes.forEach(one -> delays.putAll(one.delays()));
+        delay(pipeline, delays);
+    }
+
+    /** Adds the statement that delays the next deliveries of locked cursors, unless they have a lease. */
+    static void delay(Pipeline pipeline, Map<CursorKey, Duration> delays) {
+        if (!delays.isEmpty()) {
+            pipeline.update(DELAY, SqlArray.bigints(delays.keySet(), CursorKey::partitionId),
+                SqlArray.texts(delays.keySet(), CursorKey::group), SqlArray.bigints(delays.values(), Duration::toMillis));
         }
     }
 

@@ -1,20 +1,43 @@
 package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.WorkQueue.LeasedBatch;
+import dev.lockstep.step.Ack;
 import java.util.UUID;
 
 /**
  * A message that a worker has: held by its open transaction, or under a lease.
  *
  * @param token of the lease, which the settlement checks
- * @param more whether there were messages behind it when it was claimed
  * @param session the settings of the database session at the claim; null outside a handler's transaction
  * @param lease null if nothing but the transaction holds the message
  */
-public record HeldMessage(PoppedMessage message, String group, long partitionId, UUID token, boolean more, String session,
+public record HeldMessage(PoppedMessage message, String group, long partitionId, UUID token, Origin origin, String session,
                           LeasedBatch lease) {
+    /**
+     * What the claim found.
+     *
+     * @param committed the last offset that the group had settled
+     * @param start the first offset that it claimed
+     * @param more whether there were messages behind the last one
+     */
+    record Origin(long committed, long start, boolean more) {
+        static Origin of(ClaimDecision.Claim claim) {
+            return new Origin(claim.candidate().nextRead() - 1, claim.start(), claim.leavesMore());
+        }
+    }
+
+    /** Whether there were messages behind it when it was claimed. */
+    public boolean more() {
+        return origin.more();
+    }
+
+    /** The ack that completes it. */
+    public Ack ack() {
+        return Ack.of(message.transactionId(), partitionId, group, token.toString());
+    }
+
     HeldMessage in(String newSession) {
-        return new HeldMessage(message, group, partitionId, token, more, newSession, lease);
+        return new HeldMessage(message, group, partitionId, token, origin, newSession, lease);
     }
 
     CursorKey cursor() {

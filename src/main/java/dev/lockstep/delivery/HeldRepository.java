@@ -1,17 +1,14 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.Claims.MessageRow;
 import dev.lockstep.delivery.LeaseService.RunningLease;
 import dev.lockstep.platform.database.Columns;
-import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Planner;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
-import dev.lockstep.platform.security.PayloadCipher;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +18,8 @@ import java.util.UUID;
 /** Settles, renews and releases the messages that workers of this server hold. */
 @ApplicationScoped
 public class HeldRepository extends PipelineRepository {
-    /** Set after the claim, so that the handler's work can be undone without it. */
+    /** Set after the claim. Without it PostgreSQL would free the cursor's lock as soon as a statement of the handler fails. */
     private static final String SAVEPOINT = "savepoint lockstep_handler";
-    /** Also works after a failed statement of the handler, when PostgreSQL accepts nothing else. */
-    private static final String UNDO_HANDLER = "rollback to savepoint lockstep_handler";
-    private static final String SETTLED = "savepoint lockstep_settled";
-    private static final String UNDO_SINCE_SETTLED = "rollback to savepoint lockstep_settled";
 
     /** What a handler may leave behind in a database session, without a look at all 350 settings, which would take a millisecond. */
     private static final String SESSION = """
@@ -43,40 +36,6 @@ public class HeldRepository extends PipelineRepository {
 
     private static final String WANTED = "(select ?::bigint as partition_id, ?::text as consumer_group) a cross join lateral "
         + CursorRepository.NEWEST + " newest";
-
-    /**
-     * Claims the next message if no option of its queue or group has a say in that: {@link ClaimDecision} would decide the same. Returns no row
-     * if one has, or if the cursor is missing or locked, or has changed since the statement began.
-     */
-    private static final String HOLD_NEXT = """
-        with next as materialized (
-            select c.ctid as place, q.name as queue, p.name as partition, p.next_offset, m.*
-            from (select ?::uuid as tenant, ?::bigint as partition_id, ?::text as consumer_group) a
-            cross join lateral %s newest
-            join lockstep.cursor c on c.ctid = newest.place
-            cross join lateral %s p
-            cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
-            left join lateral (select * from lockstep.consumer_group where queue_id = p.queue_id and name = a.consumer_group offset 0) g on true
-            cross join lateral (
-                select * from lockstep.message
-                where partition_id = a.partition_id and message_offset = greatest(c.committed + 1, p.log_start) offset 0) m
-            where q.tenant = a.tenant and (g.conflation = false or a.consumer_group = '__QUEUE_MODE__') and q.delayed_processing = 0 and q.window_buffer = 0
-                and q.max_deliveries = 0 and q.max_leased = 0 and q.rate_limit = 0 and p.only_group_end <= m.message_offset
-                and coalesce(greatest(c.lease_until, c.not_before) <= statement_timestamp(), true)
-                and coalesce(m.created_at >= statement_timestamp() + interval '2 minutes' - lockstep.retention_age(
-                    q.retention_enabled, q.retention_seconds, q.completed_retention_seconds, q.max_wait_time_seconds), true)
-            for no key update of c skip locked),
-        held as (
-            update lockstep.cursor c
-            set lease_id = ?, lease_start = n.message_offset, lease_end = n.message_offset, lease_until = 'infinity',
-                lease_acquired_at = statement_timestamp(), attempt_offset = n.message_offset,
-                attempt_count = case when c.attempt_offset = n.message_offset then c.attempt_count + 1 else 1 end, not_before = null,
-                expired_offset = case when c.attempt_offset is not null then c.expired_offset end
-            from next n
-            where c.ctid = n.place
-            returning c.attempt_count)
-        select n.*, h.attempt_count from next n cross join held h""".formatted(
-            CursorRepository.NEWEST, Newest.of("lockstep.partition", "id", "a.partition_id"));
 
     /** The cursor is locked. Unless the lease must be live, it may have expired if no other consumer has the message since. */
     private static final String HOLD = """
@@ -98,13 +57,6 @@ public class HeldRepository extends PipelineRepository {
 
     private static final String ARCHIVE = "select lockstep.archive_message(?, ?, ?)";
 
-    /** The cursor is locked. Up to 2^53 microseconds the multiplication is exact. */
-    private static final String DELAY = """
-        update lockstep.cursor c
-        set not_before = statement_timestamp() + cast(? as bigint)::float8 * interval '1 millisecond'
-        from %s
-        where c.ctid = newest.place and c.lease_id is null""".formatted(WANTED);
-
     /** The cursor is locked. Does not count the attempt, and keeps what was settled under the lease. */
     private static final String RELEASE = """
         update lockstep.cursor c
@@ -125,9 +77,6 @@ public class HeldRepository extends PipelineRepository {
     private record Renewal(UUID token, boolean isLive) {
     }
 
-    @Inject
-    private PayloadCipher cipher;
-
     /** Creates the cursor of a group that is new on a partition, before its first message. */
     void createCursor(String group, long partitionId, long firstOffset) {
         Pipeline pipeline = new Pipeline();
@@ -143,27 +92,6 @@ public class HeldRepository extends PipelineRepository {
         return session;
     }
 
-    /**
-     * Holds the next message of a partition until this transaction ends, in a single round trip. Returns nothing if no message waits, or
-     * if only {@link ClaimDecision} can decide about it.
-     */
-    Optional<HeldMessage> holdNext(UUID tenant, String group, long partitionId) {
-        LeaseId lease = LeaseId.of(List.of(partitionId));
-        Pipeline pipeline = new Pipeline();
-        Rows<HeldMessage> held = pipeline.query(HOLD_NEXT, row -> {
-            String queue = row.getString("queue");
-            String partition = row.getString("partition");
-            MessageRow message = PopRepository.message(row,
-                (id, payload) -> cipher.decryptJson(payload, new PayloadCipher.Place(tenant, queue, partition, id)));
-            return new HeldMessage(message.popped(queue, partition, row.getInt("attempt_count"), lease.text(), group), group, partitionId,
-                lease.token(), message.offset() + 1 < row.getLong("next_offset"), null, null);
-        }, tenant, partitionId, group, lease.token());
-        Rows<String> session = beginHandler(pipeline, planner);
-        run(pipeline);
-        planner.share();
-        return held.first().map(message -> message.in(session.first().orElseThrow()));
-    }
-
     /** Holds a leased message until this transaction ends. Returns the settings of the session; empty if the lease is lost. */
     Optional<String> hold(HeldMessage leased, boolean mustBeLive) {
         Pipeline pipeline = new Pipeline();
@@ -175,36 +103,14 @@ public class HeldRepository extends PipelineRepository {
         return held.count() == 1 ? session.first() : Optional.empty();
     }
 
-    /**
-     * The result of a settlement.
-     *
-     * @param settled false if the transaction does not hold the message any more
-     * @param leavesTraces whether the handler has changed the session's settings or created temporary tables
-     */
-    public record Completion(boolean settled, boolean leavesTraces) {
-    }
-
-    /** Settles the message that this transaction holds. */
-    Completion complete(HeldMessage held, boolean archive) {
-        Pipeline pipeline = new Pipeline();
-        Rows<String> session = pipeline.query(COMPLETE, row -> row.getString("session"), held.partitionId(), held.group(), held.token());
-        if (archive) {
-            archive(pipeline, held);
-        }
-        planner.restore(pipeline);
-        run(pipeline);
-        planner.share();
-        return new Completion(session.count() == 1, !session.list().contains(held.session()));
+    /** Adds the statement that settles a message that this transaction holds. If it does, the row has the settings of the session. */
+    Rows<String> complete(Pipeline pipeline, HeldMessage held) {
+        return pipeline.query(COMPLETE, row -> row.getString("session"), held.partitionId(), held.group(), held.token());
     }
 
     /** Adds the statement that copies the message to the archive. */
     void archive(Pipeline pipeline, HeldMessage held) {
         pipeline.query(ARCHIVE, row -> null, held.partitionId(), held.message().offset(), held.group());
-    }
-
-    /** Adds the statement that delays the next delivery of the partition. */
-    void delay(Pipeline pipeline, HeldMessage held, long millis) {
-        pipeline.update(DELAY, millis, held.partitionId(), held.group());
     }
 
     /** Whether each lease was live, and is renewed. A lease whose cursor is locked is missing. */
@@ -225,7 +131,7 @@ public class HeldRepository extends PipelineRepository {
         CursorRepository.lock(pipeline, List.of(new CursorKey(lease.partitionId(), lease.group())));
         pipeline.update(RELEASE, lease.partitionId(), lease.group(), lease.token());
         if (delayMillis > 0) {
-            pipeline.update(DELAY, delayMillis, lease.partitionId(), lease.group());
+            CursorRepository.delay(pipeline, Map.of(new CursorKey(lease.partitionId(), lease.group()), Duration.ofMillis(delayMillis)));
         }
         run(pipeline);
     }
@@ -235,26 +141,5 @@ public class HeldRepository extends PipelineRepository {
         for (String statement : RESET_SESSION.split("; ")) {
             run(Pipeline.ofCommand(statement));
         }
-    }
-
-    /** Says that no SQL of the handler runs until {@link #complete}. */
-    void beginSettlement() {
-        planner.endSharing();
-    }
-
-    /** Undoes what the transaction has done since the claim. What the handler writes after this is undone too. */
-    void undoHandler() {
-        dropNext();
-        run(Pipeline.ofCommand(UNDO_HANDLER));
-        planner.endSharing();
-    }
-
-    /** Marks the end of the settlement for {@link #undoSinceSettled}. */
-    void markSettled() {
-        run(Pipeline.ofCommand(SETTLED));
-    }
-
-    void undoSinceSettled() {
-        run(Pipeline.ofCommand(UNDO_SINCE_SETTLED));
     }
 }

@@ -81,8 +81,8 @@ public final class WorkQueue {
                 return nothing(null, null, false);
             }
             Claim claim = delivery.claims().get(0);
-            return of(new HeldMessage(delivery.messages().get(0), group, claim.partitionId(), delivery.leaseToken(), claim.leavesMore(),
-                held.session(), null));
+            return of(new HeldMessage(delivery.messages().get(0), group, claim.partitionId(), delivery.leaseToken(),
+                HeldMessage.Origin.of(claim), held.session(), null));
         }
 
         static HoldAttempt of(ClaimDecision decision) {
@@ -117,7 +117,7 @@ public final class WorkQueue {
         public List<HeldMessage> messages() {
             long partitionId = claim().partitionId();
             return delivery.messages().stream().map(message -> new HeldMessage(message, request.group(), partitionId, delivery.leaseToken(),
-                claim().leavesMore(), null, this)).toList();
+                HeldMessage.Origin.of(claim()), null, this)).toList();
         }
 
         public UUID token() {

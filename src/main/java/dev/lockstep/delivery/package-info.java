@@ -1,7 +1,8 @@
 /**
  * Delivery: pops, acks, leases and dead letters (contract sections A.3, A.4, B.3 to B.5).
  *
- * <p>Owns the tables {@code cursor}, {@code delivery_limit}, {@code failed_attempt}, {@code dead_letter} and {@code message_archive}.
+ * <p>Owns the tables {@code cursor}, {@code reservation}, {@code delivery_limit},
+ * {@code failed_attempt}, {@code dead_letter} and {@code message_archive}.
  *
  * <p>Invariants:
  * <ul>

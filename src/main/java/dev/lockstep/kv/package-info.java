@@ -13,8 +13,8 @@
  * <li>Values are JSON text as it was sent, without the whitespace between tokens. Only {@code incr} parses them.
  * </ul>
  *
- * <p>Locks: the keys that a call writes, absent ones too, by one statement in byte order of (namespace, key), before a step locks anything
- * else. Reads lock nothing; one statement reads all keys, so they come from one snapshot. The cleanup skips locked rows.
+ * <p>Locks: the keys that a call writes, absent ones too, by one statement in byte order of (namespace, key), right after the cursors of a
+ * step. Reads lock nothing; one statement reads all keys, so they come from one snapshot. The cleanup skips locked rows.
  *
  * <p>To add an operation, add its record and its type to {@link dev.lockstep.step.KeyOperation}; the compiler then names the three other
  * places: {@link dev.lockstep.kv.KvParser}, {@link dev.lockstep.kv.KvDecision} and {@link dev.lockstep.kv.KvResponse}.

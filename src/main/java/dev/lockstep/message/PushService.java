@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -48,17 +47,8 @@ public class PushService {
         return push(PushCall.of(caller, trace, pushes, settings.number(Setting.ENTRY_MAX_BYTES)));
     }
 
-    /** The same, but stores the messages with the next pipeline of the transaction, which has to follow. */
-    public List<ItemResponse> pushWithNext(Caller caller, TraceContext trace, List<Push> pushes) {
-        return push(PushCall.of(caller, trace, pushes, settings.number(Setting.ENTRY_MAX_BYTES)), repository::runWithNext);
-    }
-
     /** The result of each item of the call, in order. */
     public List<ItemResponse> push(PushCall call) {
-        return push(call, repository::run);
-    }
-
-    private List<ItemResponse> push(PushCall call, Consumer<Pipeline> writer) {
         List<NewMessage> messages = call.fitting();
         if (messages.isEmpty()) {
             return responses(call, Map.of());
@@ -69,7 +59,7 @@ public class PushService {
         Pipeline load = new Pipeline();
         Supplier<PushState> state = repository.lockAndLoad(load, call.tenant(), messages);
         repository.run(load);
-        return responses(call, store(call.tenant(), List.of(messages), state.get(), writer));
+        return responses(call, store(call.tenant(), List.of(messages), state.get()));
     }
 
     /**
@@ -87,8 +77,7 @@ public class PushService {
         Supplier<PushState> loaded = repository.lockFreeAndLoad(load, tenant, messages);
         repository.run(load);
         PushState state = loaded.get();
-        Map<NewMessage, Result> results = store(tenant, calls.stream().map(PushCall::fitting).filter(state::holds).toList(), state,
-            repository::run);
+        Map<NewMessage, Result> results = store(tenant, calls.stream().map(PushCall::fitting).filter(state::holds).toList(), state);
         return calls.stream()
             .map(call -> Optional.of(call).filter(held -> state.holds(held.fitting())).map(held -> responses(held, results))).toList();
     }
@@ -98,7 +87,7 @@ public class PushService {
         return call.responses(results);
     }
 
-    private Map<NewMessage, Result> store(UUID tenant, List<List<NewMessage>> calls, PushState state, Consumer<Pipeline> writer) {
+    private Map<NewMessage, Result> store(UUID tenant, List<List<NewMessage>> calls, PushState state) {
         Predicate<NewMessage> waits = message -> state.partitions().get(message.target()).isBuffered();
         PushDecision decision = PushDecision.ofCalls(
             calls.stream().map(call -> call.stream().filter(waits.negate()).toList()).toList(), state);
@@ -106,7 +95,7 @@ public class PushService {
         repository.write(write, tenant, decision);
         Map<NewMessage, Result> results = buffer(write, tenant, calls.stream().flatMap(List::stream).filter(waits).toList(),
             state.encryptingQueues());
-        writer.accept(write);
+        repository.run(write);
         notifier.notifyAfterCommit(tenant, decision);
         decision.results().forEach(result -> results.put(result.message(), result));
         return results;

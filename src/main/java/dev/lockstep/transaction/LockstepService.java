@@ -1,14 +1,11 @@
 package dev.lockstep.transaction;
 
-import dev.lockstep.kv.KvLimits;
 import dev.lockstep.platform.cell.Cell;
-import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Planner;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.CallMemory;
-import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.step.Lockstep;
 import dev.lockstep.step.Step;
@@ -36,9 +33,7 @@ public class LockstepService implements Lockstep {
     @Inject
     private Planner planner;
     @Inject
-    private Settings settings;
-    @Inject
-    private Switches switches;
+    private StepRules rules;
     @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
     private TransactionSynchronizationRegistry transaction;
 
@@ -60,8 +55,8 @@ public class LockstepService implements Lockstep {
     }
 
     private StepResult apply(Caller caller, Step step) {
-        StepParser.check(step, KvLimits.ofStep(settings));
-        StepParser.requireNotPaused(step, switches);
+        rules.requireValid(step);
+        rules.requireNotPaused(step);
         return apply(StepCall.of(caller, step, null));
     }
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.message.PartitionName;
+import dev.lockstep.step.Ack;
 import dev.lockstep.step.KeyOperation.Write;
 import dev.lockstep.step.Timer;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +36,8 @@ public record RecordedPart(String type, String operation, String queue, String p
     /** The parts of a step. @param transactionIds one for each message; null for one that never got any */
     static List<RecordedPart> of(StepCall call, List<String> transactionIds, List<Write> keys) {
         List<RecordedPart> parts = new ArrayList<>();
-        call.acks().forEach(ack -> parts.add(new RecordedPart("ack", ack.status().name().toLowerCase(Locale.ROOT), null, null,
+        List<Ack> acks = call.held() == null ? call.acks() : List.of(call.held().ack());
+        acks.forEach(ack -> parts.add(new RecordedPart("ack", ack.status().name().toLowerCase(Locale.ROOT), null, null,
             Long.toString(ack.partitionId()), ack.transactionId(), ack.consumerGroup(), null, null, null, null)));
         for (int i = 0; i < call.messages().size(); i++) {
             NewMessage message = call.messages().get(i);

@@ -1,6 +1,7 @@
 package dev.lockstep.transaction;
 
 import dev.lockstep.delivery.CursorKey;
+import dev.lockstep.delivery.HeldMessage;
 import dev.lockstep.delivery.StepPop;
 import dev.lockstep.kv.KvKey;
 import dev.lockstep.message.NewMessage;
@@ -26,9 +27,10 @@ import java.util.stream.Stream;
  * @param messages the pushed messages
  * @param pop claims what comes next; null if the step has no pop
  * @param key null if the step has none
+ * @param handler null unless the step is that of a handler
  */
-public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage> messages, StepPop pop, IdempotencyKey key)
-    implements KeyedCall<Outcome> {
+public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage> messages, StepPop pop, IdempotencyKey key,
+                       HandlerPart handler) implements KeyedCall<Outcome> {
     /** A batch does not make a larger step cheaper. */
     static final int MAX_BATCHED_PARTS = 40;
     static final int MAX_BATCHED_CHARACTERS = 65_536;
@@ -39,15 +41,30 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
     /** @param trace the trace that the pushed messages continue, or null */
     public static StepCall of(Caller caller, Step step, TraceContext trace) {
         List<NewMessage> messages = parts(step, Push.class).map(push -> NewMessage.of(push, caller.producerSub(), trace)).toList();
-        return new StepCall(caller, step, acks(step), messages, null, null);
+        return new StepCall(caller, step, acks(step), messages, null, null, null);
     }
 
     StepCall with(StepPop next) {
-        return new StepCall(caller, step, acks, messages, next, key);
+        return new StepCall(caller, step, acks, messages, next, key, handler);
     }
 
     StepCall with(IdempotencyKey newKey) {
-        return new StepCall(caller, step, acks, messages, pop, newKey);
+        return new StepCall(caller, step, acks, messages, pop, newKey, handler);
+    }
+
+    public StepCall with(HandlerPart part) {
+        return new StepCall(caller, step, acks, messages, pop, key, part);
+    }
+
+    /** The completed message that the transaction holds; null without one. */
+    HeldMessage held() {
+        return handler == null ? null : handler.held();
+    }
+
+    /** Whether anything may have to be written once the step is decided. */
+    boolean mayWrite() {
+        return !step.operations().isEmpty() || !step.timers().isEmpty() || !step.positions().isEmpty()
+            || step.keys().stream().anyMatch(KeyOperation.Write.class::isInstance);
     }
 
     /** Gives acks without a lease the one that the step names, if it names only one (contract section A.3). */

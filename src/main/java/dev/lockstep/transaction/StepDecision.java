@@ -12,6 +12,7 @@ import dev.lockstep.message.PartitionName;
 import dev.lockstep.message.PushDecision;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.wake.PartitionsReady;
+import dev.lockstep.step.KeyOperation;
 import dev.lockstep.step.Position;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.step.StepResult;
@@ -53,12 +54,15 @@ record StepDecision(StepCall call, CursorChanges cursors, AckDecision acks, KvDe
         CursorChanges cursors = cursors(call, state);
         AckDecision acks = null;
         if (!call.acks().isEmpty()) {
-            acks = AckDecision.of(call.tenant(), call.acks(), state.cursors(), cursors);
+            acks = AckDecision.of(call.tenant(), call.acks(), state.cursors(), cursors)
+                .withDetail(call.handler() == null ? null : call.handler().detail());
             requireAccepted(acks);
         }
         if (!call.messages().isEmpty()) {
             requireSize(maxBytes, call.messages());
-            requireNoDuplicate(PushDecision.of(call.messages(), state.pushes()));
+            if (call.handler() == null) {
+                requireNoDuplicate(PushDecision.of(call.messages(), state.pushes()));
+            }
         }
         move(call.step().positions(), state.targets(), cursors);
         return new StepDecision(call, cursors, acks, call.step().keys().isEmpty() ? null : decideKeys(call, state));
@@ -180,8 +184,14 @@ record StepDecision(StepCall call, CursorChanges cursors, AckDecision acks, KvDe
 
     /** The applied step for the history. @param transactionIds those of all messages of the batch; those of this step are next */
     List<RecordedPart> recorded(Iterator<String> transactionIds) {
-        return RecordedPart.of(call, Stream.generate(transactionIds::next).limit(call.messages().size()).toList(),
-            keys == null ? List.of() : keys.applied());
+        List<String> own = Stream.generate(transactionIds::next).limit(call.messages().size()).toList();
+        if (call.handler() != null && call.held() == null && call.acks().isEmpty()) {
+            // recorded when the handler's message is settled
+            return List.of();
+        }
+        List<KeyOperation.Write> written = new ArrayList<>(call.handler() == null ? List.of() : call.handler().earlier());
+        written.addAll(keys == null ? List.of() : keys.applied());
+        return RecordedPart.of(call, own, written);
     }
 
     private static Pushed pushed(PushDecision.Result push) {

@@ -92,13 +92,6 @@ public class StepHistoryRepository extends PipelineRepository {
                 parts -> RecordedPart.links(parts).mapToObj(Long::toString).collect(Collectors.joining(",", "{", "}"))));
     }
 
-    /** Records a step that was applied without {@link StepService}. @param transactionIds one for each push */
-    public void add(Caller caller, Step step, List<String> transactionIds) {
-        Pipeline pipeline = new Pipeline();
-        add(pipeline, caller, List.of(RecordedPart.of(StepCall.of(caller, step, null), transactionIds, writes(step))));
-        run(pipeline);
-    }
-
     /** Records a refused step, with the parts that it would have had. */
     void addRefused(StepCall call, StepRefusedException why) {
         List<String> transactionIds = call.messages().stream().map(NewMessage::transactionId).toList();

@@ -37,8 +37,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Locks everything that steps touch, and loads the state to decide on, in one round trip. The lock order is keys, timers, cursors, partitions:
- * the rows that most calls need come last, so they are locked for the shortest time.
+ * Locks everything that steps touch, and loads the state to decide on, in one round trip. The lock order is cursors, keys, timers, partitions:
+ * a handler has its cursor before it does anything, and the rows that most calls need are locked for the shortest time.
  */
 @ApplicationScoped
 public class StepRepository extends PipelineRepository {
@@ -114,13 +114,16 @@ public class StepRepository extends PipelineRepository {
         }
     }
 
-    State lockAndLoad(StepCall call) {
+    /** Runs the pipeline with the statements of the step behind those that it has. */
+    State lockAndLoad(Pipeline pipeline, StepCall call) {
         UUID tenant = call.tenant();
         List<Position> positions = call.step().positions();
-        Pipeline pipeline = new Pipeline();
+        if (call.mayWrite()) {
+            pipeline.expectAnother();
+        }
+        Supplier<AckState> held = lockCursors(pipeline, tenant, call.acks(), positions);
         Supplier<KvState> keys = keys(pipeline, tenant, call.step().keys());
         Supplier<Set<String>> encryptingQueues = timers(pipeline, tenant, call.step().timers());
-        Supplier<AckState> held = lockCursors(pipeline, tenant, call.acks(), positions);
         Rows<Target> targets = positions.isEmpty() ? Rows.none() : resolve(pipeline, tenant, positions);
         Supplier<PushState> partitions = call.messages().isEmpty() ? null : messages.lockAndLoad(pipeline, tenant, call.messages());
         run(pipeline);

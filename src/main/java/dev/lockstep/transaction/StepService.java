@@ -5,7 +5,9 @@ import dev.lockstep.delivery.AckDecision;
 import dev.lockstep.delivery.AckNotifier;
 import dev.lockstep.delivery.CursorRepository;
 import dev.lockstep.delivery.Delivery;
+import dev.lockstep.delivery.HeldMessages;
 import dev.lockstep.delivery.PopService;
+import dev.lockstep.delivery.StepPop;
 import dev.lockstep.kv.KvDecision;
 import dev.lockstep.kv.KvKey;
 import dev.lockstep.kv.KvRepository;
@@ -15,11 +17,12 @@ import dev.lockstep.message.PushNotifier;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.step.StepRefusedException;
-import dev.lockstep.step.StepResult.TimerSet;
 import dev.lockstep.step.StepResult;
+import dev.lockstep.step.StepResult.TimerSet;
 import dev.lockstep.step.Timer;
 import dev.lockstep.timer.TimerRepository;
 import dev.lockstep.transaction.StepRepository.State;
@@ -33,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -53,6 +57,8 @@ public class StepService {
     private MessageRepository messages;
     @Inject
     private PopService pops;
+    @Inject
+    private HeldMessages held;
     @Inject
     private KvRepository kv;
     @Inject
@@ -75,8 +81,13 @@ public class StepService {
      * @param result null if the step is refused
      * @param next what the pop of the step claimed; null if the step has none, or is refused
      * @param refused null if the step is applied
+     * @param retried whether a message has failed and is delivered again
      */
-    public record Outcome(UUID id, StepResult result, Delivery next, StepRefusedException refused) {
+    public record Outcome(UUID id, StepResult result, Delivery next, StepRefusedException refused, boolean retried) {
+        Outcome(UUID id, StepResult result, Delivery next, StepRefusedException refused) {
+            this(id, result, next, refused, false);
+        }
+
         Outcome orThrow() {
             if (refused != null) {
                 throw refused;
@@ -96,7 +107,16 @@ public class StepService {
 
     /** The same, also for steps with a pop. */
     public Outcome applyWithPop(StepCall call) {
-        State state = steps.lockAndLoad(call);
+        Pipeline load = new Pipeline();
+        BooleanSupplier wasHeld = call.held() == null ? () -> true : held.complete(load, call.held());
+        if (call.handler() != null && call.handler().archived() != null) {
+            held.archive(load, call.handler().archived());
+        }
+        State state = steps.lockAndLoad(load, call);
+        if (!wasHeld.getAsBoolean()) {
+            throw new StepRefusedException(ErrorCode.REJECTED_ACK.wireName(),
+                "the handler ended its transaction, or settled its message, by itself");
+        }
         StepDecision decision = StepDecision.of(call, state, settings.number(Setting.ENTRY_MAX_BYTES));
         return write(new Pipeline(), List.of(decision), state, false).get(0);
     }
@@ -164,8 +184,8 @@ public class StepService {
             Iterator<String> transactionIds = results.stream().map(PushDecision.Result::transactionId).iterator();
             history.add(pipeline, caller, decisions.stream().map(decision -> decision.recorded(transactionIds)).toList());
         }
-        Supplier<List<Delivery>> claims = pops.claimForSteps(pipeline, caller,
-            calls.stream().map(StepCall::pop).filter(Objects::nonNull).toList(), together);
+        List<StepPop> wanted = calls.stream().map(StepCall::pop).filter(Objects::nonNull).toList();
+        Supplier<List<Delivery>> claims = wanted.isEmpty() ? List::of : pops.claimForSteps(pipeline, caller, wanted, together);
         steps.run(pipeline);
         notifyAfterCommit(decisions, state);
         Iterator<PushDecision.Result> pushed = results.iterator();
@@ -173,7 +193,8 @@ public class StepService {
         Iterator<TimerSet> timer = timersSet.get().iterator();
         Map<KvKey, Long> version = versions.get();
         return decisions.stream().map(decision -> new Outcome(UuidCreator.getTimeOrderedEpochPlus1(),
-            decision.result(pushed, version, timer), decision.call().pop() == null ? null : next.next(), null)).toList();
+            decision.result(pushed, version, timer), decision.call().pop() == null ? null : next.next(), null,
+            decision.acks() != null && decision.acks().hasRetries())).toList();
     }
 
     /** Adds the messages of the steps, and returns one result for each. */

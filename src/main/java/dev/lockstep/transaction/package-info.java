@@ -11,7 +11,7 @@
  * <li>A step joins the caller's JTA transaction if there is one. Consumers are notified after that has committed.
  * </ul>
  *
- * <p>Locks, in one pipeline: keys, timers, cursors (those of acks and positions together), partitions. Missing queues and partitions are
+ * <p>Locks, in one pipeline: cursors (those of acks and positions together), keys, timers, partitions. Missing queues and partitions are
  * created just before the partitions are locked.
  *
  * <p>Other features apply steps through {@link dev.lockstep.transaction.StepService}.

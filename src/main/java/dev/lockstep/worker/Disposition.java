@@ -1,12 +1,19 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.delivery.HeldMessages;
+import dev.lockstep.delivery.HeldMessage;
 import dev.lockstep.platform.database.DatabaseFailure;
+import dev.lockstep.step.Ack;
+import dev.lockstep.step.KeyOperation;
+import dev.lockstep.step.Step;
+import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.worker.spi.FailureClassifier;
 import dev.lockstep.worker.spi.HandlerResult;
 import jakarta.transaction.RollbackException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What happens to a message after its handler has returned or thrown.
@@ -22,7 +29,8 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
     /** Of each cause: enough to reach the handler's own code behind that of a library. */
     private static final int MAX_FRAMES = 10;
 
-    enum Action { COMPLETE, ARCHIVE, RETRY, DEAD_LETTER, ABANDON }
+    /** {@code SKIP} undoes the work and completes the message. */
+    enum Action { COMPLETE, ARCHIVE, SKIP, RETRY, DEAD_LETTER, ABANDON }
 
     /** Undoes everything, without counting the attempt. */
     static Disposition abandoned(String reason) {
@@ -72,6 +80,9 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
         if (stopRequested) {
             return abandoned("stopped: " + text(thrown));
         }
+        if (isPause(thrown)) {
+            return abandoned(text(thrown));
+        }
         return retry.isRetryable(thrown, classifier) ? failed(text(thrown), thrown, retry, attempt) : deadLetter(text(thrown), thrown);
     }
 
@@ -93,9 +104,39 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
         return action == Action.COMPLETE || action == Action.ARCHIVE;
     }
 
-    /** What is recorded of a failure. */
-    HeldMessages.Reason cause() {
-        return new HeldMessages.Reason(reason, failure == null ? null : frames(failure));
+    /** For a refusal of the handler's own step that is no failure of the handler; otherwise empty. */
+    static Optional<Disposition> ofRefusal(StepRefusedException refused, Step step) {
+        if (refused.precondition() == null) {
+            return isPause(refused) ? Optional.of(abandoned(text(refused))) : Optional.empty();
+        }
+        if (step.keys().get(refused.precondition().index()) instanceof KeyOperation.PutIfAbsent) {
+            return Optional.of(new Disposition(Action.SKIP, 0, "the step was applied before", false, null));
+        }
+        return switch (refused.precondition().result().reason()) {
+            case EXISTS, ABSENT, VERSION -> Optional.of(new Disposition(Action.ABANDON, 0, text(refused), false, refused));
+            case LIMIT, TYPE -> Optional.empty();
+        };
+    }
+
+    /** Whether a step was refused because an operator has paused keys or timers. */
+    static boolean isPause(Throwable thrown) {
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES)
+            .anyMatch(cause -> cause instanceof StepRefusedException refused && refused.reason() == StepRefusedException.Reason.PAUSED);
+    }
+
+    /** The ack that settles the message so. */
+    Ack ack(HeldMessage held) {
+        return switch (action) {
+            case COMPLETE, ARCHIVE, SKIP -> held.ack();
+            case DEAD_LETTER -> held.ack().deadLetter(reason);
+            case RETRY -> held.ack().failed(reason).delay(Duration.ofMillis(delayMillis));
+            case ABANDON -> throw new IllegalStateException("an abandoned message is released, not settled");
+        };
+    }
+
+    /** What is recorded of a failure besides its reason; null without an exception. */
+    String detail() {
+        return failure == null ? null : frames(failure);
     }
 
     /** The first frames of an exception and of its causes. */

@@ -5,22 +5,12 @@ import dev.lockstep.delivery.PoppedMessage;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.trace.TraceContext;
-import dev.lockstep.step.Expiry;
-import dev.lockstep.step.Json;
-import dev.lockstep.step.KeyOperation;
-import dev.lockstep.step.KeyResult;
-import dev.lockstep.step.Push;
-import dev.lockstep.step.Timer;
+import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.worker.spi.DeployedHandler;
-import dev.lockstep.worker.spi.HandlerContext;
 import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.WorkerEvent;
 import dev.lockstep.worker.spi.WorkerEvent.Kind;
-import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
@@ -73,6 +63,10 @@ final class HandlerCall {
         return held;
     }
 
+    Caller caller() {
+        return caller;
+    }
+
     HandlerOutput output() {
         return output;
     }
@@ -94,13 +88,14 @@ final class HandlerCall {
     private Disposition call() {
         fire(Kind.STARTED, null, null);
         services.metrics().begin();
-        Context context = new Context();
+        CallContext context = new CallContext(message, attempt(), signals, output, caller, services.steps(), services.sql());
         try {
-            return Disposition.of(handler.handler().onMessage(message, context), plan.retry(), attempt());
+            Disposition returned = Disposition.of(handler.handler().onMessage(message, context), plan.retry(), attempt());
+            return returned.keepsWork() ? context.refusal().orElse(returned) : returned;
         } catch (Throwable thrown) {
-            return dispositionOf(thrown);
+            return context.refusal().orElseGet(() -> dispositionOf(thrown));
         } finally {
-            context.closed = true;
+            context.close();
             services.metrics().end();
             Thread.interrupted();
         }
@@ -109,6 +104,12 @@ final class HandlerCall {
     /** For a handler whose work cannot be committed, whatever it returned. */
     Disposition failed(String why, Throwable failure) {
         return Disposition.failed(why, failure, plan.retry(), attempt());
+    }
+
+    /** For a handler whose step was not applied. */
+    Disposition dispositionOfStep(RuntimeException thrown) {
+        return thrown instanceof StepRefusedException refused
+            ? Disposition.ofRefusal(refused, output.step()).orElseGet(() -> dispositionOf(thrown)) : dispositionOf(thrown);
     }
 
     Disposition dispositionOf(Throwable thrown) {
@@ -161,113 +162,6 @@ final class HandlerCall {
         if (LINES.incrementAndGet() <= MAX_LINES_PER_SECOND) {
             LOG.log(level, "Handler %s, queue %s, partition %s, message %s, attempt %d: %s".formatted(plan.name(), message.queue(),
                 message.partition(), message.transactionId(), attempt(), what), failure);
-        }
-    }
-
-    private final class Context implements HandlerContext {
-        private volatile boolean closed;
-
-        @Override
-        public Message message() {
-            requireOpen();
-            return message;
-        }
-
-        @Override
-        public int attempt() {
-            requireOpen();
-            return HandlerCall.this.attempt();
-        }
-
-        @Override
-        public boolean isStopRequested() {
-            requireOpen();
-            return signals.stopRequested().getAsBoolean() || signals.leaseLost().getAsBoolean();
-        }
-
-        @Override
-        public boolean isLeaseLost() {
-            requireOpen();
-            return signals.leaseLost().getAsBoolean();
-        }
-
-        @Override
-        public void push(Push push) {
-            requireOwnTransaction();
-            output.add(push);
-        }
-
-        @Override
-        public void timer(Timer timer) {
-            requireOwnTransaction();
-            output.add(timer);
-        }
-
-        @Override
-        public Optional<Json> get(String namespace, String key) {
-            KeyResult.Read read = (KeyResult.Read) apply(KeyOperation.get(namespace, key));
-            return read.found().stream().findFirst().map(KeyResult.Entry::value);
-        }
-
-        @Override
-        public void put(String namespace, String key, Object value) {
-            apply(KeyOperation.put(namespace, key, value, Expiry.NEVER));
-        }
-
-        @Override
-        public long increment(String namespace, String key, long delta) {
-            KeyResult.Written sum = (KeyResult.Written) apply(KeyOperation.increment(namespace, key, delta, Expiry.NEVER));
-            if (!sum.applied()) {
-                throw new IllegalStateException("the key " + key + " cannot be incremented: it holds " + sum.value());
-            }
-            return new BigDecimal(sum.value().text()).longValueExact();
-        }
-
-        @Override
-        public void delete(String namespace, String key) {
-            apply(KeyOperation.delete(namespace, key));
-        }
-
-        private KeyResult apply(KeyOperation operation) {
-            requireTransaction();
-            KeyResult result = services.keys().apply(caller, List.of(operation)).get(0);
-            if (operation instanceof KeyOperation.Write write) {
-                output.note(write);
-            }
-            return result;
-        }
-
-        @Override
-        public int execute(String sql, Object... parameters) {
-            requireTransaction();
-            return services.sql().execute(sql, parameters);
-        }
-
-        @Override
-        public List<Map<String, Object>> query(String sql, Object... parameters) {
-            requireTransaction();
-            return services.sql().query(sql, parameters);
-        }
-
-        private void requireTransaction() {
-            if (signals.hasTransaction() == null) {
-                throw new IllegalStateException("a handler in regular mode has no transaction; it can only push and set timers");
-            }
-            requireOwnTransaction();
-        }
-
-        /** On another thread, or in a second transaction, the work would be committed although the handler fails. */
-        private void requireOwnTransaction() {
-            requireOpen();
-            if (signals.hasTransaction() != null && !signals.hasTransaction().getAsBoolean()) {
-                throw new IllegalStateException("the context was called without the handler's transaction: on another thread, or in a second one");
-            }
-        }
-
-        private void requireOpen() {
-            if (closed) {
-                throw new IllegalStateException("the handler has returned, so its context is closed");
-            }
         }
     }
 }

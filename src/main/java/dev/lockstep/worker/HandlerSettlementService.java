@@ -1,96 +1,62 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.delivery.HeldMessage;
-import dev.lockstep.delivery.HeldMessages.Outcome;
-import dev.lockstep.delivery.HeldMessages;
-import dev.lockstep.message.PushResource.ItemResponse;
-import dev.lockstep.message.PushService;
 import dev.lockstep.platform.security.Caller;
-import dev.lockstep.platform.trace.TraceContext;
 import dev.lockstep.step.Ack;
-import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
-import dev.lockstep.timer.TimerService;
-import dev.lockstep.transaction.StepHistoryRepository;
-import jakarta.ejb.ApplicationException;
-import jakarta.ejb.Stateless;
-import jakarta.ejb.TransactionAttribute;
-import jakarta.ejb.TransactionAttributeType;
+import dev.lockstep.step.StepResult;
+import dev.lockstep.transaction.HandlerPart;
+import dev.lockstep.transaction.StepCall;
+import dev.lockstep.transaction.StepRules;
+import dev.lockstep.transaction.StepService;
+import dev.lockstep.worker.spi.WorkerEvent.Kind;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 
-/** Settles the messages of handlers in regular mode, and stores the output of handlers in both modes. */
-@Stateless
-@TransactionAttribute(TransactionAttributeType.MANDATORY)
+/** Gives what handlers of both modes do to {@link StepService}, which joins the current transaction or opens one. */
+@ApplicationScoped
 public class HandlerSettlementService {
     @Inject
-    private HeldMessages messages;
+    private StepService steps;
     @Inject
-    private TimerService timers;
-    @Inject
-    private PushService pushes;
-    @Inject
-    private StepHistoryRepository history;
+    private StepRules rules;
 
-    /** The lease was lost before the settlement, which is rolled back. */
-    @ApplicationException(rollback = true)
-    public static class LeaseLostException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        LeaseLostException() {
-            super("the lease is lost", null, false, false);
-        }
+    void requireValid(Step step) {
+        rules.requireValid(step);
     }
 
-    /** Settles a message of regular mode in a transaction of its own, and stores the output if the handler completed it. */
-    @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
-    public Outcome settle(Caller caller, HeldMessage held, HandlerOutput output, Disposition disposition) {
-        if (disposition.keepsWork()) {
-            storeTimers(caller, output);
-        }
-        Ack.Status status = switch (disposition.action()) {
-            case COMPLETE, ARCHIVE -> Ack.Status.COMPLETED;
-            case DEAD_LETTER -> Ack.Status.DEAD_LETTER;
-            case RETRY -> Ack.Status.FAILED;
-            case ABANDON -> throw new IllegalArgumentException("an abandoned message is released, not settled");
-        };
-        Outcome outcome = messages.settle(caller, held, status, disposition.cause(), disposition.delayMillis(),
-            disposition.action() == Disposition.Action.ARCHIVE);
-        if (outcome == Outcome.LOST) {
-            throw new LeaseLostException();
-        }
-        if (disposition.keepsWork()) {
-            storePushes(caller, held, output, pushes::push);
-        }
-        return outcome;
+    /** Applies a step of keys while the handler runs. */
+    StepResult applyNow(Caller caller, Step step) {
+        rules.requireValid(step);
+        rules.requireNotPaused(step);
+        return steps.apply(StepCall.of(caller, step, null).with(HandlerPart.NOTHING));
     }
 
-    /** Stores the timers. In the lock order they come before cursors and partitions. */
-    public void storeTimers(Caller caller, HandlerOutput output) {
-        if (!output.timers().isEmpty()) {
-            timers.apply(caller, output.timers());
-        }
+    /** Completes the message that the current transaction holds, with the handler's step. */
+    void complete(HandlerCall call, Disposition disposition) {
+        apply(call, disposition, call.output().step(), call.held());
     }
 
-    /** Stores the messages with the next pipeline of the transaction, which has to follow. */
-    public void storePushesWithNext(Caller caller, HeldMessage held, HandlerOutput output) {
-        storePushes(caller, held, output, pushes::pushWithNext);
+    /**
+     * Settles a message under its lease, with the handler's step if it has completed. Returns what became of the message.
+     *
+     * @throws StepRefusedException {@code REJECTED_ACK} if the lease is lost
+     */
+    Kind settle(HandlerCall call, Disposition disposition) {
+        Ack ack = disposition.ack(call.held());
+        Step step = disposition.keepsWork() ? call.output().step() : new Step();
+        boolean retried = apply(call, disposition, step.ack(ack), null).retried();
+        if (ack.status() == Ack.Status.COMPLETED) {
+            return Kind.SUCCEEDED;
+        }
+        return retried ? Kind.RETRIED : Kind.DEAD_LETTERED;
     }
 
-    @FunctionalInterface
-    private interface Pusher {
-        List<ItemResponse> push(Caller caller, TraceContext trace, List<Push> pushes);
-    }
-
-    /** Also records the step if steps are recorded. A message whose transactionId is in its partition already is not stored again. */
-    private void storePushes(Caller caller, HeldMessage held, HandlerOutput output, Pusher pusher) {
-        List<ItemResponse> stored = output.pushes().isEmpty() ? List.of() : pusher.push(caller, output.trace(), output.pushes());
-        if (stored.stream().anyMatch(response -> response.error() != null)) {
-            throw new IllegalStateException("a message that the handler pushed is too large");
-        }
-        if (history.isOn()) {
-            Step step = output.step().ack(Ack.of(held.message().transactionId(), held.partitionId(), held.group(), null));
-            history.add(caller, step, stored.stream().map(ItemResponse::transactionId).toList());
-        }
+    private StepService.Outcome apply(HandlerCall call, Disposition disposition, Step step, HeldMessage held) {
+        rules.requireNotPaused(step);
+        HandlerPart part = new HandlerPart(held, disposition.action() == Disposition.Action.ARCHIVE ? call.held() : null,
+            disposition.keepsWork() ? call.output().writes() : List.of(), disposition.detail());
+        return steps.applyWithPop(StepCall.of(call.caller(), step, call.output().trace()).with(part));
     }
 }

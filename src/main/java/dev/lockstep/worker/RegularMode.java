@@ -1,13 +1,13 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.delivery.HeldMessage;
-import dev.lockstep.delivery.HeldMessages.Outcome;
 import dev.lockstep.delivery.LeaseService;
 import dev.lockstep.delivery.LeaseService.RunningLease;
 import dev.lockstep.delivery.WorkQueue.LeasedBatch;
+import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.worker.Disposition.Action;
-import dev.lockstep.worker.HandlerSettlementService.LeaseLostException;
 import dev.lockstep.worker.spi.WorkerEvent.Kind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -17,6 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Regular mode: the handler runs outside any transaction, under a lease that is renewed while it runs. The settlement is a transaction of its
@@ -57,6 +58,8 @@ public class RegularMode {
     private HandlerSettlementService settlements;
     @Inject
     private Transactions transactions;
+    @Inject
+    private UncountedFailures uncounted;
     private final Map<UUID, RenewedLease> running = new ConcurrentHashMap<>();
     private final AtomicBoolean renewing = new AtomicBoolean();
 
@@ -86,7 +89,10 @@ public class RegularMode {
     /** Returns whether the rest of the lease can be handled. */
     private boolean handle(Worker worker, LeasedBatch batch, HeldMessage held, RenewedLease lease) {
         HandlerCall call = worker.call(held, lease::isLost, null);
-        Disposition disposition = call.run();
+        return finish(worker, batch, lease, call, call.run());
+    }
+
+    private boolean finish(Worker worker, LeasedBatch batch, RenewedLease lease, HandlerCall call, Disposition disposition) {
         if (lease.isLost()) {
             call.reportAbandoned(disposition, "the lease is lost");
             return false;
@@ -97,42 +103,36 @@ public class RegularMode {
             return false;
         }
         try {
-            return settle(worker, call, disposition);
-        } catch (LeaseLostException lost) {
-            call.reportAbandoned(disposition, lost.getMessage());
+            Kind outcome = settle(worker, lease, call, disposition);
+            uncounted.forget(call);
+            call.report(disposition, outcome);
+            return outcome == Kind.SUCCEEDED;
         } catch (RuntimeException e) {
-            if (disposition.keepsWork()) {
-                return settleFailure(worker, batch, lease, call, call.dispositionOf(e));
+            boolean isLost = e instanceof StepRefusedException refused && refused.reason() == StepRefusedException.Reason.REJECTED_ACK;
+            if (disposition.keepsWork() && !isLost) {
+                return finish(worker, batch, lease, call, uncounted.judge(call, call.dispositionOfStep(e)));
             }
             // the message is delivered again when the lease ends
-            call.reportAbandoned(disposition, Disposition.text(e));
+            call.reportAbandoned(disposition, isLost ? "the lease is lost" : Disposition.text(e));
+            return false;
         }
-        return false;
     }
 
-    /** The output of the handler was refused, so its attempt has failed. */
-    private boolean settleFailure(Worker worker, LeasedBatch batch, RenewedLease lease, HandlerCall call, Disposition failure) {
-        try {
-            if (failure.action() != Action.ABANDON) {
-                return settle(worker, call, failure);
+    /** Waits for the end of a pause or an outage while it has the lease, because the handler's work would be done again otherwise. */
+    private Kind settle(Worker worker, RenewedLease lease, HandlerCall call, Disposition disposition) {
+        while (true) {
+            try {
+                return transactions.retry(() -> settlements.settle(call, disposition));
+            } catch (RuntimeException e) {
+                DatabaseFailure failure = DatabaseFailure.of(e);
+                boolean passes = Disposition.isPause(e) || failure == DatabaseFailure.POOL_EXHAUSTED
+                    || failure == DatabaseFailure.DISCONNECTED;
+                if (!passes || lease.isLost() || !worker.isWorking()) {
+                    throw e;
+                }
             }
-            release(batch, lease, TransactionalModeService.PAUSE.toMillis());
-            call.reportAbandoned(failure, failure.reason());
-        } catch (RuntimeException e) {
-            call.reportAbandoned(failure, Disposition.text(e));
+            LockSupport.parkNanos(TransactionalModeService.PAUSE.toNanos());
         }
-        return false;
-    }
-
-    private boolean settle(Worker worker, HandlerCall call, Disposition disposition) {
-        Outcome outcome =
-            transactions.retry(() -> settlements.settle(worker.queue().caller(), call.held(), call.output(), disposition));
-        call.report(disposition, switch (outcome) {
-            case COMPLETED -> Kind.SUCCEEDED;
-            case DEAD_LETTERED -> Kind.DEAD_LETTERED;
-            case REDELIVERED, LOST -> Kind.RETRIED;
-        });
-        return outcome == Outcome.COMPLETED;
     }
 
     /** Releases what is not settled yet. From now on the handler's result has no effect. */

@@ -3,7 +3,6 @@ package dev.lockstep.worker;
 import dev.lockstep.delivery.HeldMessage;
 import dev.lockstep.delivery.WorkQueue;
 import dev.lockstep.delivery.WorkQueue.LeasedBatch;
-import dev.lockstep.kv.KvService;
 import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.worker.spi.DeployedHandler;
 import java.time.Duration;
@@ -22,8 +21,8 @@ final class Worker {
      *
      * @param suspended whether the server is suspended, so that no message may be claimed
      */
-    record Services(TransactionalModeService transactional, RegularMode regular, KvService keys, HandlerSqlRepository sql, HandlerMetrics metrics,
-                    WorkerThreads threads, BooleanSupplier suspended) {
+    record Services(TransactionalModeService transactional, RegularMode regular, HandlerSettlementService steps, HandlerSqlRepository sql,
+                    HandlerMetrics metrics, WorkerThreads threads, BooleanSupplier suspended) {
     }
 
     private static final System.Logger LOG = System.getLogger(Worker.class.getName());

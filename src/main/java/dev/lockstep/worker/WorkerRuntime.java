@@ -1,7 +1,6 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.delivery.WorkQueue;
-import dev.lockstep.kv.KvService;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.configuration.Setting;
@@ -55,7 +54,7 @@ public class WorkerRuntime extends HandlerHost {
     @Inject
     private RegularMode regular;
     @Inject
-    private KvService keys;
+    private HandlerSettlementService steps;
     @Inject
     private HandlerSqlRepository sql;
     @Inject
@@ -97,7 +96,7 @@ public class WorkerRuntime extends HandlerHost {
     }
 
     private void deployInCell(HandlerDeployment deployment, List<DeployedHandler> handlers) {
-        Worker.Services services = new Worker.Services(transactional, regular, keys, sql, metrics, threads, Cell.bound(threads::isSuspended)::get);
+        Worker.Services services = new Worker.Services(transactional, regular, steps, sql, metrics, threads, Cell.bound(threads::isSuspended)::get);
         List<Worker> workers = handlers.stream().map(handler -> {
             HandlerPlan plan = HandlerPlan.of(handler.type(), handler.options());
             return new Worker(handler, plan,

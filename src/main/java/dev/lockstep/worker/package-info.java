@@ -1,14 +1,14 @@
 /**
  * Runs handlers inside the server. They are written against {@link dev.lockstep.worker.spi}; docs/workers.md describes what they can rely on.
  *
- * <p>Owns the table {@code worker_node}, by which nodes tell each other what their handlers do. The package {@code delivery} claims and
- * settles messages.
+ * <p>Owns the table {@code worker_node}, by which nodes tell each other what their handlers do. The package {@code delivery} claims
+ * messages, and the step service writes all that a handler does.
  *
  * <p>What always holds:
  * <ul>
  * <li>In transactional mode the claim, the handler's work and the settlement are one commit, or nothing. Only the worker can commit: a trigger
  * on {@code cursor} refuses a commit while the message is held.
- * <li>A message that is settled in another transaction than the one that claimed it is claimed again first, at the same attempt.
+ * <li>Work that is undone ends in a JTA rollback. Its message is reserved meanwhile, and then claimed again at the same attempt.
  * <li>On a queue with {@code maxDeliveries}, a message that may have crashed a server is leased in a transaction of its own before the
  * handler gets it, so that the next crash is counted.
  * <li>Whatever a handler throws, breaks or leaves open costs its own message at most an attempt.

@@ -3,10 +3,13 @@ package dev.lockstep.worker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.lockstep.step.Ack;
 import dev.lockstep.step.Push;
+import dev.lockstep.step.Step;
 import dev.lockstep.step.Timer;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class HandlerOutputTest {
@@ -20,6 +23,14 @@ class HandlerOutputTest {
             assertThrows(IllegalArgumentException.class, () -> output.add(invalid));
         }
         assertEquals(1, output.pushes().size());
+    }
+
+    @Test
+    void takesNothingOfAStepThatIsNotAHandlers() {
+        for (Step step : List.of(new Step().ack(Ack.of("t", 1, null, null)), new Step().producer("p"), new Step().tenant(UUID.randomUUID()))) {
+            assertThrows(IllegalArgumentException.class, () -> output.add(step.push("q", 1), any -> { }));
+        }
+        assertEquals(List.of(), output.pushes());
     }
 
     @Test

@@ -1,18 +1,24 @@
 package dev.lockstep.worker.spi;
 
 import dev.lockstep.step.Json;
+import dev.lockstep.step.KeyOperation;
+import dev.lockstep.step.KeyResult;
 import dev.lockstep.step.Push;
+import dev.lockstep.step.Step;
 import dev.lockstep.step.Timer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * What a handler can do while it handles one message. After the handler has returned, every method throws {@link IllegalStateException}.
  *
  * <p>In transactional mode everything belongs to the handler's transaction, so every method throws {@link IllegalStateException} on a
  * thread, or inside a second transaction, that does not have it. In regular mode messages and timers are stored in the transaction that
- * settles the message; keys and SQL need a transaction at once and throw {@link IllegalStateException}.
+ * settles the message, and so is what {@link #add} gets; the other methods for keys, and SQL, need a transaction at once and
+ * throw {@link IllegalStateException}.
  */
 public interface HandlerContext {
     /** The message with its ids, its partition and its payload as text. */
@@ -50,6 +56,27 @@ public interface HandlerContext {
      */
     void timer(Timer timer);
 
+    /**
+     * Adds the pushes, keys, timers and positions of a step to what is committed if the handler completes or archives its message. The
+     * added steps together have the limits of one step. See {@link #key} for a required operation that is not applied.
+     *
+     * @throws IllegalArgumentException if the step is invalid, or has an ack, a tenant or a producer
+     */
+    default void add(Step step) {
+        throw new IllegalStateException(getClass().getName() + " does not take steps");
+    }
+
+    /**
+     * Reads or writes keys at once, with any expiry and precondition. If a required operation is not applied, the handler's work is undone.
+     * A {@code putIfAbsent} is a marker: the work was done before, and the message is completed. After another version the handler is called
+     * again, and the attempt does not count. Anything else is a failure.
+     *
+     * @throws StepRefusedException if a required operation is not applied, or keys are paused; let it leave the handler
+     */
+    default KeyResult key(KeyOperation operation) {
+        throw new IllegalStateException(getClass().getName() + " does not take key operations");
+    }
+
     /** The value of a key; empty if the key does not exist. */
     Optional<Json> get(String namespace, String key);
 
@@ -79,4 +106,16 @@ public interface HandlerContext {
 
     /** Runs an SQL query with a parameter for each question mark. A row has its columns in the order of the query. */
     List<Map<String, Object>> query(String sql, Object... parameters);
+
+    /** @deprecated use {@link #push(Push)} */
+    @Deprecated
+    default void push(String queue, String partition, String transactionId, String json) {
+        push(new Push(queue, partition, transactionId, null, new Json(json)));
+    }
+
+    /** @deprecated use {@link #timer} */
+    @Deprecated
+    default void schedule(String queue, String partition, String timerKey, Duration delay, String json) {
+        timer(Timer.schedule(queue, timerKey, delay, UUID.randomUUID().toString(), new Json(json)).partition(partition));
+    }
 }

@@ -65,9 +65,6 @@ public enum DatabaseFailure {
             if (t instanceof ConcurrentChangeException) {
                 return CONTENTION;
             }
-            if (t instanceof OutcomeUnknownException) {
-                return OUTCOME_UNKNOWN;
-            }
             DatabaseFailure failure = t instanceof SQLException e ? ofState(e.getSQLState()) : NONE;
             if (NO_FREE_CONNECTION.stream().anyMatch(String.valueOf(t.getMessage())::contains)) {
                 return POOL_EXHAUSTED;

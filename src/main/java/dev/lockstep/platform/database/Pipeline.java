@@ -27,6 +27,7 @@ public final class Pipeline {
     private final StringBuilder sql = new StringBuilder();
     private final List<Object> parameters = new ArrayList<>();
     private final List<Result<?>> results = new ArrayList<>();
+    private boolean isFollowed;
 
     private record Result<T>(Rows<T> rows, RowReader<T> reader) {
         void take(PreparedStatement statement) throws SQLException {
@@ -58,11 +59,16 @@ public final class Pipeline {
         return new Pipeline(Planner.Mode.SEARCHES);
     }
 
-    /** Creates a pipeline for a statement without a plan, such as {@code rollback to savepoint}. */
+    /** Creates a pipeline for a statement without a plan, such as {@code reset all}. */
     public static Pipeline ofCommand(String command) {
         Pipeline pipeline = new Pipeline(Planner.Mode.COMMANDS);
         pipeline.update(command);
         return pipeline;
+    }
+
+    /** Promises that another pipeline with kept plans runs before any SQL of an application, or that the transaction rolls back. */
+    public void expectAnother() {
+        isFollowed = true;
     }
 
     /** Limits the wait for each lock to 50 ms, from here to the end of the transaction. */
@@ -110,7 +116,7 @@ public final class Pipeline {
     }
 
     void runOn(Connection connection, Schema schema, Planner planner) {
-        Planner.Frame frame = planner.frame(planning);
+        Planner.Frame frame = planner.frame(planning, isFollowed);
         SingleRow form = planning == Planner.Mode.KEPT_PLANS && SingleRow.fits(parameters) ? SingleRow.of(sql.toString(), parameters)
             : new SingleRow(sql.toString(), new BitSet());
         try (PreparedStatement statement = connection.prepareStatement(frame.before() + schema.sql(form.sql()) + frame.after())) {

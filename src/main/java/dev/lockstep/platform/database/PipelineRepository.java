@@ -24,6 +24,10 @@ public abstract class PipelineRepository {
      * @throws DatabaseException if a statement fails; the transaction must then roll back
      */
     public void run(Pipeline pipeline) {
+        if (pipeline.isEmpty() && planner.isBorrowed()) {
+            // the settings are restored behind it
+            pipeline.query("select 1", row -> null);
+        }
         if (!pipeline.isEmpty()) {
             if (transaction.getResource(Pipeline.class) instanceof Pipeline first) {
                 transaction.putResource(Pipeline.class, null);
@@ -33,32 +37,10 @@ public abstract class PipelineRepository {
         }
     }
 
-    /**
-     * Sends the last statements of a transaction, and commits it in the same round trip. The container's own commit then finds nothing to do,
-     * and needs no round trip. Nothing may follow in the transaction.
-     *
-     * @throws DatabaseException if a statement fails; nothing is committed
-     * @throws OutcomeUnknownException if the connection is lost
-     */
-    protected void runAndCommit(Pipeline pipeline) {
-        entities.flush();
-        pipeline.update("commit");
-        try {
-            run(pipeline);
-        } catch (DatabaseException e) {
-            throw DatabaseFailure.of(e) == DatabaseFailure.DISCONNECTED ? new OutcomeUnknownException(e) : e;
-        }
-    }
-
     /** Sends the statements in front of the next pipeline of the transaction, whichever repository runs it. So they need no round trip. */
     public void runWithNext(Pipeline pipeline) {
         if (!pipeline.isEmpty()) {
             transaction.putResource(Pipeline.class, pipeline);
         }
-    }
-
-    /** Forgets such statements, because the transaction goes back to a savepoint. */
-    protected void dropNext() {
-        transaction.putResource(Pipeline.class, null);
     }
 }

@@ -1,8 +1,8 @@
 package dev.lockstep.platform.database;
 
-import jakarta.annotation.Resource;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
+import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.TransactionSynchronizationRegistry;
@@ -47,6 +47,8 @@ public class Planner {
         from string_to_array(current_setting('planner.before'), ' ') s""";
 
     private static final Object SHARED = "shared";
+    /** A shared transaction has the settings for kept plans, because another such pipeline follows. */
+    private static final Object BORROWED = "borrowed";
 
     @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
     private TransactionSynchronizationRegistry transaction;
@@ -67,9 +69,9 @@ public class Planner {
         transaction.putResource(Planner.class, SHARED);
     }
 
-    /** Says that only Lockstep's statements follow, until {@link #share}. What was set before has been restored or rolled back. */
-    public void endSharing() {
-        transaction.putResource(Planner.class, null);
+    /** Whether the next pipeline has to restore the settings. */
+    boolean isBorrowed() {
+        return transaction.getResource(Planner.class) == BORROWED;
     }
 
     /** Adds the statement that restores the settings before the end of a pipeline, after which the transaction is shared. */
@@ -80,13 +82,14 @@ public class Planner {
     }
 
     /** Returns what the next pipeline needs, and notes that it runs. */
-    Frame frame(Mode mode) {
+    Frame frame(Mode mode, boolean isFollowed) {
         Object current = transaction.getResource(Planner.class);
         if (mode == Mode.COMMANDS || mode == current || !makesSettings) {
             return new Frame("", "");
         }
-        if (current == SHARED) {
-            return new Frame(mode.settings, ";\n" + RESTORE);
+        if (current == SHARED || current == BORROWED) {
+            transaction.putResource(Planner.class, isFollowed ? BORROWED : SHARED);
+            return new Frame(current == SHARED ? mode.settings : "", isFollowed ? "" : ";\n" + RESTORE);
         }
         transaction.putResource(Planner.class, mode);
         return new Frame(mode.settings, "");

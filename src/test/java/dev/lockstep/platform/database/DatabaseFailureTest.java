@@ -117,7 +117,6 @@ class DatabaseFailureTest {
     @Test
     void leavesTheOutcomeUnknownWithoutAResponseToTheCommit() {
         assertEquals(DatabaseFailure.OUTCOME_UNKNOWN, DatabaseFailure.of(new EJBException(new RollbackException("ARJUNA016053"))));
-        assertEquals(DatabaseFailure.OUTCOME_UNKNOWN, DatabaseFailure.of(new OutcomeUnknownException(new DatabaseException(sql("08006")))));
         RollbackException commit = causedBy(new RollbackException("commit"), new SQLException("An I/O error occurred", (String) null, new SocketException()));
         assertEquals(DatabaseFailure.OUTCOME_UNKNOWN, DatabaseFailure.of(new EJBException(commit)));
     }

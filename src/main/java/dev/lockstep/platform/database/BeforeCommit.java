@@ -1,0 +1,32 @@
+package dev.lockstep.platform.database;
+
+import dev.lockstep.platform.cell.Cell;
+import jakarta.annotation.Resource;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import org.jspecify.annotations.NullMarked;
+
+/** Postpones work until the current transaction is about to commit. */
+@NullMarked
+@ApplicationScoped
+public class BeforeCommit {
+    @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
+    private TransactionSynchronizationRegistry transaction;
+
+    /** Runs the action just before the commit, after everything that is registered already. Its failure rolls back. */
+    public void run(Runnable action) {
+        Runnable bound = Cell.bind(action);
+        transaction.registerInterposedSynchronization(new Synchronization() {
+            @Override
+            public void beforeCompletion() {
+                bound.run();
+            }
+
+            @Override
+            public void afterCompletion(int status) {
+                // whoever commits learns the result
+            }
+        });
+    }
+}

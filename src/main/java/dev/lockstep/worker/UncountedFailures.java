@@ -1,0 +1,44 @@
+package dev.lockstep.worker;
+
+import dev.lockstep.delivery.HeldMessage;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.NullMarked;
+
+/** A lost connection, a deadlock or a changed key costs no attempt, unless it happens to a message again and again. */
+@NullMarked
+@ApplicationScoped
+public class UncountedFailures {
+    private static final int MAX_IN_A_ROW = 10;
+    /** Other nodes may settle the messages, and this one never hears of them again. */
+    private static final int MAX_MESSAGES = 10_000;
+
+    private record MessageKey(String group, long partitionId, long offset) {
+        static MessageKey of(HeldMessage held) {
+            return new MessageKey(held.group(), held.partitionId(), held.message().offset());
+        }
+    }
+
+    private final Map<MessageKey, Integer> counts = new ConcurrentHashMap<>();
+
+    /** The disposition itself, or a failure that counts if this is one too many. */
+    Disposition judge(HandlerCall call, Disposition disposition) {
+        if (disposition.action() != Disposition.Action.ABANDON || disposition.failure() == null) {
+            return disposition;
+        }
+        if (counts.size() >= MAX_MESSAGES) {
+            counts.clear();
+        }
+        if (counts.merge(MessageKey.of(call.held()), 1, Integer::sum) < MAX_IN_A_ROW) {
+            return disposition;
+        }
+        return call.failed("the connection, a lock or the version of a key was lost " + MAX_IN_A_ROW + " times in a row, at last by: "
+            + disposition.reason(), disposition.failure());
+    }
+
+    /** The message is settled. */
+    void forget(HandlerCall call) {
+        counts.remove(MessageKey.of(call.held()));
+    }
+}

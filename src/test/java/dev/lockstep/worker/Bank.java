@@ -1,0 +1,78 @@
+package dev.lockstep.worker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.Http;
+import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.worker.bank.Debit;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.postgresql.xa.PGXADataSource;
+
+/** The application {@code worker.bank}, deployed beside Lockstep with a shared cache and an XA data source of its own. */
+final class Bank {
+    private static final String UNIT = """
+        <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+          <persistence-unit name="bank" transaction-type="JTA">
+            <jta-data-source>jdbc/lockstep</jta-data-source>
+            <shared-cache-mode>ENABLE_SELECTIVE</shared-cache-mode>
+          </persistence-unit>
+        </persistence>""";
+    private static final String WEB = """
+        <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
+          <data-source>
+            <name>java:app/jdbc/copies</name>
+            <class-name>%s</class-name>
+            <server-name>localhost</server-name>
+            <port-number>%d</port-number>
+            <database-name>%s</database-name>
+            <user>postgres</user>
+            <password>%s</password>
+          </data-source>
+        </web-app>""";
+    private static final String MANIFEST = "Manifest-Version: 1.0\nDependencies: deployment.lockstep.war, dev.lockstep.postgresql\n";
+
+    private final Http http = Http.to(Integer.parseInt(System.getenv("LOCKSTEP_PORT")));
+    private final TestDatabase database = TestDatabase.ofTestServer();
+
+    Bank() {
+        database.execute("""
+            create table if not exists bank_account (name text primary key, balance bigint not null);
+            create table if not exists bank_entry (id bigserial, account text, debit text);
+            create table if not exists bank_copy (debit text)""");
+    }
+
+    static WebArchive archive() {
+        TestDatabase database = TestDatabase.ofTestServer();
+        return ShrinkWrap.create(WebArchive.class, "bank.war").addPackage(Debit.class.getPackage())
+            .addAsManifestResource(new StringAsset(MANIFEST), "MANIFEST.MF")
+            .addAsResource(new StringAsset(UNIT), "META-INF/persistence.xml")
+            .setWebXML(new StringAsset(WEB.formatted(PGXADataSource.class.getName(), database.port(), database.name(),
+                database.password())));
+    }
+
+    /** Opens an account, and returns its name. */
+    String open(long balance) {
+        String account = Broker.unique("account");
+        database.execute("insert into bank_account values (?, ?)", account, balance);
+        return account;
+    }
+
+    Http.Response call(String what, Object subject) {
+        return http.post("/bank/" + what, subject);
+    }
+
+    String ask(String what, String subject) {
+        Http.Response response = call(what, subject);
+        assertEquals(200, response.status(), response.text());
+        return response.text();
+    }
+
+    /** The database and the application must agree. */
+    void assertBalance(long expected, String account) {
+        assertEquals(expected, database.number("select balance from bank_account where name = ?", account), "in the database");
+        assertEquals(Long.toString(expected), ask("balance", account).split(" ")[0], "in the application");
+    }
+}
