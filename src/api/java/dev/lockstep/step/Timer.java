@@ -2,6 +2,7 @@ package dev.lockstep.step;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Objects;
 
 /**
@@ -66,6 +67,12 @@ public sealed interface Timer {
         public Schedule partition(String name) {
             return new Schedule(queue, timerKey, name, delay, transactionId, payload, isEncrypted);
         }
+
+        /** @deprecated Use {@link Timer#schedule}. */
+        @Deprecated
+        public Schedule(String queue, String timerKey, String partition, Duration delay, String transactionId, Json payload) {
+            this(queue, timerKey, partition, delay, transactionId, payload.text().getBytes(StandardCharsets.UTF_8), false);
+        }
     }
 
     /** Cancels a timer. */
@@ -74,5 +81,17 @@ public sealed interface Timer {
         public Type type() {
             return Type.CANCEL;
         }
+
+        /** @deprecated Use {@link Timer#cancel}. */
+        @Deprecated
+        public Cancel(String queue, String timerKey) {
+            this(queue, timerKey, null);
+        }
+    }
+
+    /** @deprecated Use {@link #type()}. */
+    @Deprecated
+    default String op() {
+        return type().name().toLowerCase(Locale.ROOT);
     }
 }

@@ -21,4 +21,11 @@ public record DeployedHandler(Class<?> type, QueueHandler options, Scheduled sch
         Objects.requireNonNull(handler);
         Objects.requireNonNull(events);
     }
+
+    /** @deprecated Use the constructor with a schedule. */
+    @Deprecated
+    public DeployedHandler(Class<?> type, QueueHandler options, MessageHandler<Message> handler, FailureClassifier classifier,
+                           Consumer<WorkerEvent> events) {
+        this(type, options, null, handler, classifier, events);
+    }
 }
