@@ -137,9 +137,9 @@ class MonitoringIT {
         JsonNode second = Broker.messages(broker.pop(queue, "batch=1")).get(0);
         broker.ack(second, "dlq");
 
-        assertMoved(before, 1, "lockstep_acks_total{outcome=\"completed\"}");
-        assertMoved(before, 1, "lockstep_acks_total{outcome=\"invalid_lease\"}");
-        assertMoved(before, 1, "lockstep_acks_total{outcome=\"dlq\"}");
+        assertMoved(before, 1, "lockstep_acks_total{outcome=\"completed\",verdict=\"completed\"}");
+        assertMoved(before, 1, "lockstep_acks_total{outcome=\"invalid_lease\",verdict=\"invalid_lease\"}");
+        assertMoved(before, 1, "lockstep_acks_total{outcome=\"dlq\",verdict=\"dlq\"}");
         assertMoved(before, 1, "lockstep_messages_dead_lettered_total");
         await(() -> scrape().value("lockstep_dead_letters") > before.value("lockstep_dead_letters"));
     }
@@ -347,7 +347,7 @@ class MonitoringIT {
         assertTrue(scrape.seriesOf("lockstep_backlog_messages").size() <= NAMED_BACKLOGS + 1);
         assertTrue(scrape.seriesOf("lockstep_backlog_oldest_seconds").size() <= NAMED_BACKLOGS + 1);
         assertFalse(scrape.toString().contains("of another tenant"));
-        assertEquals(Set.of("call", "event", "group", "handler", "job", "le", "outcome", "queue", "reason", "result", "state", "status"),
+        assertEquals(Set.of("call", "event", "group", "handler", "job", "le", "outcome", "queue", "reason", "result", "state", "status", "verdict"),
             scrape.labels());
     }
 

@@ -3,6 +3,7 @@ package dev.lockstep.testing;
 import com.sun.jna.Library;
 import com.sun.jna.Native;
 import com.sun.jna.Pointer;
+import dev.lockstep.platform.configuration.ResponseTimeout;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.wildfly.core.launcher.StandaloneCommandBuilder;
@@ -23,9 +23,6 @@ import org.wildfly.core.launcher.StandaloneCommandBuilder;
  * SIGINT and SIGTERM end both. If the application does not start, the process logs the reason and ends with status 1.
  */
 public final class RunLockstep {
-    private static final String DEFAULT_DATA_FOLDER = ".lockstep-data";
-    /** Lower than the ports that systems use for outgoing connections, so none of those can block it. */
-    private static final String DEFAULT_POSTGRES_PORT = "16632";
     /** Connections outside the pool: those reserved for superusers, listeners, the pool of an application, a session of psql. */
     private static final long SPARE_CONNECTIONS = 100;
     private static final Duration START_LIMIT = Duration.ofMinutes(10);
@@ -36,9 +33,9 @@ public final class RunLockstep {
     /** The classes as the first run leaves them when it ends. The next ones need not parse them, which saves some 4 s of CPU. */
     private final Path classes = home.resolve("classes-" + Runtime.version() + ".jsa");
     private final Map<String, String> environment = new HashMap<>(System.getenv());
-    private final Path dataFolder = Path.of(take("LOCKSTEP_DATA_DIR", DEFAULT_DATA_FOLDER));
-    private final int postgresPort = Integer.parseInt(take("LOCKSTEP_EMBEDDED_PORT", DEFAULT_POSTGRES_PORT));
     private final Settings settings = Settings.of(environment);
+    private final Path dataFolder = Path.of(settings.text(Setting.DATA_DIR));
+    private final int postgresPort = (int) settings.number(Setting.EMBEDDED_PORT);
     private LocalPostgres postgres;
     private Process server;
     private volatile boolean ending;
@@ -56,17 +53,12 @@ public final class RunLockstep {
         }
     }
 
-    /** Removes a variable from the server's environment, because only this class needs it. */
-    private String take(String variable, String fallback) {
-        return Optional.ofNullable(environment.remove(variable)).filter(value -> !value.isBlank()).orElse(fallback);
-    }
-
     private void run() throws IOException, InterruptedException {
         Runtime.getRuntime().addShutdownHook(new Thread(this::end));
         endOrphan();
         requireFree(Setting.PORT);
         requireFree(Setting.MANAGEMENT_PORT);
-        boolean embedded = !settings.isGiven(Setting.PG_URL) && !settings.isGiven(Setting.PG_HOST) && !settings.isGiven(Setting.PG_PORT);
+        boolean embedded = settings.flag(Setting.EMBEDDED) && !settings.namesADatabase();
         if (embedded) {
             postgres = new LocalPostgres(dataFolder, postgresPort, (int) (settings.number(Setting.POOL_MAX) + SPARE_CONNECTIONS));
             environment.put("LOCKSTEP_PG_HOST", "localhost");
@@ -75,6 +67,7 @@ public final class RunLockstep {
             environment.put("LOCKSTEP_PG_USER", "postgres");
             environment.put("LOCKSTEP_PG_PASSWORD", postgres.password());
         }
+        environment.put("LOCKSTEP_PG_RESPONSE_TIMEOUT_S", Long.toString(ResponseTimeout.seconds(settings)));
         launch();
         if (embedded) {
             // the server needs some seconds before it connects to its database

@@ -3,6 +3,7 @@ package dev.lockstep.platform.configuration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * All settings.
@@ -65,6 +66,13 @@ public enum Setting {
     NOTIFICATIONS("lockstep.notifications", Shape.flag(true),
         "Whether the servers of one database notify each other of new messages. Each one needs a connection for it. Otherwise "
             + "they see the messages of others within a second."),
+
+    EMBEDDED("lockstep.embedded", Shape.flag(true),
+        "Whether to start the embedded PostgreSQL if no URL, host or port of a database is set (the launcher's)."),
+    EMBEDDED_PORT("lockstep.embedded.port", Shape.number("port", 1, 65_535, 16_632),
+        "The port of the embedded PostgreSQL, on the loopback address (the launcher's)."),
+    DATA_DIR("lockstep.data-dir", Shape.text(".lockstep-data"),
+        "The folder with the data, the log and the random password of the embedded PostgreSQL (the launcher's)."),
 
     JWT_ENABLED("lockstep.jwt.enabled", Shape.flag(false),
         "Whether all routes that are not public need a token (docs/security.md).", "JWT_ENABLED"),
@@ -215,6 +223,12 @@ public enum Setting {
     /** The names of the contract, in the order in which they count. */
     public List<String> aliases() {
         return aliases;
+    }
+
+    /** All names that set it, deprecated ones too, in the order in which they count. */
+    public List<String> names() {
+        return Stream.of(List.of(property, environmentVariable()), FormerSettings.namesOf(property), aliases)
+            .flatMap(List::stream).toList();
     }
 
     /** The description of the setting. */

@@ -84,6 +84,11 @@ public class Settings {
         return given.containsKey(setting);
     }
 
+    /** Whether the URL, the host or the port of a database is configured. */
+    public boolean namesADatabase() {
+        return isGiven(Setting.PG_URL) || isGiven(Setting.PG_HOST) || isGiven(Setting.PG_PORT);
+    }
+
     /** The address of the database for the log, without credentials. */
     public String databaseAddress() {
         return isGiven(Setting.PG_URL) ? text(Setting.PG_URL).replaceFirst("\\?.*", "")
@@ -95,6 +100,10 @@ public class Settings {
     }
 
     private void log() {
+        if (!namesADatabase() && flag(Setting.EMBEDDED)
+                && Stream.of(Setting.EMBEDDED, Setting.EMBEDDED_PORT, Setting.DATA_DIR).anyMatch(this::isGiven)) {
+            LOG.log(Level.WARNING, "Only the launcher starts the embedded PostgreSQL. This server uses {0}", databaseAddress());
+        }
         String changed = given.keySet().stream()
                 .filter(setting -> !value(setting).equals(setting.shape().fallback()))
                 .map(setting -> setting.property() + "=" + shown(setting))
@@ -114,7 +123,7 @@ public class Settings {
     }
 
     private static Optional<String> read(Setting setting, Function<String, Optional<String>> source) {
-        Stream<String> names = Stream.concat(Stream.of(setting.property(), setting.environmentVariable()), setting.aliases().stream());
+        Stream<String> names = setting.names().stream();
         return Stream.concat(Stream.ofNullable(REPORTED_BY_SERVER.get(setting)), names)
                 .map(source)
                 .flatMap(Optional::stream)
@@ -124,7 +133,8 @@ public class Settings {
 
     /** MicroProfile Config also lists an environment variable under its property name. One error is enough. */
     private static Set<String> unknown(Set<String> names) {
-        Set<String> seen = Arrays.stream(Setting.values()).map(Setting::environmentVariable).collect(Collectors.toSet());
+        Set<String> seen = Arrays.stream(Setting.values()).flatMap(setting -> setting.names().stream())
+                .map(Setting::environmentForm).collect(Collectors.toSet());
         return new TreeSet<>(names).stream()
                 .filter(name -> name.startsWith("lockstep.") || name.startsWith("LOCKSTEP_"))
                 .filter(name -> seen.add(Setting.environmentForm(name)))

@@ -2,6 +2,7 @@ package dev.lockstep.platform.database;
 
 import dev.lockstep.platform.StartStep;
 import dev.lockstep.platform.cell.Cell;
+import dev.lockstep.platform.configuration.ResponseTimeout;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.security.PayloadCipher;
@@ -27,8 +28,6 @@ import javax.sql.DataSource;
 @DependsOn("SecurityStart")
 @TransactionManagement(TransactionManagementType.BEAN)
 public class DatabaseMigration {
-    private static final long MILLIS = 1000;
-
     @Inject
     private Settings settings;
     @Inject
@@ -48,10 +47,7 @@ public class DatabaseMigration {
     }
 
     private void migrate() {
-        if (settings.number(Setting.PG_RESPONSE_TIMEOUT_S) * MILLIS < settings.number(Setting.STATEMENT_TIMEOUT_MS)) {
-            throw new IllegalStateException("LOCKSTEP_PG_RESPONSE_TIMEOUT_S is shorter than LOCKSTEP_STATEMENT_TIMEOUT_MS: "
-                + "connections would be dropped while their statements may still run");
-        }
+        ResponseTimeout.check(settings);
         Duration limit = Duration.ofSeconds(settings.number(Setting.DATABASE_WAIT_S));
         // before anything is migrated, because an invalid key stops the start
         boolean hasSeveralKeys = cipher.hasSeveralKeys();

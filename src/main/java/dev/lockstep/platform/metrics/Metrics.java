@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 public class Metrics {
     private static final int MAX_LABEL_CHARACTERS = 100;
 
-    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final PrometheusMeterRegistry registry = FormerMetrics.keptIn(new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
 
     /** Counters with one name and one label, whose values are the constants of an enum. */
     public static final class EnumCounter<E extends Enum<E>> {
