@@ -84,11 +84,6 @@
 
     <!-- what the WAR brings -->
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${version.jspecify}</version></dependency>
-    <dependency>
-      <groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>9.2.1</version>
-      <!-- the server brings it -->
-      <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
     <dependency><groupId>com.github.f4b6a3</groupId><artifactId>uuid-creator</artifactId><version>6.1.1</version></dependency>
     <dependency>
       <groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><version>0.9.6</version>
@@ -189,10 +184,21 @@
         <configuration>
           <!-- what is not in the build any more leaves the folder too -->
           <outdatedCheckPath>/</outdatedCheckPath>
+          <!-- the classifiers `classes` and `testkit` are deprecated: applications use the libraries of src/pom.xml -->
+          <attachClasses>true</attachClasses>
           <webResources>
             <resource><directory>${project.build.directory}/console-library</directory><targetPath>ui/lib</targetPath></resource>
           </webResources>
         </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId><version>3.4.2</version>
+        <executions>
+          <execution>
+            <id>testkit</id><goals><goal>test-jar</goal></goals>
+            <configuration><classifier>testkit</classifier><includes><include>dev/lockstep/testkit/**</include></includes></configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- lit-html draws the console's pages; browsers load its modules as they are -->

@@ -54,8 +54,8 @@ class OwnWildFlyIT {
         new Broker(server.http()).push("beside", "p", "t", "done");
         await().until(() -> server.database().texts("select home from message").equals(List.of("beside true")));
 
-        server.administer("undeploy ROOT.war", "reload --start-mode=admin-only", DEDICATED, DEDICATED,
-            "/system-property=lockstep.context-root:add(value=/queues)", "reload --start-mode=normal");
+        server.administer("undeploy ROOT.war", "reload --start-mode=admin-only", DEDICATED,
+            "/system-property=lockstep.context-root:add(value=/queues)", script("server.cli"));
         await().until(() -> server.http().get("/queues/health").status() == 200);
         assertTrue(server.http().get("/later/").text().startsWith("jdbc:postgresql:"));
         assertEquals(200, server.http().get("/openapi").status());
