@@ -50,12 +50,15 @@ public class QueueDeletionRepository extends PipelineRepository {
     private static final String DELETE_PARTITIONS = "delete from lockstep.partition where queue_id = ?";
     private static final String DELETE_DEAD_LETTERS = "delete from lockstep.dead_letter where queue_id = ?";
     private static final String DELETE_LIMITS = "delete from lockstep.delivery_limit where queue_id = ?";
+    private static final String DELETE_GROUPLESS = "delete from lockstep.groupless_queue where queue_id = ?";
     private static final String DELETE_QUEUE = "delete from lockstep.queue where id = ?"; // and its registrations, by their foreign key
 
     private static final String DELETE_MESSAGES = """
         delete from lockstep.message m
         using (select partition_id, message_offset from lockstep.message where partition_id = any (?) limit ?) gone
         where m.partition_id = gone.partition_id and m.message_offset = gone.message_offset""";
+
+    private static final String DELETE_REMOVED_MESSAGES = DELETE_MESSAGES.replace("lockstep.message", "lockstep.removed_message");
 
     // one may have been created after the deletion had locked the others; none is created after it
     private static final String DELETE_LATE_CURSORS = "delete from lockstep.cursor where partition_id = any (?)";
@@ -89,6 +92,7 @@ public class QueueDeletionRepository extends PipelineRepository {
         pipeline.update(DELETE_PARTITIONS, queue.id());
         pipeline.update(DELETE_DEAD_LETTERS, queue.id());
         pipeline.update(DELETE_LIMITS, queue.id());
+        pipeline.update(DELETE_GROUPLESS, queue.id());
         pipeline.update(DELETE_QUEUE, queue.id());
         run(pipeline);
     }
@@ -119,8 +123,9 @@ public class QueueDeletionRepository extends PipelineRepository {
         int most = size * MESSAGES_PER_PARTITION;
         Pipeline pipeline = new Pipeline();
         Rows<Void> deleted = pipeline.update(DELETE_MESSAGES, ids, most);
+        Rows<Void> removed = pipeline.update(DELETE_REMOVED_MESSAGES, ids, most);
         run(pipeline);
-        if (deleted.count() < most) {
+        if (deleted.count() < most && removed.count() < most) {
             Pipeline rest = new Pipeline();
             rest.update(DELETE_LATE_CURSORS, ids);
             rest.update(DELETE_STREAM_STATE, ids);

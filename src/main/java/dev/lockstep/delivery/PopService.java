@@ -1,12 +1,14 @@
 package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.ClaimDecision.Candidates;
+import dev.lockstep.group.GrouplessRepository;
 import dev.lockstep.pause.Pauses;
 import dev.lockstep.platform.batch.BatchedCall;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.wake.AfterCommit;
+import dev.lockstep.step.Ack;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -230,7 +232,7 @@ public class PopService {
     }
 
     /**
-     * Like {@link #claim(PopCall)}, from one partition, by its name. Creates and registers nothing. The readiness index has not checked
+     * Like {@link #claim(PopCall)}, from one partition, by its name. Creates no queue and no group. The readiness index has not checked
      * whether it is paused.
      */
     public Delivery claimPinned(Caller caller, PopRequest request, PopTarget target) {
@@ -241,6 +243,9 @@ public class PopService {
     }
 
     private Supplier<List<ClaimDecision>> lockPinned(Pipeline pipeline, Caller caller, PopRequest request, PopTarget target) {
+        if (request.group().equals(Ack.QUEUE_MODE)) {
+            GrouplessRepository.register(pipeline, caller.tenant(), List.of(target.queue()));
+        }
         Supplier<Candidates> candidates = partitions.lockByName(pipeline, caller.tenant(), request, target);
         return () -> List.of(candidates.get().decide(request,
             candidate -> pauses.cover(candidate.queueId(), candidate.partitionId(), request.group())));

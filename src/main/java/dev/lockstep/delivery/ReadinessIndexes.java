@@ -5,6 +5,7 @@ import dev.lockstep.delivery.ReadinessRepository.Queue;
 import dev.lockstep.delivery.ReadinessRepository.Section;
 import dev.lockstep.delivery.WaitingPops.WaitingPop;
 import dev.lockstep.group.GroupRepository;
+import dev.lockstep.group.GrouplessRepository;
 import dev.lockstep.group.Registration;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.message.MessageRepository;
@@ -252,6 +253,7 @@ public class ReadinessIndexes implements PeriodicJob {
 
     private void register(Pipeline pipeline, ReadinessIndex index, Collection<String> queues, PopRequest request) {
         if (index.group().equals(Ack.QUEUE_MODE)) {
+            GrouplessRepository.register(pipeline, index.tenant(), queues);
             return;
         }
         SubscriptionMode mode = request.subscription().mode();

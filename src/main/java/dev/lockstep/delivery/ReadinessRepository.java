@@ -1,5 +1,6 @@
 package dev.lockstep.delivery;
 
+import dev.lockstep.group.GrouplessRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
@@ -55,9 +56,9 @@ public class ReadinessRepository extends PipelineRepository {
     }
 
     private static final String QUEUES = """
-        select q.id, q.name, q.priority, ? or g.queue_id is not null as registered, clock_timestamp() as now
+        select q.id, q.name, q.priority, ? or g.queue_id is not null or ? and %s as registered, clock_timestamp() as now
         from lockstep.queue q left join lockstep.consumer_group g on g.queue_id = q.id and g.name = ?
-        where q.tenant = ?""";
+        where q.tenant = ?""".formatted(GrouplessRepository.IS_REGISTERED);
     private static final String QUEUE = QUEUES + " and q.name = ?";
     private static final String DISCOVERED_QUEUES = QUEUES + " and (? = '' or q.namespace = ?) and (? = '' or q.task = ?)";
 
@@ -66,7 +67,7 @@ public class ReadinessRepository extends PipelineRepository {
      * any of its messages.
      */
     private static final String PARTITIONS = """
-        select a.place, g.queue_id is not null or a.consumer_group = '%s' as registered, clock_timestamp() as now,
+        select a.place, g.queue_id is not null or a.consumer_group = '%s' and %s as registered, clock_timestamp() as now,
             s.partitions, s.last_name, s.ids, s.waits, s.served
         from unnest(?, ?, ?, ?) with ordinality as a (queue_id, consumer_group, from_name, most, place)
         cross join lateral (select * from lockstep.queue where id = a.queue_id offset 0) q
@@ -92,15 +93,17 @@ public class ReadinessRepository extends PipelineRepository {
                     select greatest(p.log_start, coalesce(c.committed + 1,
                         case when coalesce(g.mode, 'all') = 'all' or p.last_created_at >= g.start_at then p.log_start
                              else p.next_offset end)) as next_read) n) r) s"""
-        .formatted(Ack.QUEUE_MODE, Newest.of("lockstep.cursor", "partition_id, consumer_group", "p.id, a.consumer_group"));
+        .formatted(Ack.QUEUE_MODE, GrouplessRepository.IS_REGISTERED,
+            Newest.of("lockstep.cursor", "partition_id, consumer_group", "p.id, a.consumer_group"));
 
     /** Adds the statement that lists the queues of a target. */
     Rows<Queue> list(Pipeline pipeline, UUID tenant, PopTarget target, String group) {
-        boolean needsNone = target.isPinned() || group.equals(Ack.QUEUE_MODE);
+        boolean needsNone = target.isPinned();
+        boolean isGroupless = group.equals(Ack.QUEUE_MODE);
         return target.isDiscovery()
-            ? pipeline.query(DISCOVERED_QUEUES, ReadinessRepository::queue, needsNone, group, tenant, target.namespace(),
+            ? pipeline.query(DISCOVERED_QUEUES, ReadinessRepository::queue, needsNone, isGroupless, group, tenant, target.namespace(),
                 target.namespace(), target.task(), target.task())
-            : pipeline.query(QUEUE, ReadinessRepository::queue, needsNone, group, tenant, target.queue());
+            : pipeline.query(QUEUE, ReadinessRepository::queue, needsNone, isGroupless, group, tenant, target.queue());
     }
 
     private static Queue queue(ResultSet row) throws SQLException {

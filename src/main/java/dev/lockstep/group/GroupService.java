@@ -6,6 +6,7 @@ import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.platform.wake.GroupDeleted;
 import dev.lockstep.platform.wake.PartitionsReady;
+import dev.lockstep.step.Ack;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -23,6 +24,8 @@ import java.util.stream.Collectors;
 public class GroupService {
     @Inject
     private GroupRepository groups;
+    @Inject
+    private GrouplessRepository groupless;
     @Inject
     private AfterCommit afterCommit;
 
@@ -63,6 +66,9 @@ public class GroupService {
         cursors.forEach(cursor -> queues.add(cursor.queue()));
         if (withRegistrations) {
             queues.addAll(groups.deleteRegistrations(caller.tenant(), group, queue));
+            if (group.equals(Ack.QUEUE_MODE)) {
+                queues.addAll(groupless.delete(caller.tenant(), queue));
+            }
             afterCommit.fire(List.of(new GroupDeleted(caller.tenant(), queue, group, groups.now())));
         }
         notifyAfterCommit(caller.tenant(), group, cursors);

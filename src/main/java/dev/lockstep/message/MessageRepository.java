@@ -75,16 +75,16 @@ public class MessageRepository extends PipelineRepository {
         for no key update of p skip locked""";
 
     /**
-     * The stored messages, inside the deduplication window, whose transactionIds a push repeats; the lowest offset of each. A transactionId
+     * The stored or removed messages, inside the dedup window, whose transactionIds a push repeats; the lowest offset of each. A transactionId
      * names its partition by the place in the arrays of partitions, from 1. The lowest offset is chosen from all messages that were found,
      * which are few: choosing in each lookup took a third of the statement's time.
      */
     private static final String STORED = """
         with target as materialized (
-            select a.place, p.id, p.dedup_window_seconds
+            select a.place, p.id, p.log_start, p.dedup_window_seconds
             from unnest(?, ?) with ordinality as a (queue, partition, place)
             cross join lateral (
-                select p.id, q.dedup_window_seconds
+                select p.id, p.log_start, q.dedup_window_seconds
                 from lockstep.queue q
                 cross join lateral %s p
                 where q.tenant = ? and q.name = a.queue and q.dedup_window_seconds > 0
@@ -97,9 +97,15 @@ public class MessageRepository extends PipelineRepository {
             from lockstep.message s
             where %s and s.only_group is null
               and s.created_at > clock_timestamp() - make_interval(secs => least(t.dedup_window_seconds, 100000000000))
+            union all
+            select r.transaction_id, r.message_id, r.message_offset
+            from lockstep.removed_message r
+            where t.log_start > 0 and %s
+              and r.created_at > clock_timestamp() - make_interval(secs => least(t.dedup_window_seconds, 100000000000))
             offset 0) m
         order by t.id, m.transaction_id, m.message_offset""".formatted(
-            Newest.of("lockstep.partition", BY_NAME, "q.id, a.partition"), TransactionIds.same("s", "t.id", "a.transaction_id"));
+            Newest.of("lockstep.partition", BY_NAME, "q.id, a.partition"), TransactionIds.same("s", "t.id", "a.transaction_id"),
+            TransactionIds.same("r", "t.id", "a.transaction_id"));
 
     /** The column defaults are the options. Concurrent calls create queues in the order of their names. */
     private static final String CREATE_QUEUES = """

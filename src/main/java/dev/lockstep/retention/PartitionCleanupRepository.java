@@ -13,11 +13,14 @@ public class PartitionCleanupRepository extends PipelineRepository {
     private static final String IS_UNUSED = """
         p.next_offset = p.log_start
           and greatest(p.last_created_at, p.created_at) < clock_timestamp() - make_interval(days => ?::int)
+          and (p.next_offset = 0
+               or p.last_created_at < clock_timestamp() - (select %s from lockstep.queue q where q.id = p.queue_id))
           and not exists (select from lockstep.cursor c where c.partition_id = p.id and c.lease_until > clock_timestamp())
           and not exists (select from lockstep.dead_letter d where d.partition_id = p.id and d.message_offset >= 0)
           and not exists (select from lockstep.dead_letter d where d.partition_id = p.id and d.message_offset < 0)
           and not exists (select from lockstep.stream_state s where s.partition_id + 0 = p.id)
-          and not exists (select from lockstep.pause z where z.partition_id = p.id and coalesce(z.until > clock_timestamp(), true))""";
+          and not exists (select from lockstep.pause z where z.partition_id = p.id and coalesce(z.until > clock_timestamp(), true))"""
+        .formatted(RemovedMessageRepository.WINDOW);
 
     /** Reads every partition. */
     private static final String FIND = "select p.id from lockstep.partition p where p.id > ? and " + IS_UNUSED + " order by p.id limit ?";

@@ -1,5 +1,6 @@
 package dev.lockstep.retention;
 
+import dev.lockstep.group.GrouplessRepository;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.Columns;
@@ -11,6 +12,7 @@ import dev.lockstep.retention.RetentionDecision.Next;
 import dev.lockstep.retention.RetentionDecision.Partition;
 import dev.lockstep.retention.RetentionDecision.Rules;
 import dev.lockstep.retention.RetentionDecision.Young;
+import dev.lockstep.step.Ack;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -49,7 +51,7 @@ public class RetentionRepository extends PipelineRepository {
     /**
      * What {@link RetentionDecision} needs to know of locked partitions. The groups of a partition are those with a cursor on it. If there
      * are any, the groups count too that are registered on the queue and have not read this partition yet; they will start where their
-     * registration says.
+     * registration says. Consumers without a group start at the first message.
      */
     private static final String PARTITIONS = """
         select p.id, p.log_start, p.next_offset,
@@ -59,6 +61,9 @@ public class RetentionRepository extends PipelineRepository {
             %s as young_wait,
             case when q.completed_retention_seconds > 0 then least(
                 (select min(c.committed) from lockstep.cursor c where c.partition_id = p.id),
+                case when %s
+                    and not exists (select from lockstep.cursor c where c.partition_id = p.id and c.consumer_group = '%s' offset 0)
+                    then p.log_start - 1 end,
                 (select min(case g.mode when 'all' then p.log_start
                                  else lockstep.first_offset_since(p.id, p.log_start, p.next_offset, g.start_at) end) - 1
                  from lockstep.consumer_group g
@@ -71,7 +76,7 @@ public class RetentionRepository extends PipelineRepository {
         cross join (select clock_timestamp() as now) n
         where p.id = any (?)
         order by p.id""".formatted(firstYoung("retention_seconds"), firstYoung("completed_retention_seconds"),
-            firstYoung("max_wait_time_seconds"));
+            firstYoung("max_wait_time_seconds"), GrouplessRepository.IS_REGISTERED, Ack.QUEUE_MODE);
 
     private static final String DELETE = """
         delete from lockstep.message m
@@ -238,9 +243,10 @@ public class RetentionRepository extends PipelineRepository {
             .setParameter("id", partitionId).executeUpdate();
     }
 
-    /** Adds partitions to the list that are missing in it, and returns their number. */
+    /** Adds partitions to the list that are missing in it, and returns their number. Also adds missing registrations. */
     int addMissing() {
         Pipeline pipeline = new Pipeline();
+        GrouplessRepository.registerByCursors(pipeline);
         Rows<Void> added = pipeline.update(ADD_MISSING);
         run(pipeline);
         return added.count();

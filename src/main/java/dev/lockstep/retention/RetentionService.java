@@ -16,6 +16,8 @@ import java.util.List;
 public class RetentionService {
     @Inject
     private RetentionRepository repository;
+    @Inject
+    private RemovedMessageRepository removed;
 
     /**
      * What one transaction did.
@@ -80,6 +82,7 @@ public class RetentionService {
         List<RetentionDecision> deleting = decisions.stream().filter(decision -> decision.count() > 0).toList();
         if (!deleting.isEmpty()) {
             if (deletesRows) {
+                removed.keep(writing, deleting);
                 repository.delete(writing, deleting);
             }
             repository.moveStarts(writing, deleting);

@@ -9,6 +9,7 @@
  * <li>Messages are deleted from the front of a partition, and {@code log_start} moves past them in the same transaction.
  * <li>A message with a live lease stays. A lease on a message that is nearly old enough is given under a lock of the partition for which
  * deletion waits, so deletion sees every lease.
+ * <li>The ids of a deleted message stay in {@code removed_message}, and its partition stays too, until its dedup window ends.
  * <li>Dead letters stay: they are copies.
  * <li>A row that cannot be deleted stays in the table before {@code log_start}, where nothing reads it. It does not stop the others.
  * <li>A run costs what is due, however many partitions, messages or queues there are.
