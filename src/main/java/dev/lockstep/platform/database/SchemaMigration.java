@@ -33,12 +33,14 @@ final class SchemaMigration {
     private static final long LOG_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final DataSource database;
+    private final Schema schema;
     private final String description;
     private final Flyway flyway;
 
     /** @param description names the database in the log, without credentials */
     SchemaMigration(DataSource database, Schema schema, String description) {
         this.database = database;
+        this.schema = schema;
         this.description = description;
         this.flyway = Flyway.configure(SchemaMigration.class.getClassLoader())
             .dataSource(database)
@@ -91,6 +93,7 @@ final class SchemaMigration {
             if (result.migrationsExecuted > 0) {
                 LOG.log(System.Logger.Level.INFO, "Migrated the schema to version {0}", result.targetSchemaVersion);
             }
+            SequenceCheck.run(database, schema);
             return flyway.info().current().getVersion().getVersion();
         } catch (FlywayValidateException e) {
             throw new IllegalStateException("The schema " + flyway.getConfiguration().getDefaultSchema() + " is newer than this server, or somebody changed it by hand; "
