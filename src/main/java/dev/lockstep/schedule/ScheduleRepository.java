@@ -1,5 +1,6 @@
 package dev.lockstep.schedule;
 
+import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.ConcurrentChangeException;
 import dev.lockstep.platform.database.DatabaseFailure;
@@ -28,7 +29,7 @@ public class ScheduleRepository extends PipelineRepository {
     private static final String FIRST = """
         select s.tenant, s.name, s.due_at, (select clock_timestamp()) as now
         from lockstep.schedule s
-        where s.due_at is not null
+        where s.due_at is not null and (s.tenant = any (?)) <> ?
         order by s.due_at
         limit ?""";
 
@@ -64,7 +65,7 @@ public class ScheduleRepository extends PipelineRepository {
         }
     }
 
-    /** The schedules of all tenants that are due first. Does not lock them. */
+    /** The schedules that are due first, without those of tenants that have left this cell. Does not lock them. */
     List<Planned> first(int limit) {
         Pipeline pipeline = new Pipeline();
         Rows<Planned> first = first(pipeline, limit);
@@ -74,8 +75,9 @@ public class ScheduleRepository extends PipelineRepository {
 
     /** Adds the statement that reads the same. */
     Rows<Planned> first(Pipeline pipeline, int limit) {
+        Cell.Tenants tenants = Cell.current().tenants();
         return pipeline.query(FIRST, row -> new Planned(Columns.uuid(row, "tenant"), row.getString("name"), Columns.instant(row, "due_at"),
-            Columns.instant(row, "now")), limit);
+            Columns.instant(row, "now")), SqlArray.uuids(tenants.listed(), tenant -> tenant), tenants.areExcluded(), limit);
     }
 
     /** The database's time. */

@@ -79,7 +79,7 @@ public final class Cell {
         return find(name).orElseThrow(() -> new Refusal(ErrorCode.NOT_FOUND, "this server has no cell " + name + "; LOCKSTEP_CELLS lists them"));
     }
 
-    private static Optional<Cell> find(String name) {
+    static Optional<Cell> find(String name) {
         return all.stream().filter(cell -> cell.name.equals(name)).findFirst();
     }
 
@@ -100,6 +100,20 @@ public final class Cell {
         String name = known.get(tenant);
         return name == null ? first()
             : find(name).orElseThrow(() -> new Refusal(ErrorCode.RETRY, "this server does not have the tenant's cell " + name + "; try another one"));
+    }
+
+    /** Some tenants, or all but these. */
+    public record Tenants(List<UUID> listed, boolean areExcluded) {
+    }
+
+    /** The tenants that are known to work in this cell. The default tenant may work in each. */
+    public Tenants tenants() {
+        Map<UUID, String> known = assigned;
+        if (known != null && isFirst()) {
+            return new Tenants(List.copyOf(known.keySet()), true);
+        }
+        Stream<UUID> here = known == null ? Stream.of() : known.keySet().stream().filter(tenant -> known.get(tenant).equals(name));
+        return new Tenants(Stream.concat(Stream.of(Caller.DEFAULT_TENANT), here).toList(), false);
     }
 
     static Map<UUID, String> assigned() {

@@ -1,7 +1,6 @@
 package dev.lockstep.platform.cell;
 
 import dev.lockstep.platform.audit.Audited;
-import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.job.PollJob;
@@ -29,13 +28,11 @@ import java.util.UUID;
 @RequiredLevel(AccessLevel.ADMIN)
 public class CellResource {
     @Inject
-    private TenantCellRepository repository;
+    private Assignments assignments;
     @Inject
     private PollJob poll;
     @Inject
     private CurrentCaller caller;
-    @Inject
-    private Transactions transactions;
 
     /** @param tenants the cell of each tenant that is not in the first one */
     public record Cells(List<String> cells, Map<String, String> tenants) {
@@ -55,7 +52,7 @@ public class CellResource {
     }
 
     /**
-     * Assigns a tenant to a cell. This server obeys at once, the others within a second. What the tenant has stored stays in its former cell.
+     * Assigns a tenant to a cell. Its schedules follow it; all else that it has stored stays in its former cell.
      *
      * @throws Refusal not_found if there is no such cell, bad_request for the default tenant or a text that is no UUID
      */
@@ -69,13 +66,7 @@ public class CellResource {
         if (tenant.equals(Caller.DEFAULT_TENANT)) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "the default tenant is always in the first cell");
         }
-        Cell.first().run(() -> {
-            transactions.call(() -> {
-                repository.write(tenant, cell);
-                return null;
-            });
-            poll.refresh();
-        });
+        assignments.assign(tenant, cell);
         return cells();
     }
 

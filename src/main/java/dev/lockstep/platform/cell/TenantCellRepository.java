@@ -6,7 +6,7 @@ import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.job.Polled;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -24,6 +24,15 @@ public class TenantCellRepository extends PipelineRepository implements Polled {
         Rows<Row> rows = pipeline.query("select tenant, cell from lockstep.tenant_cell",
             row -> new Row(Columns.uuid(row, "tenant"), row.getString("cell")));
         return () -> Cell.assign(rows.list().stream().collect(Collectors.toMap(Row::tenant, Row::cell)));
+    }
+
+    /** Keeps other assignments of the tenant waiting, and returns its cell; empty if this server does not have it. */
+    Optional<Cell> lock(UUID tenant) {
+        Pipeline pipeline = new Pipeline();
+        pipeline.query("select pg_advisory_xact_lock(hashtextextended(?, 0))", row -> null, "cell of " + tenant);
+        Rows<String> cell = pipeline.query("select cell from lockstep.tenant_cell where tenant = ?", row -> row.getString("cell"), tenant);
+        run(pipeline);
+        return Cell.find(cell.first().orElse(Cell.first().name()));
     }
 
     /** Stores the cell of a tenant. */

@@ -166,6 +166,43 @@ class CellsIT {
         assertEquals(0, count("eu", "queue", tenant) + count("us", "queue", tenant));
     }
 
+    private static void schedule(Tenant tenant) {
+        Response saved = tenant.call("PUT", "/api/v1/schedules/tick", Map.of("queue", "ticks", "cron", "0 0 29 2 *", "payload", 7));
+        assertEquals(200, saved.status(), saved::text);
+    }
+
+    private static void makeSchedulesDue(String cell) {
+        database.execute("update " + cell + ".schedule set next_run_at = now(), due_at = now()");
+    }
+
+    @Test
+    void schedulesFollowTheirTenant() {
+        Tenant tenant = Tenant.in("eu");
+        schedule(tenant);
+        JsonNode before = tenant.call("GET", "/api/v1/schedules/tick", null).json();
+        for (String cell : List.of(FIRST, "us", "us")) {
+            assertEquals(200, tenant.assign(cell).status());
+            assertEquals(before, tenant.call("GET", "/api/v1/schedules/tick", null).json());
+        }
+        assertEquals(0, count("eu", "schedule", tenant) + count(FIRST, "schedule", tenant));
+        makeSchedulesDue("us");
+        Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> !tenant.pop("ticks").isEmpty());
+    }
+
+    /** As a node of an earlier version leaves it. */
+    @Test
+    void aScheduleThatWasLeftBehindDoesNotPush() {
+        Tenant gone = Tenant.in("eu");
+        Tenant staying = Tenant.in("eu");
+        schedule(gone);
+        schedule(staying);
+        database.execute("update lockstep.tenant_cell set cell = 'us' where tenant = ?", gone.id());
+        assertEquals("us", http().get("/api/v1/cells").json().get("tenants").get(gone.id().toString()).textValue());
+        makeSchedulesDue("eu");
+        Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> !staying.pop("ticks").isEmpty());
+        assertEquals(0, count("eu", "queue", gone));
+    }
+
     @Test
     void handlersWorkForTheDefaultTenant() {
         Broker broker = new Broker(http());
