@@ -662,7 +662,10 @@
                 <configuration>
                   <classifier>api</classifier>
                   <outputDirectory>${payara.libraries}</outputDirectory>
-                  <includes><include>dev/lockstep/step/**</include><include>dev/lockstep/worker/spi/**</include></includes>
+                  <includes>
+                    <include>dev/lockstep/step/**</include><include>dev/lockstep/worker/spi/**</include>
+                    <include>META-INF/services/jakarta.servlet.ServletContainerInitializer</include>
+                  </includes>
                 </configuration>
               </execution>
             </executions>
@@ -720,7 +723,7 @@
                 <id>payara-server</id><goals><goal>integration-test</goal></goals>
                 <configuration>
                   <reportNameSuffix>payara-server</reportNameSuffix>
-                  <includes combine.children="append"><include>**/CallerEntitiesIT.java</include><include>**/QuickstartIT.java</include></includes>
+                  <includes combine.children="append"><include>**/CallerEntitiesIT.java</include><include>**/QuickstartIT.java</include><include>**/ApplicationSetupIT.java</include></includes>
                   <classpathDependencyExcludes>
                     <classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude>
                     <classpathDependencyExclude>fish.payara.arquillian:arquillian-payara-micro-managed</classpathDependencyExclude>
