@@ -1,25 +1,18 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.RawValue;
 import dev.lockstep.step.Ack;
-import dev.lockstep.step.Expiry;
 import dev.lockstep.step.KeyOperation;
 import dev.lockstep.step.KeyResult;
-import dev.lockstep.step.Position;
-import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
+import dev.lockstep.step.StepBody;
 import dev.lockstep.step.StepRefusedException.FailedPrecondition;
 import dev.lockstep.step.StepResult;
-import dev.lockstep.step.Timer;
 import dev.lockstep.worker.spi.Message;
-import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -29,8 +22,6 @@ import java.util.stream.StreamSupport;
 
 /** Steps, their results and messages in the JSON of the HTTP API. */
 final class StepJson {
-    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-
     private StepJson() {
     }
 
@@ -39,97 +30,8 @@ final class StepJson {
         if (step.tenant() != null || step.producer() != null) {
             throw new IllegalArgumentException("the token decides the tenant and the producer of a step, not the step");
         }
-        ObjectNode body = NODES.objectNode();
-        step.operations().forEach(operation -> body.withArray("operations").add(operation instanceof Ack ack ? ack(ack) : push((Push) operation)));
-        step.leases().forEach(body.withArray("requiredLeases")::add);
-        step.keys().forEach(key -> body.withArray("kv").add(key(key)));
-        step.timers().forEach(timer -> body.withArray("timers").add(timer(timer)));
-        step.positions().forEach(position -> body.withArray("positions").add(position(position)));
+        ObjectNode body = StepBody.of(step);
         return pop == null ? body : body.set("pop", pop);
-    }
-
-    private static ObjectNode ack(Ack ack) {
-        ObjectNode node = NODES.objectNode().put("type", "ack").put("transactionId", ack.transactionId())
-            .put("partitionId", Long.toString(ack.partitionId())).put("leaseId", ack.leaseId()).put("error", ack.error())
-            .put("status", ack.status() == Ack.Status.DEAD_LETTER ? "dlq" : lower(ack.status()));
-        return ack.consumerGroup().equals(Ack.QUEUE_MODE) ? node : node.put("consumerGroup", ack.consumerGroup());
-    }
-
-    private static ObjectNode push(Push push) {
-        ObjectNode node = NODES.objectNode().put("type", "push").put("queue", push.queue()).put("partition", push.partition())
-            .putRawValue("payload", new RawValue(push.payload().text()));
-        if (push.transactionId() != null) {
-            node.put("transactionId", push.transactionId());
-        }
-        return push.traceId() == null ? node : node.put("traceId", push.traceId().toString());
-    }
-
-    private static ObjectNode key(KeyOperation operation) {
-        ObjectNode node = NODES.objectNode().put("op", operation.type().wireName());
-        if (operation instanceof KeyOperation.SingleKey single) {
-            node.put("ns", single.namespace()).put("key", single.key());
-        }
-        if (operation instanceof KeyOperation.Write write) {
-            node.put("required", write.isRequired());
-        }
-        switch (operation.type()) {
-            case GET -> { }
-            case GET_MANY -> {
-                KeyOperation.GetMany many = (KeyOperation.GetMany) operation;
-                many.keys().forEach(node.put("ns", many.namespace()).putArray("keys")::add);
-            }
-            case PUT -> {
-                KeyOperation.Put put = (KeyOperation.Put) operation;
-                expect(expiry(node, put.expiry()).putRawValue("value", new RawValue(put.value().text())), put.expectedVersion());
-            }
-            case PUT_IF_ABSENT -> {
-                KeyOperation.PutIfAbsent put = (KeyOperation.PutIfAbsent) operation;
-                expiry(node, put.expiry()).putRawValue("value", new RawValue(put.value().text()));
-            }
-            case DELETE -> expect(node, ((KeyOperation.Delete) operation).expectedVersion());
-            case CHECK -> expect(node, ((KeyOperation.Check) operation).expectedVersion());
-            case INCREMENT -> {
-                KeyOperation.Increment increment = (KeyOperation.Increment) operation;
-                expiry(node, increment.expiry()).put("delta", increment.delta());
-                number(node, "min", increment.min());
-                number(node, "max", increment.max());
-            }
-            case GET_PREFIX -> throw new IllegalArgumentException("a step cannot read a page of keys");
-        }
-        return node;
-    }
-
-    private static ObjectNode expiry(ObjectNode node, Expiry expiry) {
-        return expiry.ttlSeconds() == null ? node.put("forever", true) : node.put("ttlSeconds", expiry.ttlSeconds());
-    }
-
-    private static void expect(ObjectNode node, Long version) {
-        if (version != null) {
-            node.put("expect", version);
-        }
-    }
-
-    private static void number(ObjectNode node, String name, BigDecimal value) {
-        if (value != null) {
-            node.put(name, value);
-        }
-    }
-
-    private static ObjectNode timer(Timer timer) {
-        ObjectNode node = NODES.objectNode().put("op", lower(timer.type())).put("queue", timer.queue()).put("timerKey", timer.timerKey())
-            .put("txn", timer.transactionId());
-        if (timer instanceof Timer.Schedule schedule) {
-            BigDecimal seconds = BigDecimal.valueOf(schedule.delay().getSeconds()).add(BigDecimal.valueOf(schedule.delay().getNano(), 9));
-            node.put("partition", schedule.partition()).put("delayMs", seconds.movePointRight(3)).put("encrypted", schedule.isEncrypted())
-                .put("payload", Base64.getEncoder().encodeToString(schedule.payload()));
-        }
-        return node;
-    }
-
-    private static ObjectNode position(Position position) {
-        ObjectNode node = NODES.objectNode().put("queue", position.queue()).put("consumerGroup", position.consumerGroup())
-            .put("partition", position.partition()).put("offset", position.offset()).put("metadata", position.metadata());
-        return position.subscriptionMode() == null ? node : node.put("subscriptionMode", position.subscriptionMode());
     }
 
     /** The result of a committed step. */
@@ -212,9 +114,5 @@ final class StepJson {
     private static Instant instant(JsonNode node, String field) {
         String text = text(node, field);
         return text == null ? null : OffsetDateTime.parse(text).toInstant();
-    }
-
-    private static String lower(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT);
     }
 }

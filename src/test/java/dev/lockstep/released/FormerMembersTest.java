@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.lockstep.step.Expiry;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.KeyOperation;
 import dev.lockstep.step.KeyResult;
+import dev.lockstep.step.Step;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.step.StepRefusedException.FailedPrecondition;
 import dev.lockstep.step.StepRefusedException.Reason;
@@ -91,5 +93,14 @@ class FormerMembersTest {
             new DeployedHandler(Annotated.class, options, handler, null, events));
         assertEquals(new WorkerEvent(WorkerEvent.Kind.FAILED, Annotated.class, "q", "g", null, 2, "why", null),
             new WorkerEvent(WorkerEvent.Kind.FAILED, Annotated.class, "q", "g", null, 2, "why"));
+    }
+
+    @Test
+    void aStepAsTheBodyOfItsCall() {
+        Step step = new Step().push("q", "€").producer("not in the body");
+
+        assertEquals("[{\"type\":\"push\",\"queue\":\"q\",\"partition\":\"Default\",\"payload\":\"€\"}]",
+            dev.lockstep.testing.Json.read(new String(step.toJson(), UTF_8)).get("operations").toString());
+        assertThrows(IllegalArgumentException.class, new Step().push("\uD800", 1)::toJson);
     }
 }
