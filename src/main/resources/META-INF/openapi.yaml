@@ -8,7 +8,8 @@ info:
   description: >-
     A transactional message queue. A worker's whole step commits as one database transaction. Names are case-sensitive and compared byte by
     byte; a queue's name and that of its partition or group take 411 bytes of UTF-8 together at most. In a path a name is percent-encoded,
-    and `%2F` stays inside it. Bodies are JSON whatever the Content-Type says, and fields that are not listed are ignored. A body may have
+    and `%2F` stays inside it. Bodies are JSON whatever the Content-Type says. Fields and parameters that are not listed are ignored, and
+    the response names them in `warnings`; a call that deletes, skips, replays or pauses refuses those that would narrow it. A body may have
     64 MiB. Some routes return 200 with a negative result in the body: read `success`, `ok` or `status`.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 tags:
@@ -529,6 +530,10 @@ paths:
       parameters:
         - {name: queue, in: query, required: true, description: The queue, schema: {type: string}, example: invoices}
         - {name: consumerGroup, in: query, description: This group's only, schema: {type: string}}
+        - {name: partition, in: query, description: This partition only, schema: {type: string}}
+        - {name: reason, in: query, description: This reason only, schema: {type: string}}
+        - {name: from, in: query, description: Failed at or after, schema: {type: string, format: date-time}}
+        - {name: to, in: query, description: Failed before, schema: {type: string, format: date-time}}
       responses:
         '200': {$ref: '#/components/responses/DeadLettersDeleted'}
         '400': {$ref: '#/components/responses/NegativeVerdict'}
@@ -1175,6 +1180,8 @@ components:
     query.task: {name: task, in: query, description: Queues of this task, schema: {type: string}}
     query.groupBy:
       {name: groupBy, in: query, description: What the statistics are summed up by, schema: {type: string, enum: [namespace, task, queue]}, example: queue}
+    query.toEnd: {name: toEnd, in: query, description: Instead of the field of the body, schema: {type: boolean}}
+    query.timestamp: {name: timestamp, in: query, description: Instead of the field of the body, schema: {type: string, format: date-time}}
     query.deleteMetadata:
       {name: deleteMetadata, in: query, description: Whether to delete its registrations too, schema: {type: boolean, default: true}}
   requestBodies:
@@ -1837,6 +1844,7 @@ components:
               storage: {type: string}
               options: {$ref: '#/components/schemas/QueueOptions'}
               encryptionActive: {type: boolean, description: false if the queue asks for encryption and the server has no key}
+              warnings: {type: array, items: {type: string}, description: 'About options that are unknown, clamped or without effect'}
     Positions:
       description: The group's positions
       content:
@@ -2895,6 +2903,7 @@ components:
         success: {type: boolean}
         error: {type: [string, 'null'], description: Why it was not accepted}
         leaseReleased: {type: boolean}
+        warning: {type: string, description: 'About an unknown status, or a missing group'}
         dlq: {type: boolean, description: Whether the message became a dead letter}
         noop: {type: boolean, description: Whether the message was settled before}
     Configure:

@@ -2,8 +2,8 @@ package dev.lockstep.admin;
 
 import dev.lockstep.admin.LoadResource.QueueLag;
 import dev.lockstep.admin.OverviewResource.Lag;
-import dev.lockstep.admin.PartitionResource.PartitionBacklog;
 import dev.lockstep.admin.OverviewResource.Spread;
+import dev.lockstep.admin.PartitionResource.PartitionBacklog;
 import dev.lockstep.admin.QueueResource.Depth;
 import dev.lockstep.admin.QueueResource.PartitionDepth;
 import dev.lockstep.group.Backlog;
@@ -144,7 +144,7 @@ public class BacklogRepository extends PipelineRepository {
      */
     List<PartitionBacklog> largest(UUID tenant, String queue, String partition, String search, long limit) {
         Conditions asked = new Conditions().and("q.name = ?", queue);
-        Conditions named = new Conditions().and("p.name = ?", partition).and("position(lower(?) in lower(p.name)) > 0", search);
+        Conditions named = new Conditions().and("p.name = ?", partition).and("p.name ~ ?", NameSearch.pattern(search));
         return list(Backlog.of(partitions(asked) + named.sql()) + LARGEST, row -> new PartitionBacklog(row.getString("queue"),
             row.getString("partition"), row.getString("id"), row.getLong("unsettled") - row.getLong("leased"), row.getLong("leased"),
             Columns.longOrNull(row, "lag")), asked.between(List.of(tenant), named.between(List.of(), limit)));

@@ -71,8 +71,7 @@ public class DeadLetterBatches {
         }
 
         private static Instant instant(String field, String text) {
-            return text == null ? null : WireTime.parse(text)
-                .orElseThrow(() -> new Refusal(ErrorCode.BAD_REQUEST, field + " must be an ISO-8601 instant"));
+            return text == null ? null : WireTime.read(field, text);
         }
 
         int most() {

@@ -7,6 +7,7 @@ import dev.lockstep.admin.DeadLetterRepository.Filter;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.input.Destructive;
 import dev.lockstep.platform.rest.ErrorResponse;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
@@ -91,8 +92,7 @@ public class DeadLetterResource {
                                @QueryParam("partition") String partition, @QueryParam("reason") String reason,
                                @QueryParam("from") String from, @QueryParam("to") String to, @QueryParam("limit") String limit,
                                @QueryParam("offset") String offset) {
-        Filter filter = new Filter(Parameters.name(queue), Parameters.name(group), Parameters.name(partition),
-            Parameters.name(reason), Parameters.instant("from", from), Parameters.instant("to", to));
+        Filter filter = filter(queue, group, partition, reason, from, to);
         Page page = Page.of(limit, offset, LIMIT, MAX_LIMIT);
         return transactions.call(() -> deadLetters.list(caller.get().tenant(), filter, page));
     }
@@ -102,18 +102,20 @@ public class DeadLetterResource {
     @Path("reasons")
     public DeadLetterReasons reasons(@QueryParam("queue") String queue, @QueryParam("consumerGroup") String group,
                                      @QueryParam("from") String from, @QueryParam("to") String to, @QueryParam("limit") String limit) {
-        Filter filter = new Filter(Parameters.name(queue), Parameters.name(group), null, null, Parameters.instant("from", from),
-            Parameters.instant("to", to));
+        Filter filter = filter(queue, group, null, null, from, to);
         long reasons = Parameters.limit(limit, REASONS, MAX_REASONS);
         return transactions.call(() -> deadLetters.reasons(caller.get().tenant(), filter, SAMPLE, reasons));
     }
 
-    /** Deletes the dead letters of a queue, or of one group on it, in as many transactions as it takes. */
+    /** Deletes the dead letters of a queue that the list has for the same filters, in as many transactions as it takes. */
     @DELETE
     @Audited
+    @Destructive(narrowedBy = "reason")
     @RequiredLevel(AccessLevel.ADMIN)
-    public Response purge(@QueryParam("queue") String queue, @QueryParam("consumerGroup") String group) {
-        Filter filter = new Filter(Parameters.name(queue), Parameters.name(group), null, null, null, null);
+    public Response purge(@QueryParam("queue") String queue, @QueryParam("consumerGroup") String group,
+                          @QueryParam("partition") String partition, @QueryParam("reason") String reason,
+                          @QueryParam("from") String from, @QueryParam("to") String to) {
+        Filter filter = filter(queue, group, partition, reason, from, to);
         if (filter.queue() == null) {
             return ErrorResponse.response(ErrorCode.BAD_REQUEST,
                 new NotPurged(false, "queue is required", "a purge of dead letters names the queue exactly"));
@@ -132,6 +134,7 @@ public class DeadLetterResource {
     @Path("replay")
     @RequiredLevel(AccessLevel.READ_WRITE)
     @Audited
+    @Destructive(narrowedBy = "reason")
     public Batch replay(byte[] body) {
         return batches.replay(caller.get(), body);
     }
@@ -141,17 +144,24 @@ public class DeadLetterResource {
     @Path("delete")
     @RequiredLevel(AccessLevel.ADMIN)
     @Audited
+    @Destructive(narrowedBy = "reason")
     public Batch delete(byte[] body) {
         return batches.delete(caller.get(), body);
     }
 
     @POST
     @Audited
+    @Destructive
     @Path("{id}/replay")
     @RequiredLevel(AccessLevel.READ_WRITE)
     public Response replay(@PathParam("id") String id, byte[] body) {
         Optional<UUID> deadLetter = Parameters.uuid(id);
         return deadLetter.isEmpty() ? ReplayResponses.gone()
             : replayResponses.of(body, target -> replays.replay(caller.get(), deadLetter.get(), target));
+    }
+
+    private static Filter filter(String queue, String group, String partition, String reason, String from, String to) {
+        return new Filter(Parameters.name(queue), Parameters.name(group), Parameters.name(partition), Parameters.name(reason),
+            Parameters.instant("from", from), Parameters.instant("to", to));
     }
 }

@@ -11,6 +11,7 @@ import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Destructive;
 import dev.lockstep.platform.rest.ErrorResponse;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
@@ -186,6 +187,7 @@ public class MessageResource {
     /** Deletes the dead letters of a message. The message itself stays, and so does one without dead letters. */
     @DELETE
     @Audited
+    @Destructive
     @Path("{partitionId}/{transactionId}")
     @RequiredLevel(AccessLevel.READ_WRITE)
     public Response delete(@Encoded @PathParam("partitionId") String partitionId,
@@ -203,6 +205,7 @@ public class MessageResource {
     /** Replays the newest dead letter of a message. */
     @POST
     @Audited
+    @Destructive
     @Path("{partitionId}/{transactionId}/retry")
     @RequiredLevel(AccessLevel.READ_WRITE)
     public Response retry(@Encoded @PathParam("partitionId") String partitionId,

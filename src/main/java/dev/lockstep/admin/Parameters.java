@@ -26,8 +26,7 @@ public final class Parameters {
 
     /** @throws Refusal bad_request when the text is not an ISO 8601 instant */
     static Instant instant(String parameter, String text) {
-        return isAbsent(text) ? null : WireTime.parse(text)
-            .orElseThrow(() -> new Refusal(ErrorCode.BAD_REQUEST, parameter + " must be an ISO-8601 instant"));
+        return isAbsent(text) ? null : WireTime.read(parameter, text);
     }
 
     /**

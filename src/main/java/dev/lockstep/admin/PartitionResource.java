@@ -6,6 +6,7 @@ import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Destructive;
 import dev.lockstep.platform.json.RequestReader;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
@@ -172,6 +173,7 @@ public class PartitionResource {
     /** Ends the lease of a group, so that its messages are delivered again. */
     @POST
     @Audited
+    @Destructive
     @Path("{partitionId}/release")
     @RequiredLevel(AccessLevel.READ_WRITE)
     public Released release(@PathParam("partitionId") String partitionId, byte[] body) {
@@ -185,6 +187,7 @@ public class PartitionResource {
     /** Lets the next attempt begin now. */
     @POST
     @Audited
+    @Destructive
     @Path("{partitionId}/retry")
     @RequiredLevel(AccessLevel.READ_WRITE)
     public Retried retry(@PathParam("partitionId") String partitionId, byte[] body) {
@@ -198,6 +201,7 @@ public class PartitionResource {
     /** Makes the next message of a group a dead letter. */
     @POST
     @Audited
+    @Destructive
     @Path("{partitionId}/skip")
     @RequiredLevel(AccessLevel.READ_WRITE)
     public Skipped skip(@PathParam("partitionId") String partitionId, byte[] body) {

@@ -9,6 +9,7 @@ import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Destructive;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.RequiredLevel;
@@ -180,6 +181,7 @@ public class QueueResource {
 
     @DELETE
     @Audited
+    @Destructive
     @Path("{queue}")
     @RequiredLevel(AccessLevel.ADMIN)
     public Deletion delete(@Encoded @PathParam("queue") String queue) {

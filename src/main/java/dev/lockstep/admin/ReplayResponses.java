@@ -70,7 +70,8 @@ public class ReplayResponses {
         }
         try {
             Target target = new String(body, StandardCharsets.UTF_8).isBlank() ? Target.origin(false)
-                : requests.readWithJson(body, Request.class).target(JsonBody.parse(body, 1, ErrorCode.BAD_REQUEST).field("payload"));
+                : requests.readWithJson(body, Request.class, "payload")
+                    .target(JsonBody.parse(body, 1, ErrorCode.BAD_REQUEST).field("payload"));
             return json(Response.Status.OK.getStatusCode(), transactions.retry(() -> replay.apply(target)));
         } catch (LimitRefusal refusal) {
             return json(Response.Status.CONFLICT.getStatusCode(),

@@ -24,11 +24,11 @@ import java.util.UUID;
 @ApplicationScoped
 public class SearchRepository extends PipelineRepository {
     private static final String QUEUES = """
-        select name from lockstep.queue where tenant = ? and position(lower(?) in lower(name)) > 0 order by length(name), name limit ?""";
+        select name from lockstep.queue where tenant = ? and name ~ ? order by length(name), name limit ?""";
 
     private static final String GROUPS = """
         select g.name from lockstep.consumer_group g join lockstep.queue q on q.id = g.queue_id
-        where q.tenant = ? and position(lower(?) in lower(g.name)) > 0
+        where q.tenant = ? and g.name ~ ?
         group by g.name order by length(g.name), g.name limit ?""";
 
     /** Names are compared byte by byte, and no character follows U+10FFFF. */
@@ -127,11 +127,11 @@ public class SearchRepository extends PipelineRepository {
     }
 
     List<String> queues(UUID tenant, String text, long millis) {
-        return list(millis, QUEUES, row -> row.getString("name"), tenant, text, SearchResource.MAX_RESULTS);
+        return list(millis, QUEUES, row -> row.getString("name"), tenant, NameSearch.pattern(text), SearchResource.MAX_RESULTS);
     }
 
     List<String> groups(UUID tenant, String text, long millis) {
-        return list(millis, GROUPS, row -> row.getString("name"), tenant, text, SearchResource.MAX_RESULTS);
+        return list(millis, GROUPS, row -> row.getString("name"), tenant, NameSearch.pattern(text), SearchResource.MAX_RESULTS);
     }
 
     List<FoundPartition> partitions(UUID tenant, String text, long millis) {

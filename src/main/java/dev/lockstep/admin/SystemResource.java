@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.lockstep.message.BufferedMessageJob;
 import dev.lockstep.message.BufferedMessageService;
 import dev.lockstep.platform.audit.Audited;
+import dev.lockstep.platform.input.Destructive;
 import dev.lockstep.platform.json.RequestReader;
 import dev.lockstep.platform.maintenance.Switch;
 import dev.lockstep.platform.maintenance.Switches;
@@ -103,6 +104,7 @@ public class SystemResource {
 
     @POST
     @Audited
+    @Destructive
     @Path("maintenance")
     public Maintenance setMaintenance(byte[] body) {
         caller.get().requireOperator();
@@ -119,6 +121,7 @@ public class SystemResource {
 
     @POST
     @Audited
+    @Destructive
     @Path("maintenance/pop")
     public PopMaintenance setPopMaintenance(byte[] body) {
         caller.get().requireOperator();
@@ -136,6 +139,7 @@ public class SystemResource {
     /** Sets the switches that the body names. */
     @POST
     @Audited
+    @Destructive
     @Path("kv-timers")
     public Pauses setPauses(byte[] body) {
         caller.get().requireOperator();
@@ -145,6 +149,7 @@ public class SystemResource {
     /** Starts or ends the recording of steps. */
     @POST
     @Audited
+    @Destructive
     @Path("steps")
     public StepRecording recordSteps(byte[] body) {
         caller.get().requireOperator();

@@ -6,6 +6,7 @@ import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Destructive;
 import dev.lockstep.platform.rest.ErrorResponse;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.Caller;
@@ -61,6 +62,7 @@ public class TenantResource {
     /** @param tenant the caller's own when it is absent; only the default tenant may name another */
     @DELETE
     @Audited
+    @Destructive
     public Response purge(@QueryParam("tenant") String tenant) {
         try {
             UUID purged = purged(tenant, caller.get());

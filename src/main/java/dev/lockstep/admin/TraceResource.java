@@ -148,7 +148,7 @@ public class TraceResource {
     @POST
     @RequiredLevel(AccessLevel.READ_WRITE)
     public Response record(byte[] body) {
-        TraceRequest trace = requests.read(body, TraceRequest.class);
+        TraceRequest trace = requests.read(body, TraceRequest.class, "data", "messageId");
         JsonValue fields = JsonBody.parse(body, 1, ErrorCode.BAD_REQUEST);
         JsonValue data = fields.field("data");
         String json = data == null ? "null" : data.compact();

@@ -1,7 +1,10 @@
 package dev.lockstep.delivery;
 
 import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.KnownNames;
+import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
@@ -9,6 +12,7 @@ import dev.lockstep.step.Ack;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Reads the body of an ack call (contract section B.4). */
@@ -16,6 +20,18 @@ public final class AckParser {
     /** The partition of an ack that names none. */
     public static final long NO_PARTITION = -1;
 
+    /** The fields of an ack. */
+    public static final KnownNames FIELDS = KnownNames.of("field of an ack", "transactionId", "partitionId", "consumerGroup", "leaseId",
+            "status", "error")
+        .advising("use status", "success", "ok", "failed", "requeue")
+        .advising("use error", "reason", "errorMessage");
+    /** For an ack that was refused and names no group. */
+    public static final String WITHOUT_GROUP = "consumerGroup is missing: if a group popped the message, its ack must name that group";
+    private static final KnownNames SINGLE_FIELDS = FIELDS.and("acknowledgments");
+    private static final KnownNames BATCH_FIELDS = KnownNames.of("field of a batch of acks", "acknowledgments", "consumerGroup")
+        .advising("it belongs into each acknowledgment", "status", "error", "leaseId", "partitionId");
+    private static final Set<String> NAMES_OF_COMPLETED = Set.of("", "completed", "success");
+    private static final FailureLog UNKNOWN_STATUSES = new FailureLog(System.getLogger(AckParser.class.getName()), "An ack was warned");
     private static final int BODY_DEPTH = 3;
     private static final Pattern DIGITS = Pattern.compile("[0-9]{1,18}");
 
@@ -39,11 +55,18 @@ public final class AckParser {
         }
         String group = group(root);
         if (list == null || list.elements().isEmpty()) {
-            return List.of(item(root, group, "it"));
+            SINGLE_FIELDS.check(root);
+            return List.of(item(root, group, "it", 0));
         }
+        BATCH_FIELDS.check(root);
         List<Ack> items = new ArrayList<>();
         for (JsonValue element : list.elements()) {
-            items.add(item(element, group, "acknowledgment at index " + items.size()));
+            items.add(item(element, group, "acknowledgment at index " + items.size(), items.size()));
+            FIELDS.check(element);
+            JsonValue ownGroup = element.fieldOrNull("consumerGroup");
+            if (ownGroup != null && !items.get(0).consumerGroup().equals(ownGroup.stringOrNull())) {
+                Warnings.add("consumerGroup was ignored inside an acknowledgment; it belongs beside acknowledgments");
+            }
         }
         return items;
     }
@@ -63,14 +86,25 @@ public final class AckParser {
         return text != null && DIGITS.matcher(text).matches() ? Long.valueOf(text) : null;
     }
 
-    private static Ack item(JsonValue item, String group, String where) {
+    private static Ack item(JsonValue item, String group, String where, int index) {
         if (!item.is(Kind.OBJECT)) {
             throw bad(where + " is not an object");
         }
         String transactionId = text(item, "transactionId", where);
         Long partitionId = partitionId(text(item, "partitionId", where));
         return new Ack(transactionId, partitionId == null ? NO_PARTITION : partitionId, group, text(item, "leaseId", where),
-            status(text(item, "status", where)), text(item, "error", where));
+            status(text(item, "status", where), index), text(item, "error", where));
+    }
+
+    /** The status of the ack whose result has this index. The result and the log warn of an unknown word. */
+    public static Ack.Status status(String text, int index) {
+        Ack.Status status = status(text);
+        if (status == Ack.Status.COMPLETED && text != null && !NAMES_OF_COMPLETED.contains(text.toLowerCase(Locale.ROOT))) {
+            String warning = "status '" + Warnings.shown(text) + "' is unknown and counts as completed; use failed, retry or dlq otherwise";
+            Warnings.addToResult(index, warning);
+            UNKNOWN_STATUSES.add(warning, null);
+        }
+        return status;
     }
 
     /** The status, in any letter case. Every unknown word means completed. */

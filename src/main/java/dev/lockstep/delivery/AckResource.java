@@ -1,9 +1,11 @@
 package dev.lockstep.delivery;
 
 import dev.lockstep.platform.idempotency.IdempotentCalls;
+import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.step.Ack;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.POST;
@@ -19,6 +21,9 @@ import java.util.List;
 @Produces(MediaType.APPLICATION_JSON)
 @RequiredLevel(AccessLevel.READ_WRITE)
 public class AckResource {
+    private static final String INVALID_LEASE_ERROR = "invalid or expired lease";
+    private static final String STALE_ERROR = "transaction is unresolvable, already committed, or acknowledgment is stale";
+
     @Inject
     private AckBatches acks;
     @Inject
@@ -50,8 +55,8 @@ public class AckResource {
             long partitionId = result.ack().partitionId();
             return switch (result.outcome()) {
                 case SETTLED, NOOP, REPEATED -> null;
-                case INVALID_LEASE -> "invalid or expired lease";
-                case STALE -> "transaction is unresolvable, already committed, or acknowledgment is stale";
+                case INVALID_LEASE -> INVALID_LEASE_ERROR;
+                case STALE -> STALE_ERROR;
                 case UNKNOWN_PARTITION -> "no partition " + partitionId;
                 case FOREIGN_PARTITION -> "partition " + partitionId + " not owned by this tenant";
             };
@@ -60,7 +65,13 @@ public class AckResource {
 
     @POST
     public List<ItemResponse> ack(byte[] body) {
-        return acks.ack(caller.get(), AckParser.parse(body), calls.key(body, Response.Status.OK.getStatusCode()));
+        List<Ack> items = AckParser.parse(body);
+        List<ItemResponse> results = acks.ack(caller.get(), items, calls.key(body, Response.Status.OK.getStatusCode()));
+        if (items.get(0).consumerGroup().equals(Ack.QUEUE_MODE)) {
+            results.stream().filter(result -> INVALID_LEASE_ERROR.equals(result.error()) || STALE_ERROR.equals(result.error()))
+                .forEach(result -> Warnings.addToResult(result.index(), AckParser.WITHOUT_GROUP));
+        }
+        return results;
     }
 
     @POST

@@ -5,6 +5,7 @@ import dev.lockstep.platform.Names;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
@@ -30,6 +31,8 @@ import java.util.UUID;
 @Produces(MediaType.APPLICATION_JSON)
 @RequiredLevel(AccessLevel.READ_WRITE)
 public class LeaseResource {
+    private static final KnownNames FIELDS = KnownNames.of("field of an extension", "seconds")
+        .advising("use seconds", "leaseSeconds", "leaseTime");
     private static final long DEFAULT_SECONDS = 60;
     /** A century. A much longer lease would not fit a timestamp. */
     static final long MAX_SECONDS = 3_155_760_000L;
@@ -66,6 +69,7 @@ public class LeaseResource {
         if (root.is(Kind.NULL)) {
             return DEFAULT_SECONDS;
         }
+        FIELDS.check(root);
         JsonValue seconds = root.is(Kind.OBJECT) ? root.fieldOrNull("seconds") : null;
         if (!root.is(Kind.OBJECT) || seconds != null && !seconds.isLong()) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "seconds must be an integer");

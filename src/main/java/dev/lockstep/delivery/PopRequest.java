@@ -5,11 +5,13 @@ import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Booleans;
+import dev.lockstep.platform.input.KnownNames;
+import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.step.Ack;
 import java.math.BigInteger;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -34,6 +36,13 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     public record Subscription(SubscriptionMode mode, Instant from) {
     }
 
+    /** The parameters of all pops. Clients send namespace, task and autopilot unasked. */
+    static final KnownNames PARAMETERS = KnownNames.of("parameter of a pop", "batch", "partitions", "wait", "timeout", "consumerGroup",
+            "autoAck", "commitOnDelivery", "leaseSeconds", "subscriptionMode", "subscriptionFrom", "conflation", "namespace", "task",
+            "autopilot")
+        .advising("the path names it: /api/v1/pop/queue/{queue}/partition/{partition}", "queue", "partition")
+        .advising("use batch", "limit", "count", "max", "batchSize")
+        .advising("use leaseSeconds", "leaseTime", "visibilityTimeout");
     static final int DEFAULT_BATCH = 200;
     static final int MAX_PARTITIONS = 64;
     static final long MAX_TIMEOUT_MILLIS = 60_000;
@@ -74,12 +83,18 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
         if ("now".equalsIgnoreCase(from)) {
             return new Subscription(SubscriptionMode.NEW, null);
         }
-        Optional<Instant> instant = from.isEmpty() ? Optional.empty() : WireTime.parse(from); // an exception costs more than the rest
-        if (instant.isPresent()) {
-            return new Subscription(SubscriptionMode.TIMESTAMP, instant.get());
+        String word = text(query, "subscriptionMode");
+        SubscriptionMode mode = SubscriptionMode.of(word.isEmpty() ? settings.text(Setting.DEFAULT_SUBSCRIPTION_MODE) : word);
+        if (!from.isEmpty()) {
+            if (mode != SubscriptionMode.ALL || WireTime.parse(from).isPresent()) {
+                return new Subscription(SubscriptionMode.TIMESTAMP, WireTime.read("subscriptionFrom", from));
+            }
+            Warnings.add("subscriptionFrom is no time such as 2026-10-01T09:00:00Z and was ignored; a new group gets all messages");
         }
-        String mode = text(query, "subscriptionMode");
-        return new Subscription(SubscriptionMode.of(mode.isEmpty() ? settings.text(Setting.DEFAULT_SUBSCRIPTION_MODE) : mode), null);
+        if (!word.isEmpty() && !SubscriptionMode.isKnown(word)) {
+            Warnings.add("subscriptionMode '" + Warnings.shown(word) + "' is unknown and counts as all; use new or all");
+        }
+        return new Subscription(mode, null);
     }
 
     private static long number(UnaryOperator<String> query, String name, long absent, long least, long most) {
@@ -95,19 +110,12 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     }
 
     private static boolean flag(UnaryOperator<String> query, String name) {
-        String text = text(query, name);
-        if (text.isEmpty() || text.equalsIgnoreCase("false") || text.equals("0")) {
-            return false;
-        }
-        if (isTrue(text)) {
-            return true;
-        }
-        throw new Refusal(ErrorCode.BAD_REQUEST, name + " must be true or false");
+        return Booleans.read(name, text(query, name), false);
     }
 
     /** Whether the text of a flag, null if it is absent, sets it. */
     static boolean isTrue(String text) {
-        return "true".equalsIgnoreCase(text) || "1".equals(text);
+        return Booleans.parse(text).orElse(false);
     }
 
     /** The same request as a discovery makes it. */

@@ -8,6 +8,7 @@ import dev.lockstep.platform.Names;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.connection.ClientConnection;
+import dev.lockstep.platform.input.ReadsQuery;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.CurrentCaller;
@@ -44,6 +45,7 @@ import java.util.function.UnaryOperator;
 @Produces(MediaType.APPLICATION_JSON)
 @RequiredLevel(AccessLevel.READ_WRITE)
 @UndeliverablePops.Released
+@ReadsQuery
 public class PopResource {
     /** In maintenance, a client that wants to wait is held back for so long: it repeats its pop at once. */
     private static final long MAINTENANCE_PAUSE_MILLIS = 1000;
@@ -93,7 +95,7 @@ public class PopResource {
 
     @GET
     public Response discover() {
-        UnaryOperator<String> query = uri.getQueryParameters()::getFirst;
+        UnaryOperator<String> query = query();
         PopTarget target = PopTarget.discovery(PopRequest.text(query, "namespace"), PopRequest.text(query, "task"));
         PopRequest request = PopRequest.of(query, settings).discovering();
         return target.namespace().isEmpty() && target.task().isEmpty() ? PopRefusal.response("namespace or task is required")
@@ -125,8 +127,13 @@ public class PopResource {
         await(PopTarget.partition(Names.ofSegment(queue), Names.ofSegment(partition)), request(queue), response);
     }
 
+    private UnaryOperator<String> query() {
+        PopRequest.PARAMETERS.checkQuery(uri.getQueryParameters());
+        return uri.getQueryParameters()::getFirst;
+    }
+
     private PopRequest request(String queue) {
-        PopRequest request = PopRequest.of(uri.getQueryParameters()::getFirst, settings);
+        PopRequest request = PopRequest.of(query(), settings);
         Names.requireFit(Names.ofSegment(queue), request.group());
         return request;
     }

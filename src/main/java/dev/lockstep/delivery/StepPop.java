@@ -5,6 +5,7 @@ import dev.lockstep.platform.Names;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
 import java.util.List;
@@ -16,6 +17,8 @@ import java.util.List;
  * @param call the partitions that it may claim from; null if the target is one partition
  */
 public record StepPop(PopTarget target, PopRequest request, ReadinessIndex index, PopCall call) {
+    private static final KnownNames FIELDS = PopRequest.PARAMETERS.and("queue", "partition");
+
     /**
      * Reads the field {@code pop} of a step. Its fields are the parameters of a pop.
      *
@@ -25,6 +28,7 @@ public record StepPop(PopTarget target, PopRequest request, ReadinessIndex index
         if (!pop.is(Kind.OBJECT)) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "pop must be an object");
         }
+        FIELDS.check(pop);
         PopRequest request = PopRequest.of(name -> parameter(pop, name), settings);
         String queue = PopRequest.text(name -> parameter(pop, name), "queue");
         String partition = PopRequest.text(name -> parameter(pop, name), "partition");

@@ -11,6 +11,10 @@ import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.LimitRefusal;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Booleans;
+import dev.lockstep.platform.input.Destructive;
+import dev.lockstep.platform.input.KnownNames;
+import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.RequestReader;
@@ -38,6 +42,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * {@code /api/v1/consumer-groups} (contract section E).
@@ -52,6 +57,8 @@ import java.util.TreeSet;
 @RequiredLevel(AccessLevel.READ_ONLY)
 public class GroupResource {
     private static final long DEFAULT_MIN_LAG_SECONDS = 3600;
+    private static final KnownNames SEEK_FIELDS = KnownNames.of("field of a seek", "toEnd", "timestamp")
+        .advising("the path names it: …/partitions/{partition}/seek", "partition", "partitionName");
 
     @Inject
     private GroupBrowseRepository browse;
@@ -158,6 +165,7 @@ public class GroupResource {
 
     @POST
     @Audited
+    @Destructive
     @Path("{group: [^/]+}/subscription")
     @RequiredLevel(AccessLevel.READ_WRITE)
     public Subscribed subscribe(@Encoded @PathParam("group") String group, byte[] body) {
@@ -169,26 +177,30 @@ public class GroupResource {
 
     @POST
     @Audited
+    @Destructive
     @Path("{group: [^/]*}/queues/{queue: [^/]*}/seek")
     @RequiredLevel(AccessLevel.READ_WRITE)
-    public Response seekQueue(@Encoded @PathParam("group") String group, @Encoded @PathParam("queue") String queue, byte[] body) {
-        return seek(Names.ofSegment(group), Names.ofSegment(queue), null, body);
+    public Response seekQueue(@Encoded @PathParam("group") String group, @Encoded @PathParam("queue") String queue,
+                              @QueryParam("toEnd") String toEnd, @QueryParam("timestamp") String timestamp, byte[] body) {
+        return seek(Names.ofSegment(group), Names.ofSegment(queue), null, () -> seekTarget(toEnd, timestamp, body));
     }
 
     @POST
     @Audited
+    @Destructive
     @Path("{group: [^/]*}/queues/{queue: [^/]*}/partitions/{partition: [^/]*}/seek")
     @RequiredLevel(AccessLevel.READ_WRITE)
     public Response seekPartition(@Encoded @PathParam("group") String group, @Encoded @PathParam("queue") String queue,
-                                  @Encoded @PathParam("partition") String partition, byte[] body) {
-        return seek(Names.ofSegment(group), Names.ofSegment(queue), Names.ofSegment(partition), body);
+                                  @Encoded @PathParam("partition") String partition, @QueryParam("toEnd") String toEnd,
+                                  @QueryParam("timestamp") String timestamp, byte[] body) {
+        return seek(Names.ofSegment(group), Names.ofSegment(queue), Names.ofSegment(partition), () -> seekTarget(toEnd, timestamp, body));
     }
 
-    private Response seek(String group, String queue, String partition, byte[] body) {
+    private Response seek(String group, String queue, String partition, Supplier<Instant> target) {
         Instant from;
         try {
             requireNames(group, queue, partition);
-            from = seekTarget(body);
+            from = target.get();
         } catch (LimitRefusal refusal) {
             throw refusal;
         } catch (Refusal refusal) {
@@ -209,18 +221,40 @@ public class GroupResource {
         Names.requireFit(queue, group);
     }
 
+    /** The target in the query or in the body. If both have one, it must be the same. */
+    private static Instant seekTarget(String toEnd, String timestamp, byte[] body) {
+        if (toEnd == null && timestamp == null) {
+            return seekTarget(body);
+        }
+        boolean isToEnd = Booleans.read("toEnd", toEnd, timestamp == null);
+        Instant ofQuery = timestamp == null ? null : instant(timestamp, "timestamp");
+        Instant target = isBlank(body) ? ofQuery : seekTarget(body);
+        if (isToEnd != (target == null) || ofQuery != null && !ofQuery.equals(target)) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, "Must specify either toEnd=true or one timestamp");
+        }
+        return target;
+    }
+
+    private static boolean isBlank(byte[] body) {
+        return new String(body, StandardCharsets.UTF_8).isBlank();
+    }
+
     /** The instant at which to continue; null for the end, which an empty body means too. */
     static Instant seekTarget(byte[] bytes) {
-        if (new String(bytes, StandardCharsets.UTF_8).isBlank()) {
+        if (isBlank(bytes)) {
             return null;
         }
         JsonValue body = JsonBody.parse(bytes, 1, ErrorCode.BAD_REQUEST);
+        SEEK_FIELDS.check(body);
         boolean isObject = body.is(JsonValue.Kind.OBJECT);
         JsonValue toEnd = isObject ? body.fieldOrNull("toEnd") : null;
         if (toEnd != null && !toEnd.isBoolean()) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "toEnd must be a boolean");
         }
         if (toEnd != null && toEnd.is(JsonValue.Kind.TRUE)) {
+            if (body.fieldOrNull("timestamp") != null) {
+                Warnings.add("timestamp was ignored, because toEnd is true");
+            }
             return null;
         }
         JsonValue timestamp = isObject ? body.fieldOrNull("timestamp") : null;
@@ -231,13 +265,13 @@ public class GroupResource {
     }
 
     private static Instant instant(String text, String field) {
-        return WireTime.parse(text == null ? "" : text).map(WireTime::inMicroseconds)
-            .orElseThrow(() -> new Refusal(ErrorCode.BAD_REQUEST, field + " must be an ISO-8601 instant"));
+        return WireTime.inMicroseconds(WireTime.read(field, text == null ? "" : text));
     }
 
     /** Deletes a group. A success even if there is no such group. */
     @DELETE
     @Audited
+    @Destructive
     @Path("{group: [^/]+}")
     @RequiredLevel(AccessLevel.ADMIN)
     public GroupDeleted delete(@Encoded @PathParam("group") String group, @QueryParam("deleteMetadata") String deleteMetadata) {
@@ -246,6 +280,7 @@ public class GroupResource {
 
     @DELETE
     @Audited
+    @Destructive
     @Path("positions")
     @RequiredLevel(AccessLevel.ADMIN)
     public GroupDeleted deletePositions(@QueryParam("deleteMetadata") String deleteMetadata) {
@@ -254,6 +289,7 @@ public class GroupResource {
 
     @DELETE
     @Audited
+    @Destructive
     @Path("lagging")
     @RequiredLevel(AccessLevel.ADMIN)
     public GroupDeleted deleteLagging(@QueryParam("deleteMetadata") String deleteMetadata) {
@@ -262,6 +298,7 @@ public class GroupResource {
 
     @DELETE
     @Audited
+    @Destructive
     @Path("{group: [^/]+}/queues/{queue: [^/]+}")
     @RequiredLevel(AccessLevel.ADMIN)
     public GroupDeleted deleteOnQueue(@Encoded @PathParam("group") String group, @Encoded @PathParam("queue") String queue,
@@ -270,7 +307,8 @@ public class GroupResource {
     }
 
     private GroupDeleted delete(String group, String queue, String deleteMetadata) {
-        boolean withRegistrations = !"false".equals(deleteMetadata);
+        boolean withRegistrations = Booleans.parseWord(deleteMetadata)
+            .orElseGet(() -> Booleans.read("deleteMetadata", deleteMetadata, true));
         Deleted deleted = transactions.retry(() -> service.delete(caller.get(), group, queue, withRegistrations));
         TreeSet<String> queues = new TreeSet<>(deleted.queues());
         if (queue != null) {

@@ -2,6 +2,7 @@ package dev.lockstep.group;
 
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.step.Push;
@@ -14,6 +15,7 @@ import java.util.List;
  */
 record PositionsRequest(String group, List<Entry> entries) {
     private static final int MAX_ENTRIES = 65_536;
+    private static final KnownNames ENTRY_FIELDS = KnownNames.of("field of an entry", "queue", "partition");
     private static final int DEPTH = 3;
 
     record Entry(String queue, String partition) {
@@ -26,6 +28,7 @@ record PositionsRequest(String group, List<Entry> entries) {
             throw refusal("the body must be a JSON object");
         }
         String group = name(body, "consumerGroup", "consumerGroup is required");
+        KnownNames.of("field of this call's body", "consumerGroup", "entries").check(body);
         JsonValue entries = body.fieldOrNull("entries");
         return new PositionsRequest(group, entries == null ? null : entries(entries));
     }
@@ -47,6 +50,7 @@ record PositionsRequest(String group, List<Entry> entries) {
             throw refusal(complaint);
         }
         String queue = name(element, "queue", complaint);
+        ENTRY_FIELDS.check(element);
         JsonValue partition = element.fieldOrNull("partition");
         if (partition != null && partition.stringOrNull() == null) {
             throw refusal("a partition is a string");

@@ -13,10 +13,16 @@ public enum SubscriptionMode {
     TIMESTAMP;
 
     private static final Set<String> NAMES_OF_NEW = Set.of("new", "new-only", "latest");
+    private static final Set<String> NAMES_OF_ALL = Set.of("all", "earliest", "from_beginning");
 
     /** The mode that a client or a setting names. Words other than those for new messages mean all, such as {@code from_beginning}. */
     public static SubscriptionMode of(String text) {
         return NAMES_OF_NEW.contains(text.toLowerCase(Locale.ROOT)) ? NEW : ALL;
+    }
+
+    /** Whether the word says which mode is meant. */
+    public static boolean isKnown(String text) {
+        return of(text) == NEW || NAMES_OF_ALL.contains(text.toLowerCase(Locale.ROOT));
     }
 
     /** The name in the table and on the wire. */

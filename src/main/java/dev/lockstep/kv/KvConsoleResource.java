@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonRawValue;
 import dev.lockstep.kv.KvRepository.Namespace;
 import dev.lockstep.kv.KvRepository.PageRow;
 import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.AccessLevel;
@@ -27,6 +28,8 @@ import java.util.UUID;
 @Path("/api/v1/resources/kv")
 @RequiredLevel(AccessLevel.READ_ONLY)
 public class KvConsoleResource {
+    private static final KnownNames FIELDS = KnownNames.of("field of this call's body", "namespace", "prefix", "after", "limit", "keysOnly",
+        "includeExpired");
     @Inject
     private KvRepository repository;
     @Inject
@@ -44,6 +47,7 @@ public class KvConsoleResource {
      */
     record PageRequest(String namespace, String prefix, String after, int limit, boolean keysOnly, boolean includeExpired) {
         static PageRequest of(Map<String, JsonValue> body) {
+            FIELDS.check(body);
             KvParser.Fields fields = new KvParser.Fields("", body);
             return new PageRequest(KvLimits.requireNamespace("", fields.text("namespace")), fields.keyPart("prefix"), fields.keyPart("after"),
                 fields.pageLimit(), fields.flagOrNull("keysOnly"), fields.flagOrNull("includeExpired"));

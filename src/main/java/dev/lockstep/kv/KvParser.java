@@ -2,6 +2,7 @@ package dev.lockstep.kv;
 
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.step.Expiry;
 import dev.lockstep.step.Json;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /**
  * Reads key operations from JSON. Refuses a call for its first invalid operation, and an operation for the first rule that it breaks, in the
@@ -23,6 +25,8 @@ public final class KvParser {
     static final int DEFAULT_PAGE = 100;
     static final int MAX_PAGE = 1000;
     private static final List<String> TENANT_FIELDS = List.of("tenant", "tenantId", "_tenant");
+    private static final Map<Type, KnownNames> FIELDS = Arrays.stream(Type.values())
+        .collect(Collectors.toMap(type -> type, KvParser::fieldsOf));
 
     private final Fields fields;
     private final String at;
@@ -46,10 +50,27 @@ public final class KvParser {
             Type type = Arrays.stream(Type.values()).filter(known -> known.wireName().equals(name)).findFirst()
                 .orElseThrow(() -> new Refusal(ErrorCode.KV_UNKNOWN_OP, "%s: unknown operation %s".formatted(at, KvLimits.quoted(name))));
             requireNoTenant(at, fields);
+            checkNames(type, fields);
             return new KvParser(at + ": ", fields, limits).operation(type);
         });
         limits.requireKeys(operations);
         return operations;
+    }
+
+    private static KnownNames fieldsOf(Type type) {
+        KnownNames common = KnownNames.of("field of a KV " + type.wireName(), "op", "ns", "required");
+        return switch (type) {
+            case GET -> common.and("key");
+            case GET_MANY -> common.and("keys");
+            case GET_PREFIX -> common.and("prefix", "after", "limit", "keysOnly");
+            case PUT, PUT_IF_ABSENT -> common.and("key", "value", "ttlSeconds", "forever", "expect").advising("use expect", "version");
+            case DELETE, CHECK -> common.and("key", "expect").advising("use expect", "version");
+            case INCREMENT -> common.and("key", "delta", "min", "max", "ttlSeconds", "forever");
+        };
+    }
+
+    static void checkNames(Type type, Map<String, JsonValue> fields) {
+        FIELDS.get(type).check(fields);
     }
 
     /** @param parser takes the place of an operation, such as {@code op at index 3}, and its fields */

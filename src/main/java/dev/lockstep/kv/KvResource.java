@@ -9,6 +9,9 @@ import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.idempotency.IdempotencyKey;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
+import dev.lockstep.platform.input.Destructive;
+import dev.lockstep.platform.input.KnownNames;
+import dev.lockstep.platform.input.ReadsQuery;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.maintenance.Switch;
@@ -43,10 +46,12 @@ import java.util.stream.IntStream;
 /** The KV routes (contract section C.1): several operations in a body, or one key in the path. */
 @Path("/api/v1/kv")
 @RequiredLevel(AccessLevel.READ_WRITE)
+@ReadsQuery
 public class KvResource {
     private static final String KEY = "{ns: [^/]+}/{key: .*}";
     private static final String ROUTE = "/api/v1/kv/";
     private static final List<String> FIELDS_OF_PATH = List.of("op", "ns", "namespace", "key");
+    private static final KnownNames FIELDS = KnownNames.of("field of this call's body", "operations");
     private static final int ENVELOPE_DEPTH = 2;
 
     @Inject
@@ -134,18 +139,23 @@ public class KvResource {
         return respond(() -> {
             IdempotencyKey idempotencyKey = keyOfWrite(body);
             KvKey key = key();
-            return applyOne(idempotencyKey, new KvParser("", withoutFieldsOfPath(object(body)), KvLimits.ofRoutes(settings)).put(key));
+            Map<String, JsonValue> fields = withoutFieldsOfPath(object(body));
+            KvParser.checkNames(KeyOperation.Type.PUT, fields);
+            return applyOne(idempotencyKey, new KvParser("", fields, KvLimits.ofRoutes(settings)).put(key));
         });
     }
 
     /** Deletes a key. */
     @DELETE
+    @Destructive
     @Path(KEY)
     public Response delete(byte[] body) {
         return respond(() -> {
             IdempotencyKey idempotencyKey = keyOfWrite(body);
             KvKey key = key();
-            return applyOne(idempotencyKey, new KvParser("", withoutFieldsOfPath(objectOrNothing(body)), KvLimits.ofRoutes(settings)).delete(key));
+            Map<String, JsonValue> fields = withoutFieldsOfPath(objectOrNothing(body));
+            KvParser.checkNames(KeyOperation.Type.DELETE, fields);
+            return applyOne(idempotencyKey, new KvParser("", fields, KvLimits.ofRoutes(settings)).delete(key));
         });
     }
 
@@ -218,6 +228,7 @@ public class KvResource {
     /** The elements of an array, or of an object's {@code operations}. */
     static List<JsonValue> operations(byte[] body) {
         JsonValue value = JsonBody.parse(body, ENVELOPE_DEPTH, ErrorCode.KV_BAD_BODY);
+        FIELDS.check(value);
         JsonValue operations = value.is(JsonValue.Kind.OBJECT) ? value.field("operations") : value;
         if (operations == null || !operations.is(JsonValue.Kind.ARRAY)) {
             throw new Refusal(ErrorCode.KV_BAD_BODY, "the body must be an array of operations, or {\"operations\":[...]}");

@@ -7,6 +7,7 @@ import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.maintenance.Switch;
 import dev.lockstep.platform.maintenance.Switches;
@@ -29,6 +30,8 @@ import java.util.Optional;
 public class LockResource {
     static final int MAX_PERMITS = 1024;
     static final int MAX_NAME_BYTES = 256;
+    private static final KnownNames FIELDS = KnownNames.of("field of a lock operation", "op", "name", "ttlSeconds", "owner", "limit",
+        "slot", "token");
 
     /** What an operation does with a lock. */
     public enum Action { ACQUIRE, RENEW, RELEASE, GET }
@@ -94,6 +97,7 @@ public class LockResource {
     static List<Operation> parse(List<JsonValue> elements, KvLimits limits) {
         return KvParser.parseEach(elements, limits, (at, fields) -> {
             KvParser.requireNoTenant(at, fields);
+            FIELDS.check(fields);
             return operation(new Fields(at + ": ", fields));
         });
     }

@@ -3,12 +3,13 @@ package dev.lockstep.message;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
 import java.util.Map;
 
 /**
- * The body of configure (contract section B.2). Unknown fields are ignored.
+ * The body of configure (contract section B.2). Unknown fields get a warning.
  *
  * @param replace whether everything that the request does not name returns to its default; otherwise it keeps its value
  * @param options the new values, by option
@@ -17,6 +18,9 @@ import java.util.Map;
  */
 public record ConfigureRequest(String queue, boolean replace, Map<String, Object> options, String namespace, String task) {
     private static final int DEPTH = 2;
+    private static final KnownNames FLAT_FIELDS = OptionWarnings.NAMES.and("queue", "mode", "options");
+    private static final KnownNames FIELDS = KnownNames.of("field beside options", "queue", "mode", "options", "namespace", "task")
+        .advising("it belongs into options", QueueOptions.names().toArray(String[]::new));
 
     /** @throws Refusal bad_request or name_too_long */
     static ConfigureRequest parse(byte[] bytes) {
@@ -26,12 +30,26 @@ public record ConfigureRequest(String queue, boolean replace, Map<String, Object
         }
         String queue = queue(body);
         boolean replace = isReplace(body.fieldOrNull("mode"));
-        JsonValue nested = body.fieldOrNull("options");
-        JsonValue options = nested != null && nested.is(JsonValue.Kind.OBJECT) ? nested : body;
+        JsonValue options = options(body);
         ConfigureRequest request = new ConfigureRequest(queue, replace, QueueOptions.parse(options),
             label("namespace", body, options), label("task", body, options));
         Names.requireFit(queue, "");
         return request;
+    }
+
+    /** The object that has the options. */
+    private static JsonValue options(JsonValue body) {
+        JsonValue nested = body.fieldOrNull("options");
+        if (nested == null) {
+            FLAT_FIELDS.check(body);
+            return body;
+        }
+        if (!nested.is(JsonValue.Kind.OBJECT)) {
+            throw refused("options must be a JSON object" + (nested.is(JsonValue.Kind.STRING) ? ", not a string that holds one" : ""));
+        }
+        FIELDS.check(body);
+        OptionWarnings.NAMES.check(nested);
+        return nested;
     }
 
     private static String queue(JsonValue body) {

@@ -3,6 +3,7 @@ package dev.lockstep.message;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.PayloadCipher;
@@ -48,6 +49,10 @@ public class ConfigureResource {
         ConfigureRequest request = ConfigureRequest.parse(body);
         Queue queue = transactions.retry(() -> service.configure(caller.get(), request));
         boolean isPlain = queue.options().encryptionEnabled() && !cipher.isActive();
+        OptionWarnings.ofQueue(request.options().keySet(), queue.options());
+        if (isPlain) {
+            Warnings.add("encryptionEnabled has no effect: payloads are stored as plain text until the server has LOCKSTEP_ENCRYPTION_KEY");
+        }
         return new Response(true, queue.publicId(), null, queue.name(), queue.namespace(), queue.task(), STORAGE, queue.options(),
             isPlain ? Boolean.FALSE : null);
     }

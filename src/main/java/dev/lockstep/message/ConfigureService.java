@@ -4,6 +4,7 @@ import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.ConcurrentChangeException;
 import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.PayloadCipher;
@@ -63,6 +64,6 @@ public class ConfigureService {
             throw new Refusal(ErrorCode.BAD_REQUEST, "encryptionEnabled needs a server with an encryption key, and this one has none");
         }
         LOG.log(System.Logger.Level.WARNING,
-            "queue {0} asks for encryption, but the server has no key: payloads are stored as plain text", queue);
+            "queue {0} asks for encryption, but the server has no key: payloads are stored as plain text", LogText.of(queue));
     }
 }

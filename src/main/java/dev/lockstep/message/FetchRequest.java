@@ -3,6 +3,7 @@ package dev.lockstep.message;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
@@ -24,6 +25,11 @@ final class FetchRequest {
     static final long MAX_BYTES = 8 << 20;
     static final long MAX_WAIT_MILLIS = 30_000;
     private static final int BODY_DEPTH = 3;
+    private static final KnownNames FIELDS = KnownNames.of("field of this call's body", "entries");
+    private static final KnownNames FETCH_FIELDS = FIELDS.and("maxWaitMs", "minBytes");
+    private static final KnownNames READ_FIELDS = KnownNames.of("field of an entry", "queue", "partition", "offset", "maxBytes");
+    private static final KnownNames LOOKUP_FIELDS = KnownNames.of("field of an entry", "queue", "partition", "timestamp");
+    private static final KnownNames CHANGED_FIELDS = KnownNames.of("field of an entry", "queue", "since", "after", "limit");
 
     /** Reads a partition from an offset. {@code maxBytes} of payloads, but always one message. */
     record Read(String queue, String partition, long offset, long maxBytes) {
@@ -55,18 +61,19 @@ final class FetchRequest {
     }
 
     static Fetch fetch(byte[] body) {
-        JsonValue root = object(body);
-        return new Fetch(entries(root, (entry, at) -> new Read(queue(entry, at), partition(entry, at),
+        JsonValue root = object(body, FETCH_FIELDS);
+        return new Fetch(entries(root, READ_FIELDS, (entry, at) -> new Read(queue(entry, at), partition(entry, at),
             integer(entry, "offset", at, null), clamp(integer(entry, "maxBytes", at, DEFAULT_BYTES), 1, MAX_BYTES))),
             clamp(integer(root, "maxWaitMs", "", 0L), 0, MAX_WAIT_MILLIS), clamp(integer(root, "minBytes", "", 1L), 0, MAX_BYTES));
     }
 
     static List<Lookup> lookups(byte[] body) {
-        return entries(object(body), (entry, at) -> new Lookup(queue(entry, at), partition(entry, at), timestamp(entry, at)));
+        return entries(object(body, FIELDS), LOOKUP_FIELDS,
+            (entry, at) -> new Lookup(queue(entry, at), partition(entry, at), timestamp(entry, at)));
     }
 
     static List<Changed> changed(byte[] body) {
-        return entries(object(body), (entry, at) -> {
+        return entries(object(body, FIELDS), CHANGED_FIELDS, (entry, at) -> {
             JsonValue since = entry.fieldOrNull("since");
             String cursor = entry.fieldOrNull("after") == null ? "" : text(entry, "after", at);
             String after = cursor.isEmpty() ? null : nameOf(cursor);
@@ -91,15 +98,16 @@ final class FetchRequest {
         }
     }
 
-    private static JsonValue object(byte[] body) {
+    private static JsonValue object(byte[] body, KnownNames fields) {
         JsonValue root = JsonBody.parse(body, BODY_DEPTH, ErrorCode.BAD_REQUEST);
         if (!root.is(Kind.OBJECT)) {
             throw refusal("the body must be a JSON object");
         }
+        fields.check(root);
         return root;
     }
 
-    private static <T> List<T> entries(JsonValue root, BiFunction<JsonValue, String, T> reader) {
+    private static <T> List<T> entries(JsonValue root, KnownNames fields, BiFunction<JsonValue, String, T> reader) {
         JsonValue list = root.fieldOrNull("entries");
         if (list == null) {
             return List.of();
@@ -116,6 +124,7 @@ final class FetchRequest {
             if (!entry.is(Kind.OBJECT)) {
                 throw refusal(at + "it is not an object");
             }
+            fields.check(entry);
             entries.add(reader.apply(entry, at));
         }
         return entries;

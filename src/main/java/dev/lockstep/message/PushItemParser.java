@@ -4,6 +4,8 @@ import dev.lockstep.platform.Names;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.LimitRefusal;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.KnownNames;
+import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
 import dev.lockstep.step.Json;
@@ -14,6 +16,11 @@ import java.nio.charset.StandardCharsets;
 public final class PushItemParser {
     /** The size of a transactionId in UTF-8. */
     public static final int MAX_TRANSACTION_ID_BYTES = 65_535;
+    /** The fields of a message. */
+    public static final KnownNames FIELDS = KnownNames.of("field of a message", "queue", "partition", "payload", "transactionId", "traceId")
+        .advising("a timer pushes a message later", "delay", "delayMs", "delaySeconds", "deliverAt", "runAt")
+        .advising("transactionId keeps a message from being stored twice", "id", "messageId", "dedupKey", "idempotencyKey")
+        .advising("use partition", "key", "partitionKey");
 
     private final ErrorCode onFailure;
 
@@ -43,6 +50,9 @@ public final class PushItemParser {
         Push push = new Push(queue, text(item, "partition", where), text(item, "transactionId", where),
             traceId == null ? null : traceId.uuidOrNull(), Json.checked(payload.text()));
         check(push, where);
+        if (push.traceId() == null && item.fieldOrNull("traceId") != null) {
+            Warnings.add("traceId is no UUID and was ignored");
+        }
         return push;
     }
 

@@ -6,6 +6,7 @@ import dev.lockstep.message.PushDecision.Result;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
+import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
@@ -34,6 +35,8 @@ import java.util.UUID;
 @RequiredLevel(AccessLevel.WRITE_ONLY)
 public class PushResource {
     private static final int BODY_DEPTH = 3;
+    private static final KnownNames FIELDS = KnownNames.of("field of a push", "items")
+        .advising("it belongs into each item", "queue", "partition", "transactionId");
     private static final PushItemParser ITEMS = new PushItemParser(ErrorCode.BAD_BODY);
 
     @Inject
@@ -102,8 +105,10 @@ public class PushResource {
         if (list == null || !list.is(Kind.ARRAY)) {
             throw new Refusal(ErrorCode.BAD_BODY, "it has no array of items");
         }
+        FIELDS.check(root);
         List<Push> items = new ArrayList<>();
         for (JsonValue element : list.elements()) {
+            PushItemParser.FIELDS.check(element);
             items.add(ITEMS.parse(element, "item at index " + items.size()));
         }
         return items;

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The options of a queue (contract section B.2), one field each. The field's name is the option's name in JSON and, in snake case, its
@@ -118,6 +119,9 @@ public class QueueOptions {
             JsonValue value = object.field(option.getName());
             if (value != null) {
                 values.put(option.getName(), value.is(JsonValue.Kind.NULL) ? configured().get(option) : parse(option, value));
+                if (!value.is(JsonValue.Kind.NULL)) {
+                    OptionWarnings.ofValue(option.getName(), values.get(option.getName()));
+                }
             }
         }
         return values;
@@ -141,6 +145,9 @@ public class QueueOptions {
         long most = accepts == null ? Long.MAX_VALUE : accepts.max();
         long number = Math.min(Math.max(value.asLong(), least), most);
         require(accepts == null || !accepts.refuses() || number == value.asLong(), option, "be between " + least + " and " + most);
+        if (number != value.asLong()) {
+            OptionWarnings.ofClamped(option.getName(), value.asLong(), number);
+        }
         return number;
     }
 
@@ -148,6 +155,15 @@ public class QueueOptions {
         if (!accepted) {
             throw new Refusal(ErrorCode.BAD_REQUEST, option.getName() + " must " + rule);
         }
+    }
+
+    static List<String> names() {
+        return OPTIONS.stream().map(Field::getName).toList();
+    }
+
+    /** The values by option. */
+    Map<String, Object> values() {
+        return OPTIONS.stream().collect(Collectors.toMap(Field::getName, this::get));
     }
 
     /** These options with some values replaced. */

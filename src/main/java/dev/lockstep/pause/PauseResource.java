@@ -5,6 +5,7 @@ import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Destructive;
 import dev.lockstep.platform.job.PollJob;
 import dev.lockstep.platform.json.RequestReader;
 import dev.lockstep.platform.json.WireTime;
@@ -58,8 +59,7 @@ public class PauseResource {
                    String reason) {
         /** @throws Refusal bad_request if the text is not an instant */
         Instant end() {
-            return until == null ? null : WireTime.parse(until).map(WireTime::inMicroseconds)
-                .orElseThrow(() -> new Refusal(ErrorCode.BAD_REQUEST, "until must be an ISO-8601 instant"));
+            return until == null ? null : WireTime.inMicroseconds(WireTime.read("until", until));
         }
     }
 
@@ -84,6 +84,7 @@ public class PauseResource {
     /** Begins a pause, or changes the one of the same queue, group and partition. */
     @POST
     @Audited
+    @Destructive
     @RequiredLevel(AccessLevel.READ_WRITE)
     public Response add(byte[] body) {
         Request request = requests.read(body, Request.class);
@@ -115,6 +116,7 @@ public class PauseResource {
     /** Ends a pause. Waiting consumers get messages at once. */
     @DELETE
     @Audited
+    @Destructive
     @Path("{id}")
     @RequiredLevel(AccessLevel.READ_WRITE)
     public Removed remove(@PathParam("id") String id) {

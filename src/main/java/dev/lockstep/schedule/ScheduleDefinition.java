@@ -102,8 +102,7 @@ public record ScheduleDefinition(String name, Timing timing, Push message, boole
 
     private static Instant instant(JsonValue body, String field) {
         String text = text(body, field);
-        return text == null ? null : WireTime.parse(text).map(WireTime::inMicroseconds)
-            .orElseThrow(() -> new Refusal(ErrorCode.BAD_REQUEST, field + " must be an ISO-8601 instant"));
+        return text == null ? null : WireTime.inMicroseconds(WireTime.read(field, text));
     }
 
     private static void require(boolean holds, String otherwise) {

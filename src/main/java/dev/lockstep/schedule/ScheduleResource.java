@@ -8,6 +8,7 @@ import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Destructive;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.RequiredLevel;
@@ -96,6 +97,7 @@ public class ScheduleResource {
 
     @DELETE
     @Audited
+    @Destructive
     @Path("{name: [^/]+}")
     @RequiredLevel(AccessLevel.READ_WRITE)
     public Deleted delete(@Encoded @PathParam("name") String name) {
@@ -108,6 +110,7 @@ public class ScheduleResource {
 
     @POST
     @Audited
+    @Destructive
     @Path("{name: [^/]+}/pause")
     @RequiredLevel(AccessLevel.READ_WRITE)
     public ScheduleView pause(@Encoded @PathParam("name") String name) {
@@ -116,6 +119,7 @@ public class ScheduleResource {
 
     @POST
     @Audited
+    @Destructive
     @Path("{name: [^/]+}/resume")
     @RequiredLevel(AccessLevel.READ_WRITE)
     public ScheduleView resume(@Encoded @PathParam("name") String name) {
@@ -125,6 +129,7 @@ public class ScheduleResource {
     /** Pushes the message now, also while the schedule is paused. Its next run stays as it is. */
     @POST
     @Audited
+    @Destructive
     @Path("{name: [^/]+}/run")
     @RequiredLevel(AccessLevel.READ_WRITE)
     public ItemResponse run(@Encoded @PathParam("name") String name) {

@@ -5,6 +5,7 @@ import dev.lockstep.message.PushItemParser;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
@@ -26,6 +27,15 @@ public final class StreamParser {
     static final int MAX_STATE_OPERATIONS = 10_000;
 
     private static final int BODY_DEPTH = 3;
+    private static final KnownNames QUERY_FIELDS = KnownNames.of("field of a query", "name", "source_queue", "sink_queue", "config_hash",
+        "reset");
+    private static final KnownNames READ_FIELDS = KnownNames.of("field of a read", "query_id", "partition_id", "keys", "key_prefix",
+        "ripe_at_or_before");
+    private static final KnownNames CYCLE_FIELDS = KnownNames.of("field of a cycle", "query_id", "partition_id", "consumer_group",
+        "state_ops", "push_items", "release_lease", "ack");
+    private static final KnownNames ACK_FIELDS = KnownNames.of("field of a cycle's ack", "transactionId", "leaseId", "status", "error",
+        "count");
+    private static final KnownNames STATE_FIELDS = KnownNames.of("field of a state op", "type", "key", "value");
     private static final String EMPTY_OBJECT = "{}";
     private static final PushItemParser PUSHES = new PushItemParser(ErrorCode.BAD_REQUEST);
 
@@ -82,7 +92,7 @@ public final class StreamParser {
     }
 
     static Registration registration(byte[] body) {
-        JsonValue root = object(body);
+        JsonValue root = object(body, QUERY_FIELDS);
         String name = requiredText(root, "name");
         String source = requiredText(root, "source_queue");
         String sink = text(root, "sink_queue");
@@ -94,7 +104,7 @@ public final class StreamParser {
     }
 
     static StateRead stateRead(byte[] body) {
-        JsonValue root = object(body);
+        JsonValue root = object(body, READ_FIELDS);
         UUID queryId = queryId(root);
         String partition = partition(root);
         JsonValue keys = root.fieldOrNull("keys");
@@ -107,7 +117,7 @@ public final class StreamParser {
     }
 
     static Cycle cycle(byte[] body) {
-        JsonValue root = object(body);
+        JsonValue root = object(body, CYCLE_FIELDS);
         UUID queryId = queryId(root);
         String partition = partition(root);
         String group = text(root, "consumer_group");
@@ -118,10 +128,12 @@ public final class StreamParser {
         }
         List<StateOperation> state = new ArrayList<>();
         for (JsonValue operation : operations) {
+            STATE_FIELDS.check(operation);
             state.add(stateOperation(operation, "state op at index " + state.size() + ": "));
         }
         List<Push> pushes = new ArrayList<>();
         for (JsonValue item : array(root, "push_items")) {
+            PushItemParser.FIELDS.check(item);
             pushes.add(PUSHES.parse(item, "push item at index " + pushes.size()));
         }
         boolean release = flag(root, "release_lease", true);
@@ -132,6 +144,7 @@ public final class StreamParser {
         if (!ack.is(Kind.OBJECT)) {
             throw bad("ack must be an object");
         }
+        ACK_FIELDS.check(ack);
         Long count = count(ack);
         String transactionId = text(ack, "transactionId");
         Ack.Status status = status(text(ack, "status"));
@@ -193,11 +206,12 @@ public final class StreamParser {
         return count == null ? null : (Long) count.asLong();
     }
 
-    private static JsonValue object(byte[] body) {
+    private static JsonValue object(byte[] body, KnownNames fields) {
         JsonValue root = JsonBody.parse(body, BODY_DEPTH, ErrorCode.BAD_BODY);
         if (!root.is(Kind.OBJECT)) {
             throw bad("the body must be an object");
         }
+        fields.check(root);
         return root;
     }
 

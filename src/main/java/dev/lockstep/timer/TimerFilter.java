@@ -25,7 +25,7 @@ record TimerFilter(String queue, Instant from, Instant to, Place after) {
             if (parts.length != 3) {
                 throw new Refusal(ErrorCode.BAD_REQUEST, "after must be the next of an earlier response");
             }
-            return new Place(instant("after", parts[0]), new TimerKey(Names.ofSegment(parts[1]), Names.ofSegment(parts[2])));
+            return new Place(WireTime.read("after", parts[0]), new TimerKey(Names.ofSegment(parts[1]), Names.ofSegment(parts[2])));
         }
 
         String text() {
@@ -42,15 +42,11 @@ record TimerFilter(String queue, Instant from, Instant to, Place after) {
         if (queue != null && queue.indexOf('\0') >= 0) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "queue holds a NUL");
         }
-        return new TimerFilter(isAbsent(queue) ? null : queue, isAbsent(from) ? null : instant("from", from), isAbsent(to) ? null : instant("to", to),
-            isAbsent(after) ? null : Place.of(after));
+        return new TimerFilter(isAbsent(queue) ? null : queue, isAbsent(from) ? null : WireTime.read("from", from),
+            isAbsent(to) ? null : WireTime.read("to", to), isAbsent(after) ? null : Place.of(after));
     }
 
     private static boolean isAbsent(String text) {
         return text == null || text.isEmpty();
-    }
-
-    private static Instant instant(String parameter, String text) {
-        return WireTime.parse(text).orElseThrow(() -> new Refusal(ErrorCode.BAD_REQUEST, parameter + " must be an ISO-8601 instant"));
     }
 }

@@ -1,11 +1,14 @@
 package dev.lockstep.timer;
 
+import static dev.lockstep.platform.input.Warnings.shown;
+
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.LimitRefusal;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
 import dev.lockstep.step.Push;
@@ -45,7 +48,9 @@ public final class TimerParser {
     private static final int MAX_NUMBER_CHARACTERS = 400;
     /** More than any delay in milliseconds has before or behind its point. */
     private static final int MAX_DIGITS = 20;
-    private static final int MAX_SHOWN_CHARACTERS = 64;
+    private static final KnownNames CANCEL_FIELDS = KnownNames.of("field of this timer operation", "op", "queue", "timerKey", "txn");
+    private static final KnownNames SCHEDULE_FIELDS = CANCEL_FIELDS.and("partition", "delayMs", "payload", "payloadZstd", "encrypted")
+        .advising("a timer fires once, a schedule again and again", "cron", "repeat", "everySeconds", "interval");
     private static final Set<String> SERVER_FIELDS = Set.of("producerSub", "producer_sub", "messageId", "message_id", "tenant", "tenantId",
         "_tenant", "tenant_id", "deliverAt", "deliver_at", "delaySeconds", "delay_seconds", "attempts", "claimToken", "claim_token",
         "claimedUntil");
@@ -227,6 +232,7 @@ public final class TimerParser {
                 throw rules.refusal("unknown operation " + (op == null ? "NULL" : "'" + shown(op.is(Kind.STRING) ? op.string() : op.text()) + "'"));
             }
             refuseServerFields(false);
+            (type == Timer.Type.CANCEL ? CANCEL_FIELDS : SCHEDULE_FIELDS).check(fields);
             String queue = rules.queue(text("queue"));
             String timerKey = rules.timerKey(text("timerKey"));
             return switch (type) {
@@ -304,7 +310,8 @@ public final class TimerParser {
                     throw rules.refusal(ErrorCode.TIMERS_PAYLOAD_REQUIRED, "payload is required and must be a base64 string");
                 }
                 try {
-                    payload = Base64.getDecoder().decode(base64);
+                    // the base64 command and MIME encoders break their lines
+                    payload = Base64.getDecoder().decode(base64.replace("\n", "").replace("\r", ""));
                 } catch (IllegalArgumentException notBase64) {
                     throw rules.refusal(ErrorCode.TIMERS_PAYLOAD_NOT_BASE64, "payload is not base64");
                 }
@@ -338,10 +345,6 @@ public final class TimerParser {
             JsonValue value = fields.get(name);
             return value == null ? null : value.stringOrNull();
         }
-    }
-
-    private static String shown(String text) {
-        return text.length() <= MAX_SHOWN_CHARACTERS ? text : text.substring(0, MAX_SHOWN_CHARACTERS) + "...";
     }
 
     /** The delay in microseconds, half a microsecond rounded up, and not beyond {@link #MIN_DELAY} and {@link #MAX_DELAY}. */

@@ -10,6 +10,8 @@ import dev.lockstep.platform.error.LimitRefusal;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.idempotency.IdempotencyKey;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
+import dev.lockstep.platform.input.Destructive;
+import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
@@ -48,6 +50,7 @@ import java.util.UUID;
 @RequiredLevel(AccessLevel.READ_ONLY)
 public class TimerResource {
     private static final String ROUTE = "/api/v1/timers/";
+    private static final KnownNames FIELDS = KnownNames.of("field of this call's body", "operations");
     private static final int BODY_DEPTH = 3;
     private static final int DEFAULT_PAGE = 100;
     private static final int MAX_PAGE = 1000;
@@ -154,6 +157,7 @@ public class TimerResource {
     /** The elements of an array, or of an object's {@code operations}. */
     static List<JsonValue> elements(byte[] body) {
         JsonValue value = JsonBody.parse(body, BODY_DEPTH, ErrorCode.TIMERS_BAD_BODY);
+        FIELDS.check(value);
         JsonValue operations = value.is(Kind.OBJECT) ? value.field("operations") : value;
         if (operations == null || !operations.is(Kind.ARRAY)) {
             throw new Refusal(ErrorCode.TIMERS_BAD_BODY, "the body must be an array of operations, or an object with such an array");
@@ -174,6 +178,7 @@ public class TimerResource {
     /** Lets a timer fire at another time, and changes nothing else of it. */
     @POST
     @Audited
+    @Destructive
     @Path("/{queue}/{timerKey: .+}")
     @RequiredLevel(AccessLevel.READ_WRITE)
     public Response move(@Context UriInfo uri, byte[] body) {
@@ -190,6 +195,7 @@ public class TimerResource {
 
     /** Cancels a timer. */
     @DELETE
+    @Destructive
     @Path("/{queue}/{timerKey: .+}")
     @RequiredLevel(AccessLevel.READ_WRITE)
     public TimerResponse cancel(@Context UriInfo uri, @QueryParam("txn") String txn) {

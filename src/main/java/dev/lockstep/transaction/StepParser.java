@@ -7,6 +7,7 @@ import dev.lockstep.message.PushItemParser;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
@@ -32,6 +33,16 @@ import java.util.regex.Pattern;
 public final class StepParser {
     static final int MAX_POSITIONS = 16_384;
     static final int MAX_METADATA_BYTES = 4096;
+    private static final KnownNames FIELDS = KnownNames.of("field of a step", "operations", "requiredLeases", "kv", "timers", "positions",
+            "pop")
+        .advising("acks and pushes go into operations", "ack", "acks", "push", "pushes", "items")
+        .advising("it belongs into each ack", "consumerGroup", "leaseId");
+    private static final KnownNames ACK_FIELDS = AckParser.FIELDS.and("type");
+    private static final KnownNames INLINE_PUSH_FIELDS = PushItemParser.FIELDS.and("type", "items");
+    private static final KnownNames PUSH_FIELDS = KnownNames.of("field of a push with items", "type", "items")
+        .advising("it belongs into each item", "queue", "partition", "transactionId");
+    private static final KnownNames POSITION_FIELDS = KnownNames.of("field of a position", "queue", "consumerGroup", "partition", "offset",
+        "metadata", "subscriptionMode");
     private static final int BODY_DEPTH = 5;
     private static final Pattern DIGITS = Pattern.compile("[0-9]+");
     private static final PushItemParser PUSHES = new PushItemParser(ErrorCode.BAD_REQUEST);
@@ -48,6 +59,7 @@ public final class StepParser {
     }
 
     static Step parse(JsonValue root, KvLimits limits) {
+        FIELDS.check(root);
         List<JsonValue> operations = array(root, "operations");
         List<JsonValue> leases = array(root, "requiredLeases");
         List<JsonValue> keys = array(root, "kv");
@@ -135,6 +147,7 @@ public final class StepParser {
         if (!element.is(Kind.OBJECT)) {
             throw badPosition(where + " is not an object");
         }
+        POSITION_FIELDS.check(element);
         JsonValue mode = element.field("subscriptionMode");
         Position position = new Position(positionText(element, "queue", where), positionText(element, "consumerGroup", where),
             positionText(element, "partition", where), offset(element, where), positionText(element, "metadata", where),
@@ -205,7 +218,7 @@ public final class StepParser {
         JsonValue type = element.is(Kind.OBJECT) ? element.field("type") : null;
         String name = type == null ? null : type.stringOrNull();
         if ("ack".equals(name)) {
-            step.ack(ack(element, where));
+            step.ack(ack(element, where, step.operations().size()));
         } else if ("push".equals(name)) {
             push(element, where, step);
         } else {
@@ -215,6 +228,7 @@ public final class StepParser {
 
     private static void push(JsonValue element, String where, Step step) {
         JsonValue items = element.fieldOrNull("items");
+        (items == null ? INLINE_PUSH_FIELDS : PUSH_FIELDS).check(element);
         if (items == null) {
             requireInlinePush(element, where);
             step.push(PUSHES.parse(element, where));
@@ -225,6 +239,7 @@ public final class StepParser {
         }
         int i = 0;
         for (JsonValue item : items.elements()) {
+            PushItemParser.FIELDS.check(item);
             step.push(PUSHES.parse(item, where + ", item at index " + i++));
         }
     }
@@ -237,12 +252,13 @@ public final class StepParser {
         }
     }
 
-    private static Ack ack(JsonValue element, String where) {
+    private static Ack ack(JsonValue element, String where, int index) {
+        ACK_FIELDS.check(element);
         JsonValue group = element.field("consumerGroup");
         String status = text(element, "status", where);
         requireText(status, "status", where);
         Ack ack = new Ack(text(element, "transactionId", where), partitionId(element, where), group == null ? null : group.stringOrNull(),
-            text(element, "leaseId", where), AckParser.status(status), text(element, "error", where));
+            text(element, "leaseId", where), AckParser.status(status, index), text(element, "error", where));
         check(ack, where);
         return ack;
     }

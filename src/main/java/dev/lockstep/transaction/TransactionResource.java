@@ -1,12 +1,13 @@
 package dev.lockstep.transaction;
 
 import com.fasterxml.jackson.annotation.JsonRawValue;
+import dev.lockstep.delivery.AckParser;
 import dev.lockstep.delivery.Delivery;
 import dev.lockstep.delivery.PopResource.PopResponse;
 import dev.lockstep.delivery.Pops;
 import dev.lockstep.delivery.StepPop;
-import dev.lockstep.delivery.UndeliverablePops.WithMessages;
 import dev.lockstep.delivery.UndeliverablePops;
+import dev.lockstep.delivery.UndeliverablePops.WithMessages;
 import dev.lockstep.kv.KvLimits;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.connection.ClientConnection;
@@ -17,6 +18,7 @@ import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.idempotency.IdempotencyKey;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
 import dev.lockstep.platform.idempotency.RepeatedCallException;
+import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.maintenance.Switches;
@@ -25,6 +27,7 @@ import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.platform.trace.TraceContext;
+import dev.lockstep.step.Ack;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.transaction.StepService.Outcome;
@@ -97,12 +100,20 @@ public class TransactionResource {
         } catch (Refusal e) {
             return refused(e);
         } catch (StepRefusedException e) {
+            warnOfAckWithoutGroup(step, e);
             return ok(StepResponse.refused(step, e));
         } catch (RuntimeException e) {
             if (DatabaseFailure.of(e) == DatabaseFailure.LOCKED) {
                 return ok(StepResponse.refused(ErrorCode.RESERVED, DatabaseFailure.LOCKED.message() + "; the transaction rolled back"));
             }
             throw e;
+        }
+    }
+
+    private static void warnOfAckWithoutGroup(Step step, StepRefusedException refused) {
+        if (step != null && refused.code().equals(ErrorCode.REJECTED_ACK.wireName())
+            && step.operations().stream().anyMatch(part -> part instanceof Ack ack && ack.consumerGroup().equals(Ack.QUEUE_MODE))) {
+            Warnings.add(AckParser.WITHOUT_GROUP);
         }
     }
 

@@ -158,11 +158,11 @@ class PopRequestTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"yesterday", "2026-03-01", "2026-03-01T12:00:00", "+999999999-01-01T00:00:00Z", "1772366400000"})
-    void ignoresWhatIsNoInstant(String from) {
+    @ValueSource(strings = {"yesterday", "01.03.2026", "+999999999-01-01T00:00:00Z", "1772366400000"})
+    void refusesWhatIsNoInstantUnlessTheModeIsAll(String from) {
         assertEquals(new Subscription(SubscriptionMode.ALL, null), request("subscriptionFrom", from, "subscriptionMode",
             "all").subscription());
-        assertEquals(new Subscription(SubscriptionMode.NEW, null), request("subscriptionFrom", from).subscription());
+        assertEquals("subscriptionFrom must be an ISO-8601 instant, such as 2026-10-01T09:00:00Z", refusal("subscriptionFrom", from));
     }
 
     @ParameterizedTest

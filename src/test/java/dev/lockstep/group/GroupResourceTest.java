@@ -63,9 +63,9 @@ class GroupResourceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "yesterday", "2026-01-01T00:00:00"})
+    @ValueSource(strings = {"", "yesterday", "2026-01-01T25:00:00"})
     void refusesASubscriptionWithoutAnInstant(String timestamp) {
-        assertEquals("subscriptionTimestamp must be an ISO-8601 instant",
+        assertEquals("subscriptionTimestamp must be an ISO-8601 instant, such as 2026-10-01T09:00:00Z",
             assertThrows(Refusal.class, () -> new Subscription(timestamp).from()).getMessage());
     }
 

@@ -53,7 +53,7 @@ class ScheduleDefinitionTest {
     @CsvSource(delimiter = '|', value = {
         "{\"cron\":5 | cron must be a string without a NUL", "{\"everySeconds\":1.5 | everySeconds must be an integer",
         "{\"everySeconds\":60,\"timezone\":\"CET\" | there is no field timezone", "{\"everySeconds\":60,\"timeZone\":\"Mars\" | there is no time zone Mars",
-        "{\"everySeconds\":60,\"from\":\"today\" | from must be an ISO-8601 instant", "{\"everySeconds\":60,\"overlap\":\"no\" | overlap must be true or false",
+        "{\"everySeconds\":60,\"from\":\"today\" | from must be an ISO-8601 instant, such as 2026-10-01T09:00:00Z", "{\"everySeconds\":60,\"overlap\":\"no\" | overlap must be true or false",
         "{\"everySeconds\":60,\"missed\":-1 | missed must be 0 to 1000", "{\"everySeconds\":60,\"missed\":1001 | missed must be 0 to 1000",
         "{\"everySeconds\":60,\"from\":\"2027-01-01T00:00:00Z\",\"until\":\"2027-01-01T00:00:00Z\" | until must be after from",
         "{\"everySeconds\":60,\"missed\":4294967296 | missed must be 0 to 1000", "{\"missed\":1 | a schedule needs either cron or everySeconds"})

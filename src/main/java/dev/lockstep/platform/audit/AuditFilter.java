@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.CurrentCaller;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -86,7 +87,8 @@ public class AuditFilter implements ContainerRequestFilter, ContainerResponseFil
                 return null;
             });
         } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.WARNING, "an entry of the audit log could not be written: " + by + " " + action + " " + detail, e);
+            LOG.log(System.Logger.Level.WARNING, "an entry of the audit log could not be written: "
+                + LogText.of(by + " " + action + " " + detail), e);
         }
     }
 

@@ -19,7 +19,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.xnio.ChannelListener;
-import org.xnio.IoUtils;
 import org.xnio.XnioExecutor;
 import org.xnio.channels.StreamSourceChannel;
 
@@ -107,7 +106,7 @@ final class BodyReceiver implements HttpHandler {
                 channel.getReadSetter().set(this);
                 channel.resumeReads();
             } catch (IOException e) {
-                hangUp();
+                return breakOff();
             }
             return false;
         }
@@ -120,15 +119,21 @@ final class BodyReceiver implements HttpHandler {
                 }
             } catch (IOException e) {
                 end();
-                hangUp();
+                if (breakOff()) {
+                    Connectors.executeRootHandler(next, exchange);
+                }
             }
         }
 
-        /** The client has closed the connection, or sends chunks that are not valid HTTP. */
-        private void hangUp() {
+        /** The body has ended too early, or has chunks that are not valid HTTP. Returns whether the client may still read a response. */
+        private boolean breakOff() {
+            if (exchange.getConnection().isOpen()) {
+                refuse(ErrorCode.BAD_BODY);
+                return true;
+            }
             release();
-            IoUtils.safeClose(exchange.getConnection());
             exchange.endExchange();
+            return false;
         }
 
         /** Reads what is there, but no more than one large part: other connections have their turn. Returns whether it was all. */

@@ -23,7 +23,8 @@ import org.xnio.conduits.StreamSinkConduit;
 final class ParseErrorBodies {
     private static final System.Logger LOG = System.getLogger(ParseErrorBodies.class.getName());
     private static final String LISTENER = "org.wildfly.undertow.listener.lockstep";
-    private static final String BODY = "{\"error\":\"the request is not valid HTTP, or its path or query has a broken percent-encoding\","
+    private static final String BODY = "{\"error\":\"the request is not valid HTTP, its path or query has a broken percent-encoding, "
+        + "or its headers are too large (256 KiB together with the path, and 200 headers at most)\","
         + "\"code\":\"bad_request\"}";
     private static final byte[] BARE = ascii("HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
     private static final byte[] DESCRIBED = ascii("HTTP/1.1 400 Bad Request\r\nContent-Type: application/json\r\nContent-Length: "

@@ -24,7 +24,7 @@ public final class FailureLog {
         long last = loggedAt.get();
         long now = System.nanoTime();
         if (now - last >= PAUSE_NANOS && loggedAt.compareAndSet(last, now)) {
-            log.log(System.Logger.Level.WARNING, "%s: %s (%d so far)".formatted(what, where, all), why);
+            log.log(System.Logger.Level.WARNING, LogText.of("%s: %s (%d so far)".formatted(what, where, all)), why);
         }
     }
 

@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.LimitRefusal;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.KnownNames;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.validation.ConstraintViolation;
@@ -25,6 +26,7 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.metadata.ConstraintDescriptor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.RecordComponent;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -33,7 +35,8 @@ import java.util.stream.Stream;
  * Reads request bodies as records with Bean Validation constraints. For administration, where the order of refusals is not part of the
  * contract; the other routes have parsers.
  *
- * <p>A value of the wrong type is refused with the message of the field's {@link NotNull}, if it has one. Unknown fields are ignored.
+ * <p>A value of the wrong type is refused with the message of the field's {@link NotNull}, if it has one. The components of the
+ * record are its {@link KnownNames}.
  */
 @ApplicationScoped
 public class RequestReader {
@@ -58,16 +61,17 @@ public class RequestReader {
     /**
      * Reads a body. The type may have texts, numbers, booleans and lists of them; it must not have fields that hold any JSON.
      *
+     * @param otherFields those that the caller reads itself
      * @throws Refusal bad_request when the body is not a JSON object, a field has the wrong type, or a constraint is violated
      * @throws LimitRefusal if the body has more elements than a call may have
      */
-    public <T> T read(byte[] body, Class<T> type) {
-        return read(body, MAPPER.readerFor(type), type, 2);
+    public <T> T read(byte[] body, Class<T> type, String... otherFields) {
+        return read(body, MAPPER.readerFor(type), type, 2, otherFields);
     }
 
     /** Reads a body like {@link #read}, but with fields that the type does not have and that may hold any JSON. */
-    public <T> T readWithJson(byte[] body, Class<T> type) {
-        return read(body, MAPPER.readerFor(type), type, 1);
+    public <T> T readWithJson(byte[] body, Class<T> type, String... otherFields) {
+        return read(body, MAPPER.readerFor(type), type, 1, otherFields);
     }
 
     /** Reads a body like {@link #read}, and refuses unknown fields. For requests that do more when a field is absent. */
@@ -76,11 +80,14 @@ public class RequestReader {
     }
 
     /** @param depth 2 counts the elements of lists: Jackson would fill the heap with them */
-    private <T> T read(byte[] body, ObjectReader reader, Class<T> type, int depth) {
-        if (!JsonBody.parse(body, depth, ErrorCode.BAD_REQUEST).is(JsonValue.Kind.OBJECT)) {
+    private <T> T read(byte[] body, ObjectReader reader, Class<T> type, int depth, String... otherFields) {
+        JsonValue object = JsonBody.parse(body, depth, ErrorCode.BAD_REQUEST);
+        if (!object.is(JsonValue.Kind.OBJECT)) {
             throw refusal("the body must be a JSON object");
         }
         T request = bind(body, reader, type);
+        KnownNames.of("field of this call's body", Stream.of(type.getRecordComponents()).map(RecordComponent::getName).toList())
+            .and(otherFields).check(object);
         validator.validate(request).stream()
             .min(Comparator.comparing((ConstraintViolation<T> violation) -> violation.getPropertyPath().toString())
                 .thenComparing(ConstraintViolation::getMessage))

@@ -1,14 +1,19 @@
 package dev.lockstep.platform.json;
 
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
+import java.time.LocalDate;
+import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Formats of instants in requests and responses (contract section 0.4). */
 public final class WireTime {
@@ -16,6 +21,10 @@ public final class WireTime {
     private static final DateTimeFormatter MILLIS = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
     private static final DateTimeFormatter TRIMMED = new DateTimeFormatterBuilder().appendPattern("yyyy-MM-dd'T'HH:mm:ss")
         .appendFraction(ChronoField.NANO_OF_SECOND, 0, 6, true).appendLiteral("+00:00").toFormatter().withZone(ZoneOffset.UTC);
+
+    /** A date, a time, and the sign and size of an offset. In a query, a plus arrives as a space. */
+    private static final Pattern TYPED = Pattern.compile("([+-]?\\d{4,9}-\\d\\d-\\d\\d)(?:[T ](\\d\\d:\\d\\d(?::\\d\\d(?:[.,]\\d{0,9})?)?)"
+        + "(?: ?(?:Z|UTC|([-+ ])(\\d\\d(?:\\d\\d|:\\d\\d(?::\\d\\d)?)?)))?)?", Pattern.CASE_INSENSITIVE);
 
     private WireTime() {
     }
@@ -35,10 +44,29 @@ public final class WireTime {
         return at == null ? null : TRIMMED.format(at.truncatedTo(ChronoUnit.MICROS));
     }
 
-    /** Parses an ISO 8601 instant with an offset. Returns nothing for other text, and for years that the database cannot store. */
+    /**
+     * Reads a parameter or field.
+     *
+     * @throws Refusal bad_request if {@link #parse} cannot read it
+     */
+    public static Instant read(String name, String text) {
+        return parse(text).orElseThrow(() -> new Refusal(ErrorCode.BAD_REQUEST,
+            name + " must be an ISO-8601 instant, such as 2026-10-01T09:00:00Z"));
+    }
+
+    /**
+     * Parses a time in ISO 8601, also as databases and shells print it. Without an offset it is in UTC, and a date alone is its midnight.
+     * Returns nothing for other text, and for years that the database cannot store.
+     */
     public static Optional<Instant> parse(String text) {
+        Matcher typed = TYPED.matcher(text);
+        if (!typed.matches()) {
+            return Optional.empty();
+        }
         try {
-            Instant at = OffsetDateTime.parse(text).toInstant();
+            LocalTime time = typed.group(2) == null ? LocalTime.MIDNIGHT : LocalTime.parse(typed.group(2).replace(',', '.'));
+            ZoneOffset offset = typed.group(3) == null ? ZoneOffset.UTC : ZoneOffset.of(typed.group(3).replace(' ', '+') + typed.group(4));
+            Instant at = LocalDate.parse(typed.group(1)).atTime(time).toInstant(offset);
             return isStorable(at) ? Optional.of(at) : Optional.empty();
         } catch (DateTimeException notOne) {
             return Optional.empty();

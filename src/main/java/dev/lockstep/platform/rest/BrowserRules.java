@@ -126,7 +126,8 @@ record BrowserRules(List<String> origins, List<String> hosts, boolean local, boo
     private static boolean allow(String origin, HttpServletRequest request, HttpServletResponse response) {
         response.setHeader("Access-Control-Allow-Origin", origin);
         response.addHeader(HttpHeaders.VARY, "Origin");
-        response.setHeader("Access-Control-Expose-Headers", HttpHeaders.RETRY_AFTER + ", " + RepeatedCallException.HEADER);
+        response.setHeader("Access-Control-Expose-Headers", HttpHeaders.RETRY_AFTER + ", " + RepeatedCallException.HEADER
+            + ", " + InputFilter.HEADER);
         if (!request.getMethod().equals(HttpMethod.OPTIONS) || request.getHeader("Access-Control-Request-Method") == null) {
             return true;
         }

@@ -1,5 +1,6 @@
 package dev.lockstep.platform.rest;
 
+import dev.lockstep.platform.database.DatabaseEncoding;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.FailureLog;
@@ -53,6 +54,9 @@ public class FailureMapper implements ExceptionMapper<Throwable> {
     }
 
     private static Response ofFailure(Throwable thrown, String path) {
+        if (DatabaseEncoding.lacksCharacter(thrown)) {
+            return ErrorResponse.of(ErrorCode.BAD_REQUEST, "the database cannot store a character of this call: its encoding is not UTF8");
+        }
         DatabaseFailure failure = DatabaseFailure.of(thrown);
         if (failure == DatabaseFailure.NONE) {
             logFault(path, thrown);

@@ -22,6 +22,9 @@ import java.util.regex.Pattern;
  * JSON: an {@code Accept} or {@code Content-Type} that the server might fail to parse, or refuse, is hidden.
  */
 final class ParseableRequest extends HttpServletRequestWrapper {
+    /** Browsers resolve the names . and .. in a path, however they are encoded. With this header they can send $. and $.. instead. */
+    private static final String DOTS = "x-lockstep-dots";
+    private static final Pattern ESCAPED_DOTS = Pattern.compile("(?<=/)\\$(\\.{1,2})(?=/|$)");
     private static final BitSet PLAIN = new BitSet(128);
     private static final Pattern MEDIA_RANGES;
     private static final int LONGEST_MEDIA_RANGES = 1000;
@@ -50,11 +53,15 @@ final class ParseableRequest extends HttpServletRequestWrapper {
     static HttpServletRequest of(HttpServletRequest request) {
         String sentPath = request.getRequestURI();
         String sentQuery = request.getQueryString();
-        String path = encoded(sentPath, false);
+        String path = encoded(request.getHeader(DOTS) == null ? sentPath : withDots(sentPath), false);
         String query = encoded(sentQuery, true);
         boolean usual = path == sentPath && query == sentQuery && isUsual(request.getContentType())
             && isHarmless(request.getHeader(HttpHeaders.ACCEPT));
         return usual ? request : new ParseableRequest(request, path, query);
+    }
+
+    private static String withDots(String path) {
+        return ESCAPED_DOTS.matcher(path).replaceAll(dots -> "%2E".repeat(dots.group(1).length()));
     }
 
     private static boolean isUsual(String mediaType) {

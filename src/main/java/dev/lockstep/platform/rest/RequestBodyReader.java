@@ -56,6 +56,9 @@ public class RequestBodyReader implements MessageBodyReader<byte[]> {
         if (missing == ErrorCode.BODY_TOO_LARGE || length > limit) {
             throw tooLarge(limit);
         }
+        if (missing == ErrorCode.BAD_BODY) {
+            throw endedEarly();
+        }
         if (missing != null) {
             throw new Refusal(missing,
                 missing == ErrorCode.BODY_TOO_SLOW ? "the body arrived too slowly" : "the server has no memory for the body now");
@@ -67,8 +70,12 @@ public class RequestBodyReader implements MessageBodyReader<byte[]> {
             }
             return body;
         } catch (IOException clientHungUp) {
-            throw new Refusal(ErrorCode.BAD_REQUEST, "the body ended too early");
+            throw endedEarly();
         }
+    }
+
+    static Refusal endedEarly() {
+        return new Refusal(ErrorCode.BAD_REQUEST, "the body ended too early; Content-Length must be the number of its bytes");
     }
 
     /** The setting, or less on a small heap: one body must not take the memory of the whole server. */

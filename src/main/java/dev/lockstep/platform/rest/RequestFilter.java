@@ -6,6 +6,7 @@ import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.json.CallMemory;
 import jakarta.inject.Inject;
 import jakarta.servlet.FilterChain;
@@ -61,6 +62,7 @@ public class RequestFilter extends HttpFilter {
             respond(response, failure.code(), failure.message());
         } finally {
             CallMemory.release();
+            Warnings.end();
             Cell.leave();
         }
     }

@@ -146,7 +146,7 @@ class JsonBodyTest {
         assertEquals("the body is not JSON text: it holds a NUL byte", refusal(utf8("\"a\0b\"")));
         assertEquals("the body is not JSON text: it holds a NUL byte", refusal(utf8("{}\0")));
         for (var charset : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-            assertEquals("the body is not JSON text: it holds a NUL byte", refusal("{\"a\":1}".getBytes(charset)));
+            assertEquals("the body is in UTF-16 or UTF-32; its encoding must be UTF-8", refusal("{\"a\":1}".getBytes(charset)));
         }
         refusal("{\"a\":1}".getBytes(StandardCharsets.UTF_16));
     }

@@ -48,8 +48,8 @@ class WireTimeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "now", "yesterday", "2026-10-02", "2026-10-02T09:14:03", "2026-10-02 09:14:03Z", "2026-13-02T09:14:03Z",
-        "2026-02-30T09:14:03Z", "2026-10-02T25:14:03Z", "1790932443", "2026-10-02T09:14:03Z ", "2026-10-02T09:14:03 00:00", "Z",
+    @ValueSource(strings = {"", "now", "yesterday", "02.10.2026", "2026-10-02T09:14:03 CET", "2026-10-02T09:14 PM", "2026-13-02T09:14:03Z",
+        "2026-02-30T09:14:03Z", "2026-10-02T25:14:03Z", "1790932443", "2026-10-02T09:14:03Z ", "2026-10-02T09:14:03+25:00", "Z",
         "'; DROP TABLE cursor; --"})
     void returnsNothingForOtherText(String text) {
         assertEquals(Optional.empty(), WireTime.parse(text));
@@ -60,5 +60,13 @@ class WireTimeTest {
         "+999999999-12-31T23:59:59Z,false", "9999-12-31T23:59:59-01:00,false"})
     void returnsNothingForYearsThatCannotBeStored(String text, boolean storable) {
         assertEquals(storable, WireTime.parse(text).isPresent());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2026-10-02", "2026-10-02T00:00", "2026-10-02 00:00:00", "2026-10-02T02:00:00 02:00", "2026-10-02 02:00:00+02",
+        "2026-10-02T02:00:00+0200", "2026-10-02 02:00:00 +0200", "2026-10-02 02:00:00  0200", "2026-10-01T20:30:00,000-0330",
+        "2026-10-02 00:00:00 UTC"})
+    void parsesTimesAsPeopleTypeThem(String text) {
+        assertEquals(Optional.of(Instant.parse("2026-10-02T00:00:00Z")), WireTime.parse(text));
     }
 }

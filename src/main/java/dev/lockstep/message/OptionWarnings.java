@@ -1,0 +1,77 @@
+package dev.lockstep.message;
+
+import dev.lockstep.platform.input.KnownNames;
+import dev.lockstep.platform.input.Warnings;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
+
+/** Tells the caller of configure which of its options do nothing, and what to use instead. */
+@NullMarked
+final class OptionWarnings {
+    private static final String NO_MAX_SIZE = "a queue has no size limit; retentionEnabled with retentionSeconds removes old messages";
+    private static final String NO_SINK = "there are no sinks; completedRetentionSeconds keeps messages until all groups have them";
+
+    /** The options, and what other brokers call them. */
+    static final KnownNames NAMES = KnownNames.of("option of a queue", QueueOptions.names()).and("namespace", "task")
+        .advising("use retryLimit", "retries", "maxRetries", "attempts", "maxAttempts")
+        .advising("use leaseTime", "leaseSeconds", "visibilityTimeout")
+        .advising("use delayedProcessing", "delay", "delaySeconds")
+        .advising("use maxLeased", "concurrency")
+        .advising(NO_MAX_SIZE, "maxQueueSize");
+
+    /** Options that are only stored, because clients send them. */
+    private static final Map<String, String> WITHOUT_EFFECT = Map.of(
+        "retryDelay", "a failed message is delivered again at once; to retry later, ack it and schedule a timer in one step",
+        "ttl", "use retentionEnabled with retentionSeconds, or maxWaitTimeSeconds",
+        "maxSize", NO_MAX_SIZE,
+        "minPopWaitTime", "use windowBuffer to let messages gather",
+        "retentionSinkHold", NO_SINK,
+        "retentionSinkHoldMaxSeconds", NO_SINK);
+
+    /** Options that need one of some others. */
+    private static final Map<String, List<String>> NEEDS = Map.of(
+        "retentionSeconds", List.of("retentionEnabled"),
+        "completedRetentionSeconds", List.of("retentionEnabled"),
+        "retentionEnabled", List.of("retentionSeconds", "completedRetentionSeconds"),
+        "rateInterval", List.of("rateLimit"),
+        "limitKey", List.of("maxLeased", "rateLimit"),
+        "sharedLimits", List.of("maxLeased", "rateLimit"));
+
+    private static final Set<Object> OFF = Set.of(0L, false, "");
+
+    private OptionWarnings() {
+    }
+
+    /** Warns of a value that is only stored. To turn such an option off is no mistake. */
+    static void ofValue(String option, Object value) {
+        if (WITHOUT_EFFECT.containsKey(option) && !OFF.contains(value)) {
+            Warnings.add(option + " has no effect: " + WITHOUT_EFFECT.get(option));
+        }
+    }
+
+    /** Warns of a number that counts as another one. */
+    static void ofClamped(String option, long sent, long stored) {
+        Warnings.add(option + " cannot be " + sent + " and was set to " + stored
+            + (option.equals("retryLimit") ? ", so the first failure is final; for retries without end use a large number" : ""));
+    }
+
+    /** Warns of the options of a request that do nothing beside the others that the queue has after it. */
+    static void ofQueue(Set<String> named, QueueOptions options) {
+        Map<String, Object> values = options.values();
+        Map<String, Object> defaults = QueueOptions.configured().values();
+        for (String option : new TreeSet<>(named)) {
+            List<String> needed = NEEDS.get(option);
+            if (needed != null && !Objects.equals(values.get(option), defaults.get(option))
+                && needed.stream().map(values::get).allMatch(OFF::contains)) {
+                Warnings.add(option + " has no effect without " + String.join(" or ", needed));
+            }
+        }
+        if (named.contains("dlqAfterMaxRetries") && !Objects.equals(values.get("dlqAfterMaxRetries"), values.get("deadLetterQueue"))) {
+            Warnings.add("dlqAfterMaxRetries has no effect: use deadLetterQueue");
+        }
+    }
+}

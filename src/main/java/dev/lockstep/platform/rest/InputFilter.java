@@ -1,0 +1,149 @@
+package dev.lockstep.platform.rest;
+
+import dev.lockstep.platform.cell.ServerWide;
+import dev.lockstep.platform.connection.ClientConnection;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.FailureLog;
+import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Destructive;
+import dev.lockstep.platform.input.KnownNames;
+import dev.lockstep.platform.input.ReadsQuery;
+import dev.lockstep.platform.input.Warnings;
+import dev.lockstep.platform.json.JsonBody;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.HttpMethod;
+import jakarta.ws.rs.Priorities;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.container.ContainerResponseContext;
+import jakarta.ws.rs.container.ContainerResponseFilter;
+import jakarta.ws.rs.container.ResourceInfo;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.UriInfo;
+import jakarta.ws.rs.ext.Provider;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the input that no parser of a route sees: unknown parameters, and a body sent to a {@link Destructive} route that takes none.
+ * Puts the {@link Warnings} of a call that succeeded into its response and into the log.
+ */
+@NullMarked
+@Provider
+@ServerWide
+@ApplicationScoped
+// after the check of the token; and its response before PayloadFilter turns that into a tree
+@Priority(Priorities.USER + 1)
+public class InputFilter implements ContainerRequestFilter, ContainerResponseFilter {
+    /** Has the first warning, because some responses have no body. */
+    static final String HEADER = "x-lockstep-warning";
+    private static final int MAX_UNUSED_BODY_BYTES = 65_536;
+    private static final String CALL = InputFilter.class.getName();
+    private static final System.Logger LOG = System.getLogger(InputFilter.class.getName());
+    private static final Pattern NOT_IN_HEADERS = Pattern.compile("[^ -~]");
+    private static final Set<String> EMPTY_BODIES = Set.of("", "null", "[]", "\"\"");
+
+    private final Map<Method, Route> routes = new ConcurrentHashMap<>();
+
+    @Context
+    private ResourceInfo resource;
+    @Context
+    private HttpServletRequest http;
+
+    /** What a method reads. {@code parameters} is null if it checks them itself. */
+    private record Route(@Nullable KnownNames parameters, @Nullable Destructive destructive, boolean readsBody, FailureLog log) {
+        static Route of(Method method) {
+            List<String> names = Stream.of(method.getParameters()).map(parameter -> parameter.getAnnotation(QueryParam.class))
+                .filter(Objects::nonNull).map(QueryParam::value).toList();
+            boolean readsQuery = method.getDeclaringClass().isAnnotationPresent(ReadsQuery.class);
+            return new Route(readsQuery ? null : KnownNames.of("parameter of this call's query", names),
+                method.getAnnotation(Destructive.class), List.of(method.getParameterTypes()).contains(byte[].class),
+                new FailureLog(LOG, "A client was warned"));
+        }
+    }
+
+    private record Call(Route route, Warnings warnings) {
+    }
+
+    @Override
+    public void filter(ContainerRequestContext request) {
+        Route route = routes.computeIfAbsent(resource.getResourceMethod(), Route::of);
+        UriInfo uri = request.getUriInfo();
+        request.setProperty(CALL, new Call(route, Warnings.begin(route.destructive(), route.destructive() == null ? Map.of() : path(uri))));
+        KnownNames parameters = route.parameters();
+        if (parameters != null) {
+            parameters.checkQuery(uri.getQueryParameters());
+        }
+        if (!route.readsBody() && ClientConnection.of(http).bodyRefusal() == ErrorCode.BAD_BODY) {
+            throw RequestBodyReader.endedEarly();
+        }
+        if (route.destructive() != null && !route.readsBody()) {
+            checkUnusedBody(unusedBody(request));
+        }
+    }
+
+    private static Map<String, String> path(UriInfo uri) {
+        return uri.getPathParameters().entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, part -> part.getValue().get(0)));
+    }
+
+    private byte[] unusedBody(ContainerRequestContext request) {
+        try {
+            if (ClientConnection.of(http).bodyRefusal() == null) {
+                byte[] body = request.getEntityStream().readNBytes(MAX_UNUSED_BODY_BYTES + 1);
+                if (body.length <= MAX_UNUSED_BODY_BYTES) {
+                    return body;
+                }
+            }
+        } catch (IOException clientHungUp) {
+            throw RequestBodyReader.endedEarly();
+        }
+        throw new Refusal(ErrorCode.BAD_REQUEST, "this call takes no body");
+    }
+
+    private static void checkUnusedBody(byte[] body) {
+        String text = new String(body, StandardCharsets.UTF_8).strip();
+        if (text.startsWith("{")) {
+            KnownNames.of("field of this call's body").check(JsonBody.parse(body, 1, ErrorCode.BAD_REQUEST));
+        } else if (!EMPTY_BODIES.contains(text)) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, "this call takes no body, and got " + Warnings.shown(text));
+        }
+    }
+
+    @Override
+    public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+        if (!(request.getProperty(CALL) instanceof Call call) || call.warnings().isEmpty() || response.getStatus() >= 300) {
+            return;
+        }
+        List<String> sentences = call.warnings().sentences();
+        if (!sentences.isEmpty()) {
+            response.getHeaders().putSingle(HEADER, NOT_IN_HEADERS.matcher(sentences.get(0)).replaceAll("?"));
+            call.route().log().add(Warnings.shown(request.getUriInfo().getPath(false)) + ": " + String.join(" | ", sentences), null);
+        }
+        if (hasRoom(request, response)) {
+            response.setEntityStream(new WarnedBody(response.getEntityStream(), call.warnings()));
+        }
+    }
+
+    /** In a map or a list of names, {@code warnings} would pass for data. Bytes have a length already. */
+    private static boolean hasRoom(ContainerRequestContext request, ContainerResponseContext response) {
+        Object body = response.getEntity();
+        boolean isData = body instanceof Map || body instanceof List && HttpMethod.GET.equals(request.getMethod());
+        return body != null && !isData && !(body instanceof byte[])
+            && MediaType.APPLICATION_JSON_TYPE.isCompatible(response.getMediaType());
+    }
+}
