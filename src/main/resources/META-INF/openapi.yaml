@@ -419,11 +419,13 @@ paths:
         of the run. The next run stays as it is, unless the timing changes. Unknown fields are refused.
       parameters:
         - {name: name, in: path, required: true, description: Of the schedule, schema: {type: string}, example: reminders}
+        - {name: replace, in: query, description: 'With false, a name that exists gets 409', schema: {type: boolean, default: true}}
       requestBody: {$ref: '#/components/requestBodies/Schedule'}
       responses:
         '200': {$ref: '#/components/responses/Schedule'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '403': {$ref: '#/components/responses/TooManySchedules'}
+        '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
     delete:
       tags: [Schedules]
@@ -3234,6 +3236,9 @@ components:
       properties:
         name: {type: string}
         cron: {type: [string, 'null'], description: null for an interval}
+        description: {type: string, description: 'When it runs, in words'}
+        leftOutSince: {type: [string, 'null'], description: The first of the latest runs that pushed nothing; null if the last run pushed}
+        warnings: {type: array, items: {type: string}, description: 'About fields without effect, and runs that will not come'}
         everySeconds: {type: [integer, 'null'], description: null for a cron expression}
         timeZone: {type: [string, 'null'], description: null for an interval}
         queue: {type: string}

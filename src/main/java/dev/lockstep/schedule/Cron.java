@@ -4,73 +4,33 @@ import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import jakarta.enterprise.concurrent.CronTrigger;
 import java.time.DateTimeException;
-import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.zone.ZoneOffsetTransition;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
 
 /**
  * A cron expression in a time zone. The platform's {@link CronTrigger} finds the times of the clock on the wall. Their instants are found here,
  * because it leaves out a day whose time does not exist.
  */
 final class Cron {
-    private static final int MAX_LENGTH = 200;
-    /** {@link CronTrigger} refuses a range with steps, and misreads days of the week that are numbers with an ordinal. */
-    private static final Pattern STEPS = Pattern.compile("(\\d{1,2})-(\\d{1,2})/([1-9]\\d?)");
-    private static final Pattern DAY_NUMBER = Pattern.compile("(?<![#\\d])\\d+");
-
-    private final CronTrigger times;
+    private final List<CronTrigger> times;
     private final ZoneId zone;
     private final boolean isHourly;
 
     /** @throws Refusal bad_request if the expression is invalid or fits no time */
     Cron(String expression, ZoneId zone) {
-        String[] fields = expression.strip().split("\\s+");
-        if (fields.length < 5 || fields.length > 6 || expression.length() > MAX_LENGTH) {
-            throw refusal("needs five fields (minute, hour, day of the month, month, day of the week), or six with seconds in front", null);
+        CronExpression parsed = CronExpression.parse(expression);
+        this.times = parsed.asLists().stream().map(lists -> new CronTrigger(lists, ZoneOffset.UTC)).toList();
+        this.zone = zone;
+        this.isHourly = parsed.isEvery(CronField.HOUR);
+        if (first(LocalDateTime.of(2000, 1, 1, 0, 0)) == null) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, "cron is invalid: there is no such day");
         }
-        int last = fields.length - 1;
-        try {
-            fields[last] = DAY_NUMBER.matcher(steps(fields[last])).replaceAll(number -> day(number.group()));
-            String normalized = IntStream.rangeClosed(0, last).mapToObj(i -> steps(fields[i])).collect(Collectors.joining(" "));
-            this.times = new CronTrigger(normalized, ZoneOffset.UTC);
-            this.zone = zone;
-            this.isHourly = fields[last - 3].equals("*");
-            if (first(LocalDateTime.of(2000, 1, 1, 0, 0)) == null) {
-                throw new IllegalArgumentException("there is no such day");
-            }
-        } catch (IllegalArgumentException e) {
-            throw refusal("is invalid", e.getMessage());
-        } catch (IndexOutOfBoundsException e) {
-            throw refusal("is invalid", null);
-        }
-    }
-
-    private static Refusal refusal(String what, String detail) {
-        return new Refusal(ErrorCode.BAD_REQUEST, "cron " + what + (detail == null ? "" : ": " + detail));
-    }
-
-    private static String steps(String field) {
-        return STEPS.matcher(field).replaceAll(range -> {
-            int step = Integer.parseInt(range.group(3));
-            int end = Integer.parseInt(range.group(2));
-            String values = IntStream.iterate(Integer.parseInt(range.group(1)), value -> value <= end, value -> value + step)
-                .mapToObj(Integer::toString).collect(Collectors.joining(","));
-            return values.isEmpty() ? range.group() : values;
-        });
-    }
-
-    /** 0 and 7 are Sunday. */
-    private static String day(String number) {
-        if (!number.matches("[0-7]")) {
-            throw new IllegalArgumentException("there is no day " + number + " of the week");
-        }
-        return DayOfWeek.of(number.equals("0") ? 7 : Integer.parseInt(number)).name().substring(0, 3);
     }
 
     /** The first run after an instant; null if there is none. */
@@ -112,8 +72,12 @@ final class Cron {
 
     /** The first time of the expression, not before another one; null if there is none. */
     private LocalDateTime first(LocalDateTime from) {
+        return times.stream().map(trigger -> first(trigger, from)).filter(Objects::nonNull).min(Comparator.naturalOrder()).orElse(null);
+    }
+
+    private static LocalDateTime first(CronTrigger trigger, LocalDateTime from) {
         try {
-            return times.getNextRunTime(null, from.atZone(ZoneOffset.UTC)).toLocalDateTime();
+            return trigger.getNextRunTime(null, from.atZone(ZoneOffset.UTC)).toLocalDateTime();
         } catch (DateTimeException noSuchDay) {
             return null;
         }

@@ -137,6 +137,10 @@ public class Schedule {
         dueAt = retryAt;
     }
 
+    boolean hasEnded() {
+        return !paused && nextRunAt == null;
+    }
+
     boolean isDue(Instant now) {
         return dueAt != null && !dueAt.isAfter(now);
     }
@@ -184,7 +188,13 @@ public class Schedule {
         return new ScheduleView(name, cron, everySeconds, cron == null ? null : timeZone, queueName, partitionName, payload,
             WireTime.micros(runsFrom), WireTime.micros(runsUntil), overlap, consumerGroup, missed, paused,
             runs.limit(SHOWN_RUNS).map(WireTime::micros).toList(), WireTime.micros(lastRunAt), lastTransactionId, attempts, lastError, declaredBy,
-            WireTime.micros(createdAt), WireTime.micros(updatedAt));
+            WireTime.micros(createdAt), WireTime.micros(updatedAt), timing().description(), WireTime.micros(leftOutSince()));
+    }
+
+    /** The first run since the last message, and since the last change, that has passed without a push; null if there is none. */
+    private Instant leftOutSince() {
+        Instant first = timing().next(lastRunAt == null || lastRunAt.isBefore(updatedAt) ? updatedAt : lastRunAt);
+        return first != null && nextRunAt != null && first.isBefore(nextRunAt) ? first : null;
     }
 
     /** The primary key. */

@@ -5,6 +5,7 @@ import dev.lockstep.platform.Names;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.LimitRefusal;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
@@ -66,11 +67,25 @@ public record ScheduleDefinition(String name, Timing timing, Push message, boole
         String consumerGroup = text(body, "consumerGroup");
         Timing timing = new Timing(text(body, "cron"), integer(body, "everySeconds"), zone(text(body, "timeZone")), instant(body, "from"),
             instant(body, "until"));
+        require(timing.doubt() == null, timing.doubt());
+        warn(body, timing);
         Long missed = integer(body, "missed");
         require(missed == null || missed.intValue() == missed, "missed must be 0 to " + MAX_MISSED);
         return new ScheduleDefinition(name, timing, new PushItemParser(ErrorCode.BAD_REQUEST).parse(body, "the schedule"),
             !Boolean.FALSE.equals(flag(body, "overlap")), consumerGroup == null || consumerGroup.isEmpty() ? Ack.QUEUE_MODE : consumerGroup,
             missed == null ? 1 : missed.intValue(), flag(body, "paused"));
+    }
+
+    private static void warn(JsonValue body, Timing timing) {
+        if (timing.cron() == null && body.fieldOrNull("timeZone") != null) {
+            Warnings.add("timeZone has no effect on an interval; use cron for a time of the day");
+        }
+        if (body.fieldOrNull("consumerGroup") != null && !Boolean.FALSE.equals(flag(body, "overlap"))) {
+            Warnings.add("consumerGroup has no effect unless overlap is false: every group of the queue gets the message");
+        }
+        if (timing.cron() != null && timing.cron().matches(".*\\?.*\\s\\d\\S*\\s*")) {
+            Warnings.add("cron counts Monday as 1, unlike Quartz and AWS, so it runs " + timing.description());
+        }
     }
 
     /** @throws Refusal bad_request if there is no such time zone */

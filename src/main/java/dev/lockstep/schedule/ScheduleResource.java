@@ -8,6 +8,7 @@ import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Booleans;
 import dev.lockstep.platform.input.Destructive;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
@@ -53,11 +54,13 @@ public class ScheduleResource {
      * @param attempts how often the next run has failed
      * @param lastError why, or null
      * @param declaredBy the deployment whose code declares the schedule; null if nobody's does
+     * @param description when it runs, in words
+     * @param leftOutSince the first of the latest runs that pushed nothing; null if the last run pushed
      */
     public record ScheduleView(String name, String cron, Long everySeconds, String timeZone, String queue, String partition,
                                @JsonRawValue String payload, String from, String until, boolean overlap, String consumerGroup, int missed,
                                boolean paused, List<String> nextRuns, String lastRunAt, String lastTransactionId, int attempts, String lastError,
-                               String declaredBy, String createdAt, String updatedAt) {
+                               String declaredBy, String createdAt, String updatedAt, String description, String leftOutSince) {
     }
 
     /**
@@ -85,14 +88,15 @@ public class ScheduleResource {
         return transactions.call(() -> repository.find(caller.get().tenant(), Names.ofSegment(name))).orElseThrow(ScheduleResource::notFound).view();
     }
 
-    /** Creates a schedule or replaces it. */
+    /** Creates a schedule or, unless {@code replace} is false, replaces it. */
     @PUT
     @Audited
     @Path("{name: [^/]+}")
     @RequiredLevel(AccessLevel.READ_WRITE)
-    public ScheduleView put(@Encoded @PathParam("name") String name, byte[] body) {
+    public ScheduleView put(@Encoded @PathParam("name") String name, @QueryParam("replace") String replace, byte[] body) {
         ScheduleDefinition definition = ScheduleDefinition.parse(Names.ofSegment(name), body);
-        return transactions.retry(() -> service.save(caller.get(), definition, null)).view();
+        boolean mayReplace = Booleans.read("replace", replace, true);
+        return transactions.retry(() -> service.put(caller.get(), definition, mayReplace)).view();
     }
 
     @DELETE

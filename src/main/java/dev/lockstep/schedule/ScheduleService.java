@@ -7,9 +7,12 @@ import dev.lockstep.message.PushService;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.wake.AfterCommit;
+import dev.lockstep.step.Ack;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -30,9 +33,12 @@ public class ScheduleService {
     /** A partition that is locked for long must not delay the schedules of others. */
     private static final Duration LOCK_WAIT = Duration.ofMillis(500);
     private static final int MAX_DOUBLINGS = 6;
+    private static final System.Logger LOG = System.getLogger(ScheduleService.class.getName());
 
     @Inject
     private ScheduleRepository schedules;
+    @Inject
+    private ScheduleReaderRepository readers;
     @Inject
     private ScheduleJob job;
     @Inject
@@ -57,14 +63,33 @@ public class ScheduleService {
     }
 
     /**
-     * Creates a schedule or replaces it.
+     * Saves the schedule of a client, and warns it if runs will not come.
      *
-     * @param deployment whose code declares it, or null
-     * @throws Refusal limit_exceeded if the tenant has as many schedules as it may have
+     * @throws Refusal conflict if it exists and may not be replaced; limit_exceeded if the tenant has as many schedules as it may have
      */
-    public Schedule save(Caller caller, ScheduleDefinition definition, String deployment) {
+    public Schedule put(Caller caller, ScheduleDefinition definition, boolean mayReplace) {
+        Schedule schedule = save(caller, definition, null, mayReplace);
+        if (!definition.overlap() && !readers.hasReader(schedule)) {
+            Warnings.add((definition.consumerGroup().equals(Ack.QUEUE_MODE) ? "consumerGroup is missing, and nobody reads the queue without"
+                + " a group" : "consumerGroup does not read the queue") + " yet: all runs after the first are left out until that changes");
+        }
+        if (schedule.hasEnded()) {
+            Warnings.add("until is before the next run, so there will be none");
+        }
+        return schedule;
+    }
+
+    /** @param deployment whose code declares it, or null */
+    private Schedule save(Caller caller, ScheduleDefinition definition, String deployment, boolean mayReplace) {
         Instant now = schedules.now();
         Schedule schedule = schedules.lock(caller.tenant(), definition.name()).orElse(null);
+        if (schedule != null && !mayReplace) {
+            throw new Refusal(ErrorCode.CONFLICT, "name is taken: there is such a schedule already");
+        }
+        if (definition.timing().doubt() != null) {
+            LOG.log(System.Logger.Level.WARNING, LogText.of("The schedule %s runs %s: %s".formatted(definition.name(),
+                definition.timing().description(), definition.timing().doubt())));
+        }
         if (schedule != null) {
             schedule.define(definition, caller.producerSub(), deployment, now);
         } else {
@@ -89,7 +114,7 @@ public class ScheduleService {
     public int declare(String deployment, List<ScheduleDefinition> definitions) {
         Set<String> names = definitions.stream().map(ScheduleDefinition::name).collect(Collectors.toSet());
         schedules.declaredBy(deployment).stream().filter(schedule -> !names.contains(schedule.name())).forEach(schedules::remove);
-        definitions.forEach(definition -> save(Caller.ANONYMOUS, definition, deployment));
+        definitions.forEach(definition -> save(Caller.ANONYMOUS, definition, deployment, true));
         return definitions.size();
     }
 

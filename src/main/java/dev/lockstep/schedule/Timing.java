@@ -40,6 +40,19 @@ public record Timing(String cron, Long everySeconds, ZoneId zone, Instant from, 
         }
     }
 
+    /** When it runs, in words. */
+    String description() {
+        if (cron == null) {
+            return everySeconds == 1 ? "every second" : "every " + everySeconds + " seconds";
+        }
+        return CronWords.of(CronExpression.parse(cron));
+    }
+
+    /** Why the expression probably does not say what its author meant; null if there is no such sign. */
+    String doubt() {
+        return cron == null ? null : CronExpression.parse(cron).doubt();
+    }
+
     /** The runs after an instant, in order. */
     Stream<Instant> after(Instant instant) {
         UnaryOperator<Instant> next = cron == null ? this::nextInterval : new Cron(cron, zone)::next;

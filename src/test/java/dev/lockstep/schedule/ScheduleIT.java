@@ -135,6 +135,8 @@ class ScheduleIT {
         await().until(() -> Instant.parse(http.get(path).json().at("/nextRuns/0").asText())
             .isAfter(Instant.parse(planned.at("/nextRuns/0").asText()).plusSeconds(1)));
         assertEquals(List.of(first), pushed());
+        assertEquals(Instant.parse(planned.get("lastRunAt").asText()).plusSeconds(1),
+            Instant.parse(http.get(path).json().get("leftOutSince").asText()));
 
         JsonNode message = Broker.messages(broker.pop(name, "consumerGroup=workers&subscriptionMode=all&batch=1000")).stream()
             .filter(one -> one.get("transactionId").asText().equals(first)).findFirst().orElseThrow();

@@ -86,7 +86,7 @@ class TimingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "* * * *", "* * * * * * *", "60 * * * *", "* 24 * * *", "* * 0 * *", "* * * 13 *", "* * * * 8", "0 0 30 2 *", "x * * * *",
-        ", * * * *", "*/0 * * * *", "0 0 * * FRI#", "@daily", "0 0 * * 99999999999"})
+        ", * * * *", "*/0 * * * *", "0 0 * * FRI#", "@reboot", "0 0 * * 99999999999"})
     void refusesAnExpressionThatIsWrongOrFitsNoDay(String expression) {
         assertTrue(assertThrows(Refusal.class, () -> cron(expression, "UTC")).getMessage().startsWith("cron "));
     }
