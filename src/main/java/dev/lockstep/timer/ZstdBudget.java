@@ -1,6 +1,7 @@
 package dev.lockstep.timer;
 
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import dev.lockstep.platform.input.Warnings;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -35,6 +36,8 @@ final class ZstdBudget {
                 out.write(chunk, 0, read);
             }
         } catch (IOException notZstd) {
+            Warnings.add("payloadZstd is true, but a payload is not zstd; its timer has an empty payload");
+            left -= out.size();
             return Optional.of(new byte[0]);
         }
         left -= out.size();
