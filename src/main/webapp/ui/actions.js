@@ -1,7 +1,7 @@
 // Everything that changes something goes through one dialog. It says before what will change, and afterwards what the server did.
 import { render } from './lib/lit-html.js'
 import { call, curl } from './api.js'
-import { command, html, icon, nothing, refresh, tell } from './ui.js'
+import { command, html, icon, nothing, refresh, repeat, tell } from './ui.js'
 
 const dialog = document.getElementById('dialog')
 let asked = null
@@ -19,7 +19,7 @@ let asked = null
  * @param action.told the server's answer in words
  */
 export function ask(action) {
-  asked = { fields: [], button: 'OK', ...action, values: {}, error: null, busy: false, counted: undefined, confirmed: !action.typed }
+  asked = { fields: [], button: 'OK', ...action, values: {}, error: null, warnings: [], busy: false, counted: undefined, confirmed: !action.typed }
   asked.fields.forEach(field => { asked.values[field.name] = field.value ?? '' })
   draw()
   dialog.showModal()
@@ -55,18 +55,45 @@ async function send(event) {
     Object.assign(current, { error: e.message })
     return draw()
   }
-  Object.assign(current, { busy: true, error: null })
+  Object.assign(current, { busy: true, error: null, warnings: [] })
   draw()
   try {
     const answer = await call(...request)
-    dialog.close()
-    tell(current.told(answer, current.values) ?? 'Done.')
+    const done = current.told(answer, current.values) ?? 'Done.'
+    const warnings = answer?.warnings ?? []
+    if (asked === current && warnings.some(fieldOf)) {
+      Object.assign(current, { busy: false, warnings, done })
+      drawRemarks()
+    } else {
+      dialog.close()
+      tell([done, ...warnings].join(' '))
+    }
     current.then?.(answer, current.values)
   } catch (e) {
     Object.assign(current, { busy: false, error: e.status === 0 ? 'No answer came, so it is unknown whether this was done. The page shows how things are now.' : e.message })
-    draw()
+    drawRemarks()
   }
   refresh()
+}
+
+const shownFields = () => asked.fields.filter(field => !field.when || field.when(asked.values))
+/** The server begins a warning or a refusal with the name of the field that it is about. */
+const fieldOf = sentence => shownFields().find(field => sentence.startsWith(`${field.name} `))
+/** People know the fields by their labels. */
+const labelled = sentence => sentence.replace(/^\w+|\b[a-z]+[A-Z]\w*/g, word => {
+  const field = asked.fields.find(one => one.name === word)
+  return field ? `“${field.label}”` : word
+})
+
+/** What the server said about a field; without one, about none of them. */
+const remarks = field => [[asked.error, 'problem'], ...asked.warnings.map(warning => [warning, 'warn'])]
+  .filter(([sentence]) => sentence && fieldOf(sentence) === field)
+  .map(([sentence, kind]) => html`<p class="remark ${kind}" role="alert">${field ? labelled(sentence) : sentence}</p>`)
+
+function drawRemarks() {
+  if (!asked) return
+  draw()
+  dialog.querySelector('.remark')?.scrollIntoView({ block: 'center' })
 }
 
 function change(field, value) {
@@ -99,17 +126,18 @@ function example() {
 }
 
 function draw() {
-  const { title, text, fields, typed, counted, error, busy, confirmed } = asked
+  const { title, text, typed, counted, warnings, done, busy, confirmed } = asked
   const [button, danger] = [asked.button, asked.danger].map(value => value instanceof Function ? value(asked.values) : value)
   render(html`<form @submit=${send} method="dialog">
     <header><h2 id="dialog-title">${title}</h2><button type="button" class="plain" aria-label="Close" @click=${() => dialog.close()}>${icon('close')}</button></header>
     ${text ? html`<div class="text">${text}</div>` : nothing}
-    ${fields.filter(field => !field.when || field.when(asked.values)).map(input)}
+    ${repeat(shownFields(), field => field.name, field => html`${input(field)}${remarks(field)}`)}
     ${asked.count ? html`<p class="counted" role="status">${counted ?? 'Counting…'}</p>` : nothing}
     ${typed ? html`<div class="field"><label for="typed">Type <b>${typed}</b> to confirm</label><input id="typed" autocomplete="off" @input=${e => { asked.confirmed = e.target.value === typed; draw() }}></div>` : nothing}
-    ${error ? html`<p class="problem" role="alert">${error}</p>` : nothing}
+    ${remarks()}
     <details><summary>Show as curl</summary>${example()}</details>
-    <footer><button type="button" @click=${() => dialog.close()}>Cancel</button>
+    <footer>${warnings.length ? html`<p role="status">${done}</p>` : nothing}
+      <button type="button" @click=${() => dialog.close()}>${done ? 'Close' : 'Cancel'}</button>
       <button class=${danger ? 'danger' : 'primary'} ?disabled=${busy || !confirmed}>${busy ? 'Working…' : button}</button></footer>
   </form>`, dialog)
 }

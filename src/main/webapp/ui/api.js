@@ -26,7 +26,9 @@ export const path = (start, parameters = {}) => {
   const query = new URLSearchParams(Object.entries(parameters).filter(([, value]) => value !== null && value !== undefined && value !== ''))
   return query.size ? `${start}?${query}` : start
 }
-export const encode = encodeURIComponent
+/** A name in a path. Browsers would resolve . and .. however they are encoded, so these get a $, which a header explains to the server. */
+export const encode = name => name === '.' || name === '..' ? `$${name}` : encodeURIComponent(name)
+const hasDots = where => /\/\$\.\.?([/?]|$)/.test(where)
 
 /** Numbers that JavaScript would round stay as they were sent: JSON.stringify writes them back digit by digit. */
 const exact = (key, value, context) => typeof value === 'number' && context?.source && JSON.rawJSON
@@ -40,7 +42,8 @@ export async function call(method, where, body, signal) {
   try {
     response = await fetch(new URL(where, BASE), {
       method, signal, cache: 'no-cache',
-      headers: { Accept: 'application/json', ...(body && { 'Content-Type': 'application/json' }), ...(token.get() && { Authorization: `Bearer ${token.get()}` }) },
+      headers: { Accept: 'application/json', ...(hasDots(where) && { 'x-lockstep-dots': '1' }),
+        ...(body && { 'Content-Type': 'application/json' }), ...(token.get() && { Authorization: `Bearer ${token.get()}` }) },
       body: body && JSON.stringify(body)
     })
     text = await response.text()
@@ -67,5 +70,6 @@ export async function call(method, where, body, signal) {
 export function curl(method, where, body) {
   const quote = text => `'${text.replaceAll("'", `'\\''`)}'`
   return ['curl -s', method === 'GET' || method === 'POST' && body ? '' : `-X ${method}`, quote(new URL(where, BASE).href),
+    hasDots(where) ? '-H "x-lockstep-dots: 1"' : '',
     token.get() ? '-H "Authorization: Bearer $TOKEN"' : '', body ? `-d ${quote(JSON.stringify(body))}` : ''].filter(Boolean).join(' ')
 }

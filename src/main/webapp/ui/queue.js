@@ -76,7 +76,7 @@ const configure = (name, options) => ask({
   fields: OPTIONS.flatMap(([key, label, kind, initial, zero]) => kind === 'flag' ? { name: key, label, type: 'checkbox', value: options[key] ?? initial }
     : kind instanceof Object ? [{ name: key, label, options: Object.entries(kind), value: isField(options[key]) ? 'field' : options[key] ?? initial },
       { name: 'field', label: 'This field', value: isField(options[key]) ? options[key] : '', hint: 'such as customer, or customer/id for a field inside it', when: values => values[key] === 'field' }]
-    : { name: key, label: kind === 'seconds' ? `${label}, in seconds` : label, type: 'number', min: 0, value: options[key] ?? initial, hint: zero && `0: ${zero}` }),
+    : { name: key, label: kind === 'seconds' ? `${label}, in seconds` : label, type: 'number', min: 0, required: true, value: options[key] ?? initial, hint: zero && `0: ${zero}` }),
   request: ({ field, ...values }) => {
     if (values.limitKey === 'field') {
       if (!field) throw new Error('Name the field.')
@@ -85,7 +85,9 @@ const configure = (name, options) => ask({
     return ['POST', 'api/v1/configure', { queue: name, options: Object.fromEntries(OPTIONS.filter(([key, , , initial]) => String(values[key]) !== String(options[key] ?? initial))
       .map(([key, , kind]) => [key, kind === 'flag' || kind instanceof Object ? values[key] : Number(values[key])])) }]
   },
-  told: () => 'Saved.'
+  told: () => 'Saved.',
+  // the dialog stays open after a warning
+  then: answer => { options = answer.options }
 })
 
 export const remove = (name, figures) => ask({
@@ -159,10 +161,15 @@ function browse(data, query, name, me) {
     ${text ? reach(search) : pages({ offset: Number(query.offset ?? 0), limit: LIMIT, shown: data.messages.length }, offset => to(['queues', name], { ...query, offset }))}`
 }
 
+/** Why an option that is set does nothing; false if it works. */
+const idle = (key, values, me) => Boolean(values[key]) && (key === 'encryptionEnabled' && !me.encryptionActive && 'no: the server has no key'
+  || ['retentionSeconds', 'completedRetentionSeconds'].includes(key) && !values.retentionEnabled && 'never: “Delete old messages” is off')
+
 function options({ queue }, me) {
   const values = queue.options ?? {}
   const text = ([key, , kind, initial, zero], value = values[key] ?? initial) => kind === 'flag' ? (value ? 'yes' : 'no') : kind instanceof Object ? kind[value] ?? `each value of ${value}` : zero && !value ? zero : count(value, kind.slice(0, -1))
-  return html`<div class="options">${facts([...OPTIONS.map(option => [html`${option[1]}${String(values[option[0]] ?? option[3]) === String(option[3]) ? nothing : html` <em>changed</em>`}`, text(option)]),
+  return html`<div class="options">${facts([...OPTIONS.map(option => [html`${option[1]}${String(values[option[0]] ?? option[3]) === String(option[3]) ? nothing : html` <em>changed</em>`}`,
+    idle(option[0], values, me) ? html`<span class="warn">${idle(option[0], values, me)}</span>` : text(option)]),
     ['Created', when(queue.createdAt)], ['Stored', bytes(queue.retainedBytes)]])}</div>
     ${me.mayOperate ? html`<div class="bar spaced"><button @click=${() => configure(queue.name, values)}>Configure…</button></div>` : nothing}`
 }

@@ -30,26 +30,33 @@ const remove = one => ask({
   request: () => ['DELETE', address(one.name)], told: () => 'Deleted.'
 })
 
-/** @param one null for a new schedule */
-const edit = one => ask({
-  title: one ? html`Change ${named(one.name)}?` : 'New schedule', button: one ? 'Change' : 'Create', told: next,
+const byCron = values => values.kind === 'cron'
+
+/**
+ * @param one null for a new schedule
+ * @param own the name of the only schedule that the dialog may replace
+ */
+const edit = (one, own = one?.name) => ask({
+  title: one ? html`Change ${named(one.name)}?` : 'New schedule', button: values => one || values.name === own ? 'Change' : 'Create',
+  told: answer => `Saved: ${answer.description}. ${next(answer)}`, then: answer => { own = answer.name },
   text: one?.declaredBy ? 'The code of a deployment declares it. The next deployment undoes your change.' : '',
   fields: [
     ...one ? [] : [{ name: 'name', label: 'Name', required: true }],
-    { name: 'cron', label: 'Cron expression', value: one ? one.cron ?? '' : '0 9 * * MON-FRI', hint: 'Minute, hour, day of the month, month, day of the week' },
-    { name: 'everySeconds', label: 'Or an interval in seconds', type: 'number', min: 1, value: one?.everySeconds ?? '' },
-    { name: 'timeZone', label: 'Time zone', value: one?.timeZone ?? Intl.DateTimeFormat().resolvedOptions().timeZone },
+    { name: 'kind', label: 'Runs', options: [['cron', 'by the calendar'], ['interval', 'at equal intervals']], value: one?.everySeconds ? 'interval' : 'cron' },
+    { name: 'cron', when: byCron, required: true, label: 'Cron expression', value: one ? one.cron ?? '' : '0 9 * * MON-FRI', hint: 'Minute, hour, day of the month, month, day of the week' },
+    { name: 'everySeconds', when: values => !byCron(values), required: true, label: 'Interval in seconds', type: 'number', min: 1, value: one?.everySeconds ?? '' },
+    { name: 'timeZone', when: byCron, label: 'Time zone', value: one?.timeZone ?? Intl.DateTimeFormat().resolvedOptions().timeZone },
     { name: 'queue', label: 'Queue', value: one?.queue, required: true },
     { name: 'partition', label: 'Partition', value: one?.partition ?? 'Default' },
     { name: 'payload', label: 'Payload (JSON)', value: one ? json(one.payload) : '{}', rows: 3, required: true },
     { name: 'overlap', label: 'Push also while the last message is not settled', type: 'checkbox', value: one?.overlap ?? true },
-    { name: 'consumerGroup', label: 'Group that settles it', value: one && one.consumerGroup !== NO_GROUP ? one.consumerGroup : '' },
-    { name: 'missed', label: 'Runs to make up after a downtime', type: 'number', min: 0, value: one?.missed ?? 1 }
+    { name: 'consumerGroup', when: values => !values.overlap, label: 'Group that settles it', value: one && one.consumerGroup !== NO_GROUP ? one.consumerGroup : '' },
+    { name: 'missed', required: true, label: 'Runs to make up after a downtime', type: 'number', min: 0, value: one?.missed ?? 1 }
   ],
-  request: values => ['PUT', address(one?.name ?? values.name), {
-    ...values.everySeconds ? { everySeconds: Number(values.everySeconds) } : { cron: values.cron, timeZone: values.timeZone },
+  request: values => ['PUT', path(address(one?.name ?? values.name), { replace: one || values.name === own ? null : false }), {
+    ...!byCron(values) ? { everySeconds: Number(values.everySeconds) } : { cron: values.cron, timeZone: values.timeZone },
     queue: values.queue, partition: values.partition, payload: payload(values.payload), overlap: values.overlap,
-    ...values.consumerGroup && { consumerGroup: values.consumerGroup }, missed: Number(values.missed),
+    ...!values.overlap && values.consumerGroup && { consumerGroup: values.consumerGroup }, missed: Number(values.missed),
     ...one?.from && { from: one.from }, ...one?.until && { until: one.until }
   }]
 })
@@ -64,14 +71,15 @@ function payload(text) {
   }
 }
 
-const timing = one => one.cron ? html`<span class="code">${one.cron}</span><small>${one.timeZone}</small>` : `every ${duration(one.everySeconds)}`
+const timing = one => one.cron ? html`${one.description}<small><span class="code">${one.cron}</span> ${one.timeZone}</small>` : `every ${duration(one.everySeconds)}`
 const runs = one => one.paused ? badge('paused') : !one.nextRuns.length ? html`<span class="soft">none</span>`
   : html`<details><summary>${when(one.nextRuns[0])}</summary>${one.nextRuns.map(run => html`<small>${moment(run)}</small>`)}</details>`
 
 const table = (schedules, me) => html`<table class="rows"><thead><tr><th scope="col">Schedule</th><th scope="col">Runs</th><th scope="col">Queue</th><th scope="col">Next</th><th scope="col" class="n">Last</th><th scope="col"><span class="hidden">Actions</span></th></tr></thead>
   <tbody>${repeat(schedules, one => one.name, one => html`<tr data-row><th scope="row">${named(one.name)}${one.declaredBy ? html`<small title=${one.declaredBy}>declared by ${one.declaredBy.split('.').at(-1)}</small>` : nothing}
       ${one.lastError ? html`<small class="problem">${mark('failed')}${one.lastError}, ${number(one.attempts)} attempts</small>` : nothing}</th>
-    <td data-label="Runs">${timing(one)}${one.overlap ? nothing : html`<small>once ${group(one.consumerGroup)} settled the last</small>`}</td>
+    <td data-label="Runs">${timing(one)}${one.overlap ? nothing : html`<small>once ${group(one.consumerGroup)} settled the last</small>`}
+      ${one.leftOutSince ? html`<small class="warn">Runs are left out since ${moment(one.leftOutSince)}</small>` : nothing}</td>
     <td data-label="Queue"><a href=${to(['queues', one.queue])}>${named(one.queue)}</a><small>${named(one.partition)}</small></td>
     <td data-label="Next">${runs(one)}</td>${cell('Last', when(one.lastRunAt))}
     <td class="do">${me.mayOperate ? html`<button class="plain" @click=${() => runNow(one)}>Run now…</button>${one.paused ? html`<button class="plain" @click=${() => resume(one)}>Resume…</button>`

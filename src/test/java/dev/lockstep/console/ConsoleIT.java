@@ -246,6 +246,76 @@ class ConsoleIT {
         assertTrue(browser.hash().startsWith("#/timers?from="), browser.hash());
     }
 
+    private static void fill(String field, String value) {
+        browser.run("const field = document.getElementById(arguments[0]); field.value = arguments[1];"
+            + "['input', 'change'].forEach(event => field.dispatchEvent(new Event(event)))", field, value);
+    }
+
+    @Test
+    void actsOnNamesThatAreDots() {
+        Broker broker = Broker.ofTestServer();
+        broker.push("..", "..", "skipped", 1);
+        broker.push("..", "other", "kept", 1);
+        JsonNode skipped = Broker.messages(broker.http().get("/api/v1/pop/queue/%2E%2E/partition/%2E%2E")).get(0);
+        browser.wide("light");
+        browser.open("#/partitions/" + skipped.get("partitionId").asText());
+        browser.press("Change position…");
+        fill("field-where", "end");
+        browser.press("Skip 1 message");
+        browser.awaitText("#results", "Changed");
+        assertEquals("kept", Broker.messages(broker.http().get("/api/v1/pop/queue/%2E%2E")).get(0).get("transactionId").asText());
+
+        browser.open("#/queues/..");
+        browser.press("Delete…");
+        fill("typed", "..");
+        browser.press("Delete the queue");
+        browser.awaitText("#results", "is deleted");
+        assertEquals(404, broker.http().get("/api/v1/resources/queues/%2E%2E").status());
+    }
+
+    @Test
+    void saysAtTheFieldThatAnOptionDoesNothing() {
+        String plain = Broker.unique("plain");
+        Broker.ofTestServer().http().post("/api/v1/configure", Map.of("queue", plain, "encryptionEnabled", true));
+        browser.wide("light");
+        browser.open("#/queues/" + plain + "?tab=options");
+        browser.awaitText(".options", "no: the server has no key");
+        browser.press("Configure…");
+        fill("field-retentionSeconds", "60");
+        browser.press("Save");
+        browser.awaitText(".field:has(#field-retentionSeconds) + .remark", "has no effect without “Delete old messages”");
+        browser.picture("option-without-effect");
+        browser.press("Close");
+        browser.awaitText(".options", "“Delete old messages” is off");
+        browser.picture("options-without-effect");
+    }
+
+    @Test
+    void replacesAScheduleOnlyWhenAskedTo() {
+        Broker broker = Broker.ofTestServer();
+        String schedule = Broker.unique("0");
+        String path = "/api/v1/schedules/" + schedule;
+        broker.http().put(path, Map.of("everySeconds", 86_400, "queue", schedule, "payload", 1));
+        browser.wide("light");
+        browser.open("#/schedules");
+        browser.press("New schedule…");
+        fill("field-name", schedule);
+        fill("field-queue", "another");
+        browser.press("Create");
+        browser.awaitText(".field:has(#field-name) + .remark", "is taken");
+        browser.picture("schedule-exists");
+        assertTrue(browser.complaints().stream().allMatch(complaint -> complaint.contains("409")));
+        assertEquals(schedule, broker.http().get(path).json().get("queue").asText());
+        browser.press("Cancel");
+
+        pressAt(schedule, "Change…");
+        fill("field-kind", "cron");
+        fill("field-cron", "0 7 * * SAT");
+        browser.press("Change");
+        browser.awaitText("main", "at 07:00, on Saturday");
+        broker.http().delete(path);
+    }
+
     @Test
     void createsRunsPausesAndDeletesASchedule() {
         Broker broker = Broker.ofTestServer();

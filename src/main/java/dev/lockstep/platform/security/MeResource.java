@@ -19,6 +19,8 @@ public class MeResource {
     @Inject
     private CurrentCaller caller;
     @Inject
+    private PayloadCipher cipher;
+    @Inject
     private AccessControl access;
 
     /**
@@ -31,11 +33,13 @@ public class MeResource {
      * @param mayAdminister whether it may call routes of the level admin
      * @param mayChangeServer whether it may also change what concerns all tenants, such as the switches for maintenance
      * @param version of the server
+     * @param encryptionActive whether the server has a key for queues that ask for encryption
      * @param commit that the server was built from
      * @param dataFormat that the server writes
      */
     public record Me(String subject, UUID tenant, String role, boolean mayReadPayloads, boolean mayOperate, boolean mayAdminister,
-                     boolean mayChangeServer, boolean tokensRequired, String version, String commit, int dataFormat) {
+                     boolean mayChangeServer, boolean tokensRequired, String version, String commit, int dataFormat,
+                     boolean encryptionActive) {
     }
 
     @GET
@@ -45,6 +49,7 @@ public class MeResource {
         return new Me(caller.get().producerSub(), caller.get().tenant(), role.name().toLowerCase(Locale.ROOT).replace('_', '-'),
             caller.mayReadPayloads(), role.may(AccessLevel.READ_WRITE), role.may(AccessLevel.ADMIN),
             role.may(AccessLevel.ADMIN) && caller.get().isOperator(), access.requiresTokens(), BuildVersion.application(),
-            BuildVersion.commit(), BuildVersion.DATA_FORMAT);
+            BuildVersion.commit(), BuildVersion.DATA_FORMAT,
+            cipher.isActive());
     }
 }
