@@ -12,7 +12,7 @@ mkdir -p "$target"
 cp -R "$server/." "$target/"
 mkdir -p "$target/standalone/deployments"
 cp "$war" "$target/standalone/deployments/lockstep.war"
-cp "$here/image/lockstep" "$here/image/healthcheck" "$target/bin/"
+cp "$here/environment.sh" "$here/image/lockstep" "$here/image/healthcheck" "$target/bin/"
 chmod 755 "$target/bin/lockstep" "$target/bin/healthcheck"
 
 # Some platforms run a container under a user of their own choice, in group 0.

@@ -19,8 +19,17 @@ public final class Management implements AutoCloseable {
 
     /** Connects. The server trusts users of its own machine. */
     public static Management ofTestServer() {
-        return new Management(ModelControllerClient.Factory.create(InetAddress.getLoopbackAddress(),
-                Integer.getInteger("test.management.port")));
+        return of(Integer.getInteger("test.management.port"));
+    }
+
+    /** Connects to another server of this machine. */
+    public static Management of(int port) {
+        return new Management(ModelControllerClient.Factory.create(InetAddress.getLoopbackAddress(), port));
+    }
+
+    /** The value that an attribute of the configuration has after its expressions are resolved. */
+    public String resolved(String name, String... address) {
+        return execute("resolve-expression", node -> node.get("expression").set(attribute(name, address).asString())).asString();
     }
 
     /** The number of live threads in the server's JVM. */

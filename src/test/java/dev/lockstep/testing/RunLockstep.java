@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.wildfly.core.launcher.StandaloneCommandBuilder;
 
@@ -27,6 +28,7 @@ public final class RunLockstep {
     private static final long SPARE_CONNECTIONS = 100;
     private static final Duration START_LIMIT = Duration.ofMinutes(10);
     private static final int STOP_SECONDS = 60;
+    private static final Path ENVIRONMENT = Path.of(System.getProperty("test.server.home"), "../../server-config/environment.sh").normalize();
 
     private final Path home = Path.of(System.getProperty("test.server.home"));
     private final Path base = Path.of(System.getProperty("test.build.directory"), "run");
@@ -120,6 +122,8 @@ public final class RunLockstep {
             .addServerArgument("--graceful-startup=false")
             .addJavaOption("-Dorg.jboss.logmanager.nocolor=" + (System.console() == null))
             .build());
+        command.command(Stream.concat(Stream.of("sh", "-c", ". \"$0\" && exec \"$@\"", ENVIRONMENT.toString()), command.command().stream())
+                .toList());
         command.environment().clear();
         command.environment().putAll(environment);
         server = command.inheritIO().start();

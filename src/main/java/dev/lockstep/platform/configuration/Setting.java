@@ -1,5 +1,6 @@
 package dev.lockstep.platform.configuration;
 
+import dev.lockstep.platform.input.Booleans;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,7 +35,8 @@ public enum Setting {
         "The web pages that may call the API from a browser, such as https://shop.example, with commas between."),
 
     PG_URL("lockstep.pg.url", Shape.text(""),
-        "The JDBC URL of the database. Host, port and database are then ignored (the server's)."),
+        "The URL of the database: `postgres://user:password@host/database`, or that of JDBC. "
+            + "Host, port and database are then ignored (the server's)."),
     PG_HOST("lockstep.pg.host", Shape.text("localhost"),
         "The database's host (the server's).", "PG_HOST"),
     PG_PORT("lockstep.pg.port", Shape.number("port", 1, 65_535, 5432),
@@ -258,9 +260,6 @@ public enum Setting {
 
         private static final String IDENTIFIER = "[a-z_][a-z0-9_]{0,62}";
 
-        private static final List<String> TRUE = List.of("true", "1", "yes", "on");
-        private static final List<String> FALSE = List.of("false", "0", "no", "off");
-
         static Shape number(String unit, long minimum, long maximum, long fallback) {
             return new Shape(Kind.NUMBER, unit, Long.toString(fallback), minimum, maximum, List.of());
         }
@@ -314,11 +313,7 @@ public enum Setting {
         }
 
         static Optional<Boolean> readFlag(String value) {
-            String word = value.trim().toLowerCase(Locale.ROOT);
-            if (TRUE.contains(word)) {
-                return Optional.of(true);
-            }
-            return FALSE.contains(word) ? Optional.of(false) : Optional.empty();
+            return Booleans.parseWord(value.trim());
         }
 
         private Optional<String> errorOfNumber(String value) {

@@ -36,7 +36,8 @@ public class Settings {
     /** @throws IllegalStateException if a value is invalid or a name is unknown; the application then does not start */
     @Inject
     public Settings(Config config) {
-        this(name -> config.getOptionalValue(name, String.class), names(config));
+        this(name -> SettingText.read(config, name), names(config));
+        DatabaseAddress.check(this);
         log();
     }
 
@@ -61,7 +62,7 @@ public class Settings {
 
     /** Reads one setting for code that runs before there is injection. An invalid value is reported later, when all settings are checked. */
     public static String text(Setting setting, Config config) {
-        return read(setting, name -> config.getOptionalValue(name, String.class)).orElse(setting.shape().fallback());
+        return read(setting, name -> SettingText.read(config, name)).orElse(setting.shape().fallback());
     }
 
     public long number(Setting setting) {
@@ -114,12 +115,7 @@ public class Settings {
     }
 
     private String shown(Setting setting) {
-        return setting.shape().kind() == Kind.SECRET ? "(secret)" : withoutCredentials(value(setting));
-    }
-
-    /** A URL may contain a password, as a parameter or before the host. */
-    private static String withoutCredentials(String value) {
-        return value.replaceAll("(?i)(password=)[^&]*", "$1(secret)").replaceAll("//[^/@]*@", "//(secret)@");
+        return setting.shape().kind() == Kind.SECRET ? "(secret)" : SettingText.withoutCredentials(value(setting));
     }
 
     private static Optional<String> read(Setting setting, Function<String, Optional<String>> source) {
@@ -127,6 +123,7 @@ public class Settings {
         return Stream.concat(Stream.ofNullable(REPORTED_BY_SERVER.get(setting)), names)
                 .map(source)
                 .flatMap(Optional::stream)
+                .map(SettingText::unwrapped)
                 .filter(value -> !value.isBlank())
                 .findFirst();
     }

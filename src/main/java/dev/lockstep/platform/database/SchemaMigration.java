@@ -121,6 +121,7 @@ final class SchemaMigration {
     private SQLException connect() {
         try (Connection connection = database.getConnection()) {
             requireStatementsOfItsOwn(connection);
+            DatabaseEncoding.check(connection, flyway.getConfiguration().getDefaultSchema());
             return null;
         } catch (SQLException e) {
             return e;

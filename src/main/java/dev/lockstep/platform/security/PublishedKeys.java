@@ -1,5 +1,6 @@
 package dev.lockstep.platform.security;
 
+import dev.lockstep.platform.configuration.SettingText;
 import java.io.IOException;
 import java.security.Key;
 import java.time.Duration;
@@ -71,7 +72,8 @@ final class PublishedKeys implements VerificationKeyResolver {
             keys = fetched;
             fetchedAt = System.nanoTime();
         } catch (IOException | JoseException | RuntimeException e) {
-            LOG.log(System.Logger.Level.WARNING, "Cannot fetch the keys for tokens from {0}: {1}", provider.getLocation(), e);
+            LOG.log(System.Logger.Level.WARNING, "Cannot fetch the keys for tokens from {0}: {1}",
+                SettingText.withoutCredentials(provider.getLocation()), SettingText.withoutCredentials(e.toString()));
         } finally {
             synchronized (this) {
                 fetching = false;

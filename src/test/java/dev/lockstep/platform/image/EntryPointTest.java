@@ -2,14 +2,19 @@ package dev.lockstep.platform.image;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.lockstep.platform.configuration.Setting;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The entry point of the image, with a server that only prints its environment. */
 class EntryPointTest {
@@ -21,6 +26,7 @@ class EntryPointTest {
     private List<String> settingsOfServer(Map<String, String> environment) throws IOException {
         Path bin = Files.createDirectories(home.resolve("bin"));
         Files.copy(ENTRY_POINT, bin.resolve("lockstep"));
+        Files.copy(Path.of("server-config/environment.sh"), bin.resolve("environment.sh"));
         Files.writeString(bin.resolve("standalone.sh"), "#!/bin/sh\nenv\n").toFile().setExecutable(true);
         ProcessBuilder command = new ProcessBuilder("sh", bin.resolve("lockstep").toString()).redirectErrorStream(true);
         command.environment().keySet().removeIf(name -> name.startsWith("LOCKSTEP_"));
@@ -40,5 +46,30 @@ class EntryPointTest {
                 Map.entry("LOCKSTEP_PORT_6632_TCP_ADDR", "10.0.0.1"), Map.entry("LOCKSTEP_SERVICE_HOST", "10.0.0.1"),
                 Map.entry("LOCKSTEP_SERVICE_PORT", "6632"), Map.entry("LOCKSTEP_SERVICE_PORT_HTTP", "6632"),
                 Map.entry("LOCKSTEP_DB_SERVICE_HOST", "10.0.0.3"))));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "postgres://app:secret@db/shop | db/shop | secret",
+        "postgresql://app:p%40s%2Fs%25+$$@db:6000/shop?sslmode=require | db:6000/shop?sslmode=require | p@s/s%+$$",
+        "postgres://app:a@b/c:d%zz*@a,b/shop?application_name=me@home | a,b/shop?ApplicationName=me@home | a@b/c:d%zz*",
+        "\"postgres://app:%C3%BC?@db?channel_binding=require\" | db/?channelBinding=require | ü?"})
+    void readsTheUrlsOfProviders(String url, String address, String password) throws IOException {
+        assertEquals(List.of("LOCKSTEP_BIND_ADDRESS=0.0.0.0", "LOCKSTEP_PG_PASSWORD=" + password,
+            "LOCKSTEP_PG_URL=jdbc:postgresql://" + address, "LOCKSTEP_PG_USER=app"), settingsOfServer(Map.of("LOCKSTEP_PG_URL", url)));
+    }
+
+    @Test
+    void unwrapsEachSettingOfTheServer() throws IOException {
+        List<String> names = Stream.of(Setting.values()).filter(setting -> setting.effect().contains("(the server's)"))
+            .map(Setting::environmentVariable).toList();
+        assertEquals(names.stream().map(name -> name + "=/a b").sorted().toList(),
+            settingsOfServer(names.stream().collect(Collectors.toMap(name -> name, name -> "'/a b'\r"))));
+    }
+
+    @Test
+    void dropsEmptySettingsAndKeepsAJdbcUrl() throws IOException {
+        assertEquals(List.of("LOCKSTEP_BIND_ADDRESS=0.0.0.0", "LOCKSTEP_PG_URL=jdbc:postgresql://db/shop?user=a@b"),
+            settingsOfServer(Map.of("LOCKSTEP_PORT", "", "LOCKSTEP_PG_URL", "jdbc:postgresql://db/shop?user=a@b")));
     }
 }
