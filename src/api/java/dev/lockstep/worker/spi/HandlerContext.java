@@ -71,7 +71,7 @@ public interface HandlerContext {
      * A {@code putIfAbsent} is a marker: the work was done before, and the message is completed. After another version the handler is called
      * again, and the attempt does not count. Anything else is a failure.
      *
-     * @throws StepRefusedException if a required operation is not applied, or keys are paused; let it leave the handler
+     * @throws dev.lockstep.step.StepRefusedException if a required operation is not applied, or keys are paused; let it leave the handler
      */
     default KeyResult key(KeyOperation operation) {
         throw new IllegalStateException(getClass().getName() + " does not take key operations");
