@@ -11,19 +11,37 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The header {@code Idempotency-Key} of a call.
  *
- * @param text what the client sent; unique in its tenant
+ * @param sent what the client sent
  * @param fingerprint a hash of the method, the path and the body, which a repetition must repeat
  * @param status the HTTP status of the route if the call is committed
  */
-public record IdempotencyKey(UUID tenant, String text, UUID fingerprint, int status) {
+public record IdempotencyKey(UUID tenant, String sent, UUID fingerprint, int status) {
     static final int MAX_LENGTH = 255;
     private static final String HEADER = "Idempotency-Key";
     private static final Pattern VALID = Pattern.compile("[!-~]{1," + MAX_LENGTH + "}");
+    private static final Pattern QUOTED = Pattern.compile("\"([^\"]+)\"");
+
+    /** The key without the quotes that the standard puts around it; unique in its tenant. */
+    public String text() {
+        return unquoted(sent);
+    }
+
+    private static String unquoted(String sent) {
+        Matcher quoted = QUOTED.matcher(sent);
+        return quoted.matches() ? quoted.group(1) : sent;
+    }
+
+    /** The names under which its response is kept. Nodes of data format 2 keep and look for a key with its quotes. */
+    Stream<String> spellings() {
+        return Stream.of(text(), sent).distinct();
+    }
 
     /**
      * Returns null if the request has no such header.
@@ -35,7 +53,7 @@ public record IdempotencyKey(UUID tenant, String text, UUID fingerprint, int sta
         if (sent.isEmpty()) {
             return null;
         }
-        if (sent.size() > 1 || !VALID.matcher(sent.get(0)).matches()) {
+        if (sent.size() > 1 || !VALID.matcher(unquoted(sent.get(0))).matches()) {
             throw new Refusal(ErrorCode.BAD_REQUEST, HEADER + " must be one text of 1 to " + MAX_LENGTH
                 + " visible ASCII characters, without spaces");
         }

@@ -29,6 +29,10 @@ public class KeptResponse {
         return fingerprint.equals(repeated.fingerprint());
     }
 
+    Instant expiresAt() {
+        return expiresAt;
+    }
+
     String body() {
         return body;
     }
@@ -44,9 +48,9 @@ public class KeptResponse {
         protected Id() {
         }
 
-        Id(IdempotencyKey key) {
-            this.tenant = key.tenant();
-            this.key = key.text();
+        Id(UUID tenant, String key) {
+            this.tenant = tenant;
+            this.key = key;
         }
 
         @Override

@@ -245,4 +245,17 @@ class IdempotencyIT {
         }
         assertTrue(step(step, queue + "-new").json().get("success").asBoolean());
     }
+
+    @Test
+    void takesAKeyInQuotesForTheSameKey() {
+        String longest = (queue + "x".repeat(255)).substring(0, 255);
+        for (String key : List.of(queue, '"' + queue + '"', '"' + longest + '"', longest)) {
+            assertEquals(200, send("POST", KV, List.of(increment()), key).status());
+        }
+        assertEquals(400, send("POST", KV, List.of(increment()), '"' + longest + "x\"").status());
+        // what remains is the row that a node of data format 2 writes
+        database.execute("delete from lockstep.kept_response where key = ?", longest);
+        assertEquals("true", send("POST", KV, List.of(increment()), '"' + longest + '"').header(REPLAYED));
+        assertEquals(2, counted());
+    }
 }
