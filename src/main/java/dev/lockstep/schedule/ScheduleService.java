@@ -11,6 +11,7 @@ import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.security.Caller;
+import dev.lockstep.platform.upgrade.OlderNodes;
 import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.step.Ack;
 import jakarta.ejb.Stateless;
@@ -40,6 +41,8 @@ public class ScheduleService {
     @Inject
     private ScheduleReaderRepository readers;
     @Inject
+    private OlderNodes olderNodes;
+    @Inject
     private ScheduleJob job;
     @Inject
     private PushService pushes;
@@ -68,6 +71,9 @@ public class ScheduleService {
      * @throws Refusal conflict if it exists and may not be replaced; limit_exceeded if the tenant has as many schedules as it may have
      */
     public Schedule put(Caller caller, ScheduleDefinition definition, boolean mayReplace) {
+        if (definition.timing().needsNewNodes()) {
+            olderNodes.requireNone("cron with a nickname or such steps");
+        }
         Schedule schedule = save(caller, definition, null, mayReplace);
         if (!definition.overlap() && !readers.hasReader(schedule)) {
             Warnings.add((definition.consumerGroup().equals(Ack.QUEUE_MODE) ? "consumerGroup is missing, and nobody reads the queue without"
