@@ -14,8 +14,10 @@ public final class DatabaseEncoding {
     /** SQL_ASCII stores the bytes as they come. */
     private static final Set<String> COMPLETE = Set.of("UTF8", "SQL_ASCII");
     private static final String UNTRANSLATABLE_CHARACTER = "22P05";
+    /** Data of format 1 is in the search path. */
     private static final String READ = """
-        select current_setting('server_encoding') as encoding, to_regclass(quote_ident(?) || '.queue') is not null as in_use""";
+        select current_setting('server_encoding') as encoding,
+               to_regclass(quote_ident(?) || '.queue') is not null or to_regclass('dead_letter') is not null as in_use""";
 
     private DatabaseEncoding() {
     }
