@@ -2,6 +2,7 @@ package dev.lockstep.worker;
 
 import dev.lockstep.delivery.HeldMessage;
 import dev.lockstep.delivery.PoppedMessage;
+import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.trace.TraceContext;
@@ -160,8 +161,8 @@ final class HandlerCall {
             LINES.set(0);
         }
         if (LINES.incrementAndGet() <= MAX_LINES_PER_SECOND) {
-            LOG.log(level, "Handler %s, queue %s, partition %s, message %s, attempt %d: %s".formatted(plan.name(), message.queue(),
-                message.partition(), message.transactionId(), attempt(), what), failure);
+            LOG.log(level, LogText.of("Handler %s, queue %s, partition %s, message %s, attempt %d: %s".formatted(plan.name(),
+                message.queue(), message.partition(), message.transactionId(), attempt(), what)), failure);
         }
     }
 }
