@@ -99,6 +99,7 @@ function drawRemarks() {
 function change(field, value) {
   asked.values[field.name] = value
   asked.counted = undefined
+  asked.done = null
   draw()
   count()
 }
@@ -126,7 +127,7 @@ function example() {
 }
 
 function draw() {
-  const { title, text, typed, counted, warnings, done, busy, confirmed } = asked
+  const { title, text, typed, counted, done, busy, confirmed } = asked
   const [button, danger] = [asked.button, asked.danger].map(value => value instanceof Function ? value(asked.values) : value)
   render(html`<form @submit=${send} method="dialog">
     <header><h2 id="dialog-title">${title}</h2><button type="button" class="plain" aria-label="Close" @click=${() => dialog.close()}>${icon('close')}</button></header>
@@ -136,7 +137,7 @@ function draw() {
     ${typed ? html`<div class="field"><label for="typed">Type <b>${typed}</b> to confirm</label><input id="typed" autocomplete="off" @input=${e => { asked.confirmed = e.target.value === typed; draw() }}></div>` : nothing}
     ${remarks()}
     <details><summary>Show as curl</summary>${example()}</details>
-    <footer>${warnings.length ? html`<p role="status">${done}</p>` : nothing}
+    <footer>${done ? html`<p role="status">${done}</p>` : nothing}
       <button type="button" @click=${() => dialog.close()}>${done ? 'Close' : 'Cancel'}</button>
       <button class=${danger ? 'danger' : 'primary'} ?disabled=${busy || !confirmed}>${busy ? 'Working…' : button}</button></footer>
   </form>`, dialog)

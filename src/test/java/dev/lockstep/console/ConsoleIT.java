@@ -287,6 +287,7 @@ class ConsoleIT {
         browser.picture("option-without-effect");
         browser.press("Close");
         browser.awaitText(".options", "“Delete old messages” is off");
+        browser.run("document.querySelector('.options').scrollIntoView()");
         browser.picture("options-without-effect");
     }
 
