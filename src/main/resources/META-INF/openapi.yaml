@@ -2879,6 +2879,7 @@ components:
         transactionId: {type: string}
         partitionId: {type: string, description: As the pop returned it}
         leaseId: {type: [string, 'null'], description: From the pop; an ack without one applies even if another worker holds the message}
+        delayMs: {type: [integer, 'null'], format: int64, minimum: 0, maximum: 9007199254740, description: How long the message waits after a failed or retry ack}
         status:
           type: string
           default: completed
@@ -2947,6 +2948,13 @@ components:
         rateInterval: {type: integer, default: 1, minimum: 1, maximum: 86400, description: In seconds}
         limitKey: {type: string, default: queue, pattern: '^(queue|partition|prefix|/.{1,100})$', description: 'Which messages count together: those of the queue, of a partition, or of all partitions whose names are the same up to the first slash; or, with a JSON Pointer, those that have the same value in this field of their payload'}
         sharedLimits: {type: boolean, default: false, description: 'Whether all groups share maxLeased and rateLimit; otherwise each has its own'}
+        ordered: {type: boolean, default: true, description: 'False makes a work queue: consumers share the messages without a partition one by one'}
+        retryBackoff: {type: [object, 'null'], default: null, description: How long a message waits after a failed ack, required: [initialMs],
+          properties: {
+            initialMs: {type: integer, format: int64, minimum: 0, maximum: 9007199254740},
+            factor: {type: number, default: 2, minimum: 1, maximum: 100},
+            maxMs: {type: integer, format: int64, default: 3600000, minimum: 0, maximum: 9007199254740},
+            jitter: {type: number, default: 0.1, minimum: 0, maximum: 1}}}
     Step:
       type: object
       properties:

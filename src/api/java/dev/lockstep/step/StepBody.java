@@ -33,6 +33,9 @@ public final class StepBody {
         ObjectNode node = NODES.objectNode().put("type", "ack").put("transactionId", ack.transactionId())
             .put("partitionId", Long.toString(ack.partitionId())).put("leaseId", ack.leaseId()).put("error", ack.error())
             .put("status", ack.status() == Ack.Status.DEAD_LETTER ? "dlq" : lower(ack.status()));
+        if (ack.delay() != null) {
+            node.put("delayMs", ack.delay().toMillis());
+        }
         return ack.consumerGroup().equals(Ack.QUEUE_MODE) ? node : node.put("consumerGroup", ack.consumerGroup());
     }
 

@@ -43,7 +43,7 @@ public record AckCall(UUID tenant, List<Ack> items, List<Ack> acks, IdempotencyK
 
     @Override
     public Collection<?> conflicts() {
-        return Stream.concat(acks.stream().map(CursorKey::of).distinct(), Stream.ofNullable(key).map(IdempotencyKey::text)).toList();
+        return Stream.concat(acks.stream().flatMap(OpenAcks::conflicts).distinct(), Stream.ofNullable(key).map(IdempotencyKey::text)).toList();
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.lockstep.step.Ack;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +98,7 @@ public final class AckDecision {
     private final Result[] results;
     private final List<DeadLettered> deadLetters = new ArrayList<>();
     private final List<Retried> retried = new ArrayList<>();
+    private final OpenAcks open;
     private String detail;
 
     private AckDecision(UUID tenant, List<Ack> acks, AckState state, CursorChanges changes) {
@@ -105,6 +107,7 @@ public final class AckDecision {
         this.state = state;
         this.changes = changes;
         this.results = new Result[acks.size()];
+        this.open = new OpenAcks(state, deadLetters::add);
     }
 
     /** Decides the acks of a tenant, and adds their effect to the changes. */
@@ -134,6 +137,11 @@ public final class AckDecision {
     private void skip(CursorKey key, String reason) {
         AckedPartition partition = state.partitions().get(key.partitionId());
         CursorState cursor = changes.get(key);
+        if (state.isOfOpenMessage(acks.get(0))) {
+            results[0] = open.decide(acks, null, partition.retryPolicy()).get(0);
+            deadLetters.replaceAll(dead -> new DeadLettered(key, dead.offset(), dead.retryCount(), dead.error(), dead.decryptedPayload(), reason));
+            return;
+        }
         long next = cursor == null ? -1 : Math.max(cursor.committed() + 1, partition.logStart());
         Optional<FoundMessage> message = state.found(acks.get(0)).stream().filter(found -> found.offset() == next).findFirst();
         if (message.isEmpty()) {
@@ -156,7 +164,11 @@ public final class AckDecision {
 
     /** Whether a message has failed and is delivered again. */
     public boolean hasRetries() {
-        return !retried.isEmpty();
+        return !retried.isEmpty() || !open.givenBack().isEmpty();
+    }
+
+    OpenAcks open() {
+        return open;
     }
 
     List<DeadLettered> deadLetters() {
@@ -186,6 +198,10 @@ public final class AckDecision {
             refuse(indexes, Outcome.UNKNOWN_PARTITION);
         } else if (!partition.tenant().equals(tenant)) {
             refuse(indexes, Outcome.FOREIGN_PARTITION);
+        } else if (state.isOfOpenMessage(acks.get(indexes.get(0)))) {
+            Iterator<Result> decided = open.decide(indexes.stream().map(acks::get).toList(), target.leaseToken(), partition.retryPolicy())
+                .iterator();
+            indexes.forEach(index -> results[index] = decided.next());
         } else if (cursor == null) {
             refuse(indexes, target.hasLease() ? Outcome.INVALID_LEASE : Outcome.STALE);
         } else if (target.hasLease() && !isLive(cursor.lease(), target.leaseToken())) {
@@ -257,8 +273,9 @@ public final class AckDecision {
     /** An ack that only gives the message back, without an error, is no failure. */
     private void addRetried(CursorKey key, long offset, Ack.Status status, CursorState cursor, Map<Integer, Long> offsets) {
         String error = errorOf(offset, offsets, any -> any != Ack.Status.COMPLETED);
-        offsets.entrySet().stream().filter(entry -> entry.getValue() == offset).map(entry -> acks.get(entry.getKey()).delay())
-            .filter(Objects::nonNull).findFirst().ifPresent(delay -> changes.delay(key, delay));
+        offsets.entrySet().stream().filter(entry -> entry.getValue() == offset).map(entry -> acks.get(entry.getKey()))
+            .filter(ack -> ack.status() == status).findFirst()
+            .ifPresent(ack -> changes.delay(key, state.partitions().get(key.partitionId()).retryPolicy().delay(ack, cursor.retriesUsed())));
         if (status.isFailure() || error != null) {
             retried.add(new Retried(key, offset, cursor.retriesUsed() + 1, error));
         }

@@ -51,7 +51,8 @@ public class AckNotifier {
     /** Counts and notifies when the current transaction has committed. Fires one event for each queue and group. */
     public void notifyAfterCommit(List<AckDecision> decisions, List<CursorChanges> changes, Map<Long, AckedPartition> partitions) {
         afterCommit.run(() -> decisions.forEach(this::count));
-        afterCommit.fire(events(changes.stream().flatMap(one -> one.released().stream()), partitions));
+        afterCommit.fire(events(Stream.concat(changes.stream().flatMap(one -> one.released().stream()),
+            decisions.stream().flatMap(one -> one.open().released())), partitions));
         afterCommit.fire(events(changes.stream().flatMap(one -> one.reduced().stream()), partitions).stream().map(LeaseReduced::new).toList());
     }
 
@@ -82,6 +83,10 @@ public class AckNotifier {
     void countDeadLettersAfterCommit(List<ClaimDecision> decisions) {
         long givenUp = decisions.stream().flatMap(decision -> decision.expired().stream())
             .filter(expired -> expired.givenUp() && expired.cap().deadLetters()).count();
+        countDeadLettersAfterCommit(givenUp);
+    }
+
+    void countDeadLettersAfterCommit(long givenUp) {
         if (givenUp > 0) {
             afterCommit.run(() -> deadLetters.increment(givenUp));
         }

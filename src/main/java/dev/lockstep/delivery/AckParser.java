@@ -9,6 +9,7 @@ import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
 import dev.lockstep.step.Ack;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +23,7 @@ public final class AckParser {
 
     /** The fields of an ack. */
     public static final KnownNames FIELDS = KnownNames.of("field of an ack", "transactionId", "partitionId", "consumerGroup", "leaseId",
-            "status", "error")
+            "status", "error", "delayMs")
         .advising("use status", "success", "ok", "failed", "requeue")
         .advising("use error", "reason", "errorMessage");
     /** For an ack that was refused and names no group. */
@@ -93,7 +94,16 @@ public final class AckParser {
         String transactionId = text(item, "transactionId", where);
         Long partitionId = partitionId(text(item, "partitionId", where));
         return new Ack(transactionId, partitionId == null ? NO_PARTITION : partitionId, group, text(item, "leaseId", where),
-            status(text(item, "status", where), index), text(item, "error", where));
+            status(text(item, "status", where), index), text(item, "error", where), delay(item, where, ErrorCode.BAD_BODY));
+    }
+
+    /** The field {@code delayMs} of an ack; null without it. */
+    public static Duration delay(JsonValue ack, String where, ErrorCode ifInvalid) {
+        JsonValue value = ack.fieldOrNull("delayMs");
+        if (value != null && (!value.isLong() || value.asLong() < 0 || value.asLong() > Ack.MAX_DELAY.toMillis())) {
+            throw new Refusal(ifInvalid, where + ": delayMs must be an integer from 0 to " + Ack.MAX_DELAY.toMillis());
+        }
+        return value == null ? null : Duration.ofMillis(value.asLong());
     }
 
     /** The status of the ack whose result has this index. The result and the log warn of an unknown word. */

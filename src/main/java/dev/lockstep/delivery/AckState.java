@@ -1,20 +1,29 @@
 package dev.lockstep.delivery;
 
+import dev.lockstep.message.RetryBackoff;
 import dev.lockstep.step.Ack;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * What acks are decided on, loaded under the locks of their cursors.
  *
  * @param now the database's clock, read after the cursors were locked
  * @param found the messages of the acked transactionIds, lowest offset first
+ * @param open what acks of work queues find
  */
 public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Long, AckedPartition> partitions,
-                       Map<MessageKey, List<FoundMessage>> found) {
+                       Map<MessageKey, List<FoundMessage>> found, OpenAcks.Found open) {
+    /** The state of acks that concern no work queue. */
+    public AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Long, AckedPartition> partitions,
+                    Map<MessageKey, List<FoundMessage>> found) {
+        this(now, cursors, partitions, found, OpenAcks.Found.NOTHING);
+    }
 
     /** The partition of an acked message, with its queue's options for failed messages. */
     public record AckedPartition(long id, long queueId, UUID tenant, String queue, long logStart, long nextOffset,
@@ -26,8 +35,21 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
      *
      * @param retryLimit how many failed acks lead to another delivery
      * @param deadLetters whether a message that has used up its retries becomes a dead letter; otherwise it is dropped
+     * @param backoff null without one
      */
-    public record RetryPolicy(long retryLimit, boolean deadLetters) {
+    public record RetryPolicy(long retryLimit, boolean deadLetters, RetryBackoff backoff) {
+        public RetryPolicy(long retryLimit, boolean deadLetters) {
+            this(retryLimit, deadLetters, null);
+        }
+
+        /** How long a message waits that the ack gives back. @param failures how often it has failed before */
+        Duration delay(Ack ack, long failures) {
+            if (ack.delay() != null) {
+                return ack.delay();
+            }
+            return backoff == null || ack.status() != Ack.Status.FAILED ? Duration.ZERO
+                : backoff.after(failures + 1, ThreadLocalRandom.current().nextDouble());
+        }
     }
 
     /** An acked message, for the group that acks it. */
@@ -47,7 +69,7 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
 
     /** Whether the cursors of all these acks exist and are locked. */
     public boolean holds(List<Ack> acks) {
-        return acks.stream().allMatch(ack -> cursors.containsKey(CursorKey.of(ack)));
+        return acks.stream().allMatch(ack -> !OpenAcks.needsCursor(ack) || cursors.containsKey(CursorKey.of(ack)));
     }
 
     /** Changes to the cursors of these acks only, none so far. */
@@ -55,6 +77,16 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
         Map<CursorKey, CursorState> own = new HashMap<>();
         acks.stream().map(CursorKey::of).filter(cursors::containsKey).forEach(key -> own.put(key, cursors.get(key)));
         return new CursorChanges(own);
+    }
+
+    /** Whether the ack is of a message that a shared cursor has handed out. */
+    public boolean isOfOpenMessage(Ack ack) {
+        CursorState cursor = cursors.get(CursorKey.of(ack));
+        return LeaseId.isOfOpenMessages(ack.leaseId()) || cursor != null && cursor.isShared();
+    }
+
+    AckState with(OpenAcks.Found messages) {
+        return new AckState(now, cursors, partitions, found, messages);
     }
 
     List<FoundMessage> found(Ack ack) {

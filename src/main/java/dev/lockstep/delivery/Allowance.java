@@ -84,7 +84,9 @@ final class Allowance {
         long allowed = Math.min(wanted, left(settles));
         changed |= allowed > 0;
         if (allowed > 0 && !settles) {
-            cursors.add(cursor);
+            if (!cursors.contains(cursor)) {
+                cursors.add(cursor);
+            }
             leased += allowed;
         }
         usedMicros += limits.rate() == 0 ? 0 : limits.microsFor(allowed);

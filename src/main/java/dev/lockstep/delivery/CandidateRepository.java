@@ -103,6 +103,8 @@ public class CandidateRepository extends PipelineRepository {
             case when q.max_deliveries <= coalesce(c.expired_count, 0) + 1 and q.max_deliveries > 0 and c.lease_until <= clock_timestamp()
                  then (select array[m.message_id::text, m.payload] from lockstep.message m
                        where m.partition_id = p.id and m.message_offset = c.lease_end and m.encrypted) end as encrypted_message,
+            c.scanned is not null as is_shared, not q.ordered and p.name = 'Default' as is_to_share, c.next_due,
+            q.max_wait_time_seconds > 0 or q.retention_enabled and q.retention_seconds > 0 as may_be_removed,
             %s as reserved_until, (select clock_timestamp()) as now
         from (%s) as a (consumer_group, partition_id)
         cross join (select ?::bigint as messages, ?::bigint as share, ?::bigint as most, ?::bigint as per_message, ?::bigint as ahead) b
@@ -175,11 +177,12 @@ public class CandidateRepository extends PipelineRepository {
         loading.add((queueMode ? SubscriptionMode.ALL : request.subscription().mode()).wireName());
         loading.add(request.subscription().from());
         loading.add(tenant);
+        long askedAt = ReadinessIndex.now();
         Map<Long, LockedCursor> locked = new HashMap<>();
         Map<Long, Candidate> byId = new HashMap<>();
         pipeline.query(lock, row -> locked.put(row.getLong("partition_id"), lockedCursor(row)), locking.toArray());
         Rows<Instant> now = pipeline.query(candidates, row -> {
-            Candidate candidate = candidate(row, locked.get(row.getLong("id")), mustBeRegistered);
+            Candidate candidate = candidate(row, locked.get(row.getLong("id")), mustBeRegistered, askedAt);
             byId.put(candidate.partitionId(), candidate);
             return Columns.instant(row, "now");
         }, loading.toArray());
@@ -195,7 +198,7 @@ public class CandidateRepository extends PipelineRepository {
             Columns.longOrNull(row, "attempt_offset"), row.getInt("attempt_count"));
     }
 
-    private Candidate candidate(ResultSet row, LockedCursor locked, boolean mustBeRegistered) throws SQLException {
+    private Candidate candidate(ResultSet row, LockedCursor locked, boolean mustBeRegistered, long askedAt) throws SQLException {
         boolean isLocked = locked != null;
         List<String> run = Columns.texts(row, "limit_run");
         // the group gets only the newest message, whatever it counts for
@@ -209,7 +212,14 @@ public class CandidateRepository extends PipelineRepository {
             isLocked ? ClaimDecision.latest(locked.notBefore(), Columns.instant(row, "reserved_until")) : null,
             isLocked ? locked.attemptOffset() : null, isLocked ? locked.attemptCount() : 0,
             row.getLong("largest_message"), measured(row), Columns.longs(row, "not_for_group"), isLocked ? cap(row) : null, limits(row),
-            run == null ? null : run.get(0));
+            run == null ? null : run.get(0), sharing(row, askedAt));
+    }
+
+    /** A group that was conflating before its queue became a work queue goes on so. */
+    private static Sharing sharing(ResultSet row, long askedAt) throws SQLException {
+        return row.getBoolean("is_shared") || row.getBoolean("is_to_share") && !row.getBoolean("conflation")
+            ? new Sharing(row.getBoolean("is_shared"), Columns.instant(row, "next_due"), row.getBoolean("may_be_removed"),
+                row.getLong("max_deliveries") > 0, askedAt) : null;
     }
 
     private static Limits limits(ResultSet row) throws SQLException {

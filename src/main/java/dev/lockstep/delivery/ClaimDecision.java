@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,15 +40,16 @@ final class ClaimDecision {
      * @param cap null if the queue does not limit deliveries without an ack
      * @param limits null if the queue has none
      * @param limitValue what the next message counts for if a field of the payload decides that, empty without the field
+     * @param sharing null if the partition is read in order
      */
     record Candidate(long partitionId, String partition, long queueId, String queue, UUID tenant, long logStart, long nextOffset,
                      Instant lastCreatedAt, long leaseSeconds, boolean registered, boolean hasCursor, boolean locked, long nextRead,
                      long ripeEnd, Instant ripeAt, Instant quietAt, boolean conflation, boolean isAging, Lease lease, Instant notBefore,
                      Long attemptOffset, int attemptCount, long largestMessage, Measured measured, List<Long> notForGroup,
-                     DeliveryCap cap, Limits limits, String limitValue) {
+                     DeliveryCap cap, Limits limits, String limitValue, Sharing sharing) {
         /** Whether {@link FastClaimRepository} is worth a try for its next message. */
         boolean isPlain() {
-            return ripeAt == null && quietAt == null && !conflation && !isAging && cap == null && limits == null;
+            return ripeAt == null && quietAt == null && !conflation && !isAging && cap == null && limits == null && sharing == null;
         }
 
         /** What its next messages count for when the group gets them. The queue has limits. */
@@ -83,6 +85,18 @@ final class ClaimDecision {
 
     /** @param now the database's clock, read once the cursors were locked */
     record Candidates(Instant now, Map<Long, Candidate> byId) {
+        /** Decides for pops of one transaction. A partition that is read in order goes to the first that names it. */
+        List<ClaimDecision> decide(List<PopRequest> requests, List<List<Long>> partitionIds) {
+            Set<Long> named = new HashSet<>();
+            List<ClaimDecision> decisions = new ArrayList<>();
+            for (List<Long> own : partitionIds) {
+                ClaimDecision decision = new ClaimDecision(requests.get(decisions.size()));
+                decision.add(this, own.stream().filter(id -> named.add(id) || byId.containsKey(id) && byId.get(id).sharing() != null).toList());
+                decisions.add(decision);
+            }
+            return decisions;
+        }
+
         /** What a pop claims of all of them. */
         ClaimDecision decide(PopRequest request) {
             ClaimDecision decision = new ClaimDecision(request);
@@ -177,6 +191,7 @@ final class ClaimDecision {
     private final List<Long> denied = new ArrayList<>();
     private final Set<Allowance> allowances = new LinkedHashSet<>();
     private boolean conflating;
+    private Candidate shared;
     private boolean unregistered;
     private long budget;
     private long bytes;
@@ -211,6 +226,34 @@ final class ClaimDecision {
     /** Where the group goes on without a delivery. */
     List<Passed> passed() {
         return passed;
+    }
+
+    /** The partition that {@link HandOuts} serves the pop from, in place of any claims; null without one. */
+    Candidate shared() {
+        return shared;
+    }
+
+    /** Says when that partition may have more. */
+    void lookAgain(Duration delay) {
+        later.add(new Later(shared.partitionId(), delay));
+    }
+
+    /** Whether it has more at once. */
+    boolean sharesMore() {
+        return shared != null && later.contains(new Later(shared.partitionId(), Duration.ZERO));
+    }
+
+    /** Leaves that partition to other pops if its cursor would have to be waited for. */
+    ClaimDecision withoutWaiting() {
+        if (shared != null && shared.hasCursor() && !shared.locked()) {
+            leave(shared.partitionId());
+            shared = null;
+        }
+        return this;
+    }
+
+    long leaseSeconds(Candidate candidate) {
+        return Math.min(Math.max(1, request.leaseSeconds() > 0 ? request.leaseSeconds() : candidate.leaseSeconds()), LeaseResource.MAX_SECONDS);
     }
 
     /** Reduces the claims to what the limits of their queues allow. */
@@ -273,7 +316,7 @@ final class ClaimDecision {
      * a message was given up that had others behind it.
      */
     boolean mayFindMore() {
-        return unregistered || expired.stream().anyMatch(Expired::givenUp);
+        return unregistered || sharesMore() || expired.stream().anyMatch(Expired::givenUp);
     }
 
     /** The most bytes that the claimed messages may have. */
@@ -282,7 +325,7 @@ final class ClaimDecision {
     }
 
     private boolean isFull() {
-        return budget <= 0 || bytes >= MAX_BYTES;
+        return shared != null || budget <= 0 || bytes >= MAX_BYTES;
     }
 
     /** How many partitions the pop may still claim under the same lease. None if it has claimed nothing: then it begins anew. */
@@ -309,6 +352,10 @@ final class ClaimDecision {
             return;
         }
         long next = Math.max(candidate.nextRead(), candidate.logStart());
+        if (candidate.sharing() != null && (candidate.sharing().hasBegun() || candidate.locked() || !candidate.hasCursor())) {
+            share(candidate, next < candidate.nextOffset() ? now : candidate.sharing().nextDue(), now);
+            return;
+        }
         if (next >= candidate.nextOffset()) {
             return;
         }
@@ -332,6 +379,23 @@ final class ClaimDecision {
             untouched.add(candidate.partitionId());
         } else {
             claim(candidate, start, Math.min(end, candidate.ripeEnd()) - 1);
+        }
+    }
+
+    /** @param dueAt when the partition may have a message, null for never */
+    private void share(Candidate candidate, Instant dueAt, Instant now) {
+        if (dueAt == null) {
+            return;
+        }
+        Instant at = latest(dueAt, candidate.quietAt());
+        if (at.isAfter(now)) {
+            later.add(new Later(candidate.partitionId(), Duration.between(now, at)));
+        } else if (isFull() || !claims.isEmpty()) {
+            untouched.add(candidate.partitionId());
+        } else {
+            shared = candidate;
+            long one = candidate.largestMessage() + BYTES_PER_MESSAGE;
+            bytes = Math.max(one, Math.min(one * budget, MAX_BATCHED_BYTES));
         }
     }
 
@@ -375,8 +439,7 @@ final class ClaimDecision {
         bytes += more;
         boolean again = candidate.attemptOffset() != null && candidate.attemptOffset() == start;
         int attempt = request.autoAck() || !again ? 1 : candidate.attemptCount() + 1;
-        long leaseSeconds = Math.max(1, request.leaseSeconds() > 0 ? request.leaseSeconds() : candidate.leaseSeconds());
-        claims.add(new Claim(candidate, start, end, deliverFrom, attempt, Math.min(leaseSeconds, LeaseResource.MAX_SECONDS)));
+        claims.add(new Claim(candidate, start, end, deliverFrom, attempt, leaseSeconds(candidate)));
         budget -= end - deliverFrom + 1;
     }
 }

@@ -41,6 +41,10 @@ public class Cursor {
     private String metadata;
     private long totalConsumed;
     private Instant lastConsumedAt;
+    /** These three are null unless the cursor is shared; see {@link HandOutDecision}. */
+    private Long scanned;
+    private Long ahead;
+    private Instant nextDue;
     /** How often the row was updated; a trigger counts. */
     private long changes;
     /** Last column of the index, so that a search meets the newest versions of the row first. */

@@ -62,6 +62,11 @@ public final class CursorChanges {
         return now.keySet().stream().filter(key -> !before.containsKey(key)).toList();
     }
 
+    /** Shared cursors that have got a position. */
+    List<CursorKey> unshared() {
+        return before.keySet().stream().filter(key -> before.get(key).isShared() && now.containsKey(key) && !now.get(key).isShared()).toList();
+    }
+
     /** Removed cursors, in lock order. */
     List<CursorKey> removed() {
         List<CursorKey> removed = new ArrayList<>(before.keySet());

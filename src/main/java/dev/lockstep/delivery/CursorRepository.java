@@ -6,6 +6,7 @@ import dev.lockstep.delivery.AckState.MessageKey;
 import dev.lockstep.delivery.AckState.RetryPolicy;
 import dev.lockstep.delivery.CursorState.Lease;
 import dev.lockstep.delivery.CursorState.Released;
+import dev.lockstep.message.RetryBackoff;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
@@ -32,6 +33,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Locks, loads and writes cursors. Cursors are always locked in the order of {@link CursorKey}. */
 @ApplicationScoped
@@ -79,7 +81,8 @@ public class CursorRepository extends PipelineRepository {
     private static final String NOW = "select clock_timestamp() as now";
 
     private static final String PARTITIONS = """
-        select p.id, q.id as queue_id, q.tenant, q.name as queue, p.log_start, p.next_offset, q.retry_limit, q.dead_letter_queue
+        select p.id, q.id as queue_id, q.tenant, q.name as queue, p.log_start, p.next_offset, q.retry_limit, q.dead_letter_queue,
+            q.retry_backoff
         from unnest(?) as a (id)
         cross join lateral %s p
         cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q""".formatted(Newest.of("lockstep.partition", "id", "a.id"));
@@ -159,7 +162,7 @@ public class CursorRepository extends PipelineRepository {
         update lockstep.cursor c
         set not_before = statement_timestamp() + a.millis::float8 * interval '1 millisecond'
         from unnest(?, ?, ?) as a (partition_id, consumer_group, millis) cross join lateral %s newest
-        where c.ctid = newest.place and c.lease_id is null""".formatted(NEWEST);
+        where c.ctid = newest.place and c.lease_id is null and c.scanned is null""".formatted(NEWEST);
 
     private static final String END_DELAY = """
         update lockstep.cursor c
@@ -174,7 +177,7 @@ public class CursorRepository extends PipelineRepository {
             from (select k.* from lockstep.cursor_key k where k.partition_id = ? and k.consumer_group <> ?) a
             cross join lateral %s newest
             join lockstep.cursor c on c.ctid = newest.place
-            where c.committed = ?::bigint - 1 and c.lease_id is null
+            where c.committed = ?::bigint - 1 and c.lease_id is null and c.scanned is null
             for no key update of c skip locked)
         update lockstep.cursor c set committed = ?::bigint from free where c.ctid = free.place""".formatted(NEWEST);
 
@@ -218,6 +221,10 @@ public class CursorRepository extends PipelineRepository {
 
     /** The same for a batch: it skips cursors that are missing or locked by another transaction, and so waits for nothing. */
     public Supplier<AckState> lockFreeAndLoad(Pipeline pipeline, List<Ack> acks) {
+        if (acks.stream().anyMatch(ack -> LeaseId.isOfOpenMessages(ack.leaseId()))) {
+            // an open message that is skipped could not be told from one that is gone
+            pipeline.waitAMoment();
+        }
         return load(pipeline, acks, lock(pipeline, keys(acks), LOCK_FREE));
     }
 
@@ -239,15 +246,20 @@ public class CursorRepository extends PipelineRepository {
     }
 
     private static Rows<CursorRow> lock(Pipeline pipeline, List<CursorKey> keys, String lock) {
+        if (keys.isEmpty()) {
+            return Rows.none();
+        }
         return pipeline.query(lock, CursorRepository::cursor, SqlArray.bigints(keys, CursorKey::partitionId),
             SqlArray.texts(keys, CursorKey::group));
     }
 
     private static List<CursorKey> keys(List<Ack> acks) {
-        return acks.stream().map(CursorKey::of).distinct().toList();
+        return acks.stream().filter(OpenAcks::needsCursor).map(CursorKey::of).distinct().toList();
     }
 
     private Supplier<AckState> load(Pipeline pipeline, List<Ack> acks, Rows<CursorRow> locked) {
+        List<Ack> ofOpen = acks.stream().filter(ack -> LeaseId.isOfOpenMessages(ack.leaseId())).toList();
+        Supplier<OpenAcks.Found> open = OpenMessageRepository.lock(pipeline, ofOpen);
         Rows<Instant> now = pipeline.query(NOW, row -> Columns.instant(row, "now"));
         if (acks.isEmpty()) {
             return () -> state(now, locked, Rows.none(), Rows.none());
@@ -262,7 +274,19 @@ public class CursorRepository extends PipelineRepository {
             SqlArray.bigints(messages, message -> message.cursor().partitionId()),
             SqlArray.texts(messages, message -> message.cursor().group()),
             SqlArray.texts(messages, MessageKey::transactionId), SqlArray.booleans(mayFail.values()));
-        return () -> state(now, locked, partitions, found);
+        return () -> {
+            AckState state = state(now, locked, partitions, found);
+            List<Ack> all = acks.stream().filter(state::isOfOpenMessage).toList();
+            return state.with(all.size() == ofOpen.size() ? open.get() : lockOpen(all));
+        };
+    }
+
+    /** For acks whose lease does not tell that the cursor is shared: they have none, or got it before. */
+    private OpenAcks.Found lockOpen(List<Ack> acks) {
+        Pipeline pipeline = new Pipeline();
+        Supplier<OpenAcks.Found> open = OpenMessageRepository.lock(pipeline, acks);
+        run(pipeline);
+        return open.get();
     }
 
     private static AckState state(Rows<Instant> now, Rows<CursorRow> locked, Rows<AckedPartition> partitions, Rows<FoundRow> found) {
@@ -291,7 +315,7 @@ public class CursorRepository extends PipelineRepository {
     private static AckedPartition partition(ResultSet row) throws SQLException {
         return new AckedPartition(row.getLong("id"), row.getLong("queue_id"), Columns.uuid(row, "tenant"), row.getString("queue"),
             row.getLong("log_start"), row.getLong("next_offset"),
-            new RetryPolicy(row.getLong("retry_limit"), row.getBoolean("dead_letter_queue")));
+            new RetryPolicy(row.getLong("retry_limit"), row.getBoolean("dead_letter_queue"), RetryBackoff.ofColumn(row.getString("retry_backoff"))));
     }
 
     private FoundRow found(ResultSet row) throws SQLException {
@@ -306,6 +330,8 @@ public class CursorRepository extends PipelineRepository {
     /** Adds the statements that write changed cursors, and the failures and dead letters of acks. No two changes are of the same cursor. */
     public void write(Pipeline pipeline, List<CursorChanges> changes, List<AckDecision> acks) {
         FailureRepository.write(pipeline, acks);
+        OpenMessageRepository.write(pipeline, acks);
+        changes.forEach(one -> one.unshared().forEach(cursor -> OpenMessageRepository.unshare(pipeline, cursor)));
         List<CursorKey> removed = changes.stream().flatMap(one -> one.removed().stream()).toList();
         if (!removed.isEmpty()) {
             pipeline.update(DELETE, SqlArray.bigints(removed, CursorKey::partitionId), SqlArray.texts(removed, CursorKey::group));
@@ -383,7 +409,8 @@ public class CursorRepository extends PipelineRepository {
         pipeline.query(LOCK_LEASED, row -> null, partitionIds, lease.token(), tenant);
         Rows<Instant> ends = pipeline.query(EXTEND, row -> Columns.instant(row, "lease_until"), seconds, partitionIds, lease.token(),
             tenant);
+        Rows<Instant> ofOpen = OpenMessageRepository.extend(pipeline, tenant, lease, seconds);
         run(pipeline);
-        return ends.list();
+        return Stream.concat(ends.list().stream(), ofOpen.list().stream()).toList();
     }
 }

@@ -35,6 +35,11 @@ public record CursorState(long committed, Lease lease, Released released, long r
         }
     }
 
+    /** Whether consumers share the partition message by message. Then {@code committed} is the last offset that was handed out. */
+    public boolean isShared() {
+        return attemptOffset != null && attemptOffset < 0;
+    }
+
     /** A new cursor at a position. */
     public static CursorState at(long committed, String metadata) {
         return new CursorState(committed, null, null, 0, null, 0, metadata, 0);

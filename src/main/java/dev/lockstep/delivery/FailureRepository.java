@@ -77,7 +77,8 @@ public class FailureRepository extends PipelineRepository {
             offset ? limit ?
             for update of f skip locked)""".formatted(Newest.of("lockstep.cursor", "partition_id, consumer_group", "f.partition_id, f.consumer_group"));
 
-    private static final String NO_ACK = "Deliveries without an ack: %d. The consumer crashed, or its lease expired";
+    static final String EXPIRED = "The message expired before it was delivered";
+    static final String NO_ACK = "Deliveries without an ack: %d. The consumer crashed, or its lease expired";
 
     private record Detailed<T>(T failure, String detail) {
     }
@@ -111,6 +112,11 @@ public class FailureRepository extends PipelineRepository {
         pipeline.update(COUNT_EXPIRED, group, SqlArray.bigints(expired, one -> one.candidate().partitionId()),
             SqlArray.bigints(expired, one -> one.cap().offset()), SqlArray.bigints(expired, one -> (long) one.cap().expired()),
             SqlArray.booleans(expired, Expired::givenUp));
+    }
+
+    /** Adds the statement that makes dead letters of messages that a pop gives up. */
+    static void giveUp(Pipeline pipeline, List<DeadLettered> messages) {
+        addDeadLetters(pipeline, messages.stream().map(message -> new Detailed<>(message, null)).toList());
     }
 
     private static void addDeadLetters(Pipeline pipeline, List<Detailed<DeadLettered>> dead) {

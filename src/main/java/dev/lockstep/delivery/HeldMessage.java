@@ -18,11 +18,11 @@ public record HeldMessage(PoppedMessage message, String group, long partitionId,
      *
      * @param committed the last offset that the group had settled
      * @param start the first offset that it claimed
-     * @param more whether there were messages behind the last one
+     * @param more whether there were messages behind this one
      */
     record Origin(long committed, long start, boolean more) {
-        static Origin of(ClaimDecision.Claim claim) {
-            return new Origin(claim.candidate().nextRead() - 1, claim.start(), claim.leavesMore());
+        static Origin of(ClaimDecision.Claim claim, PoppedMessage message) {
+            return new Origin(claim.candidate().nextRead() - 1, claim.start(), message.offset() + 1 < claim.candidate().nextOffset());
         }
     }
 
@@ -31,12 +31,18 @@ public record HeldMessage(PoppedMessage message, String group, long partitionId,
         return origin.more();
     }
 
+    /** Whether a shared cursor has handed it out, so that nothing but its lease holds it. */
+    public boolean isShared() {
+        return lease != null && lease.isShared();
+    }
+
     /** The ack that completes it. */
     public Ack ack() {
         return Ack.of(message.transactionId(), partitionId, group, token.toString());
     }
 
-    HeldMessage in(String newSession) {
+    /** The message in a transaction whose session has these settings. */
+    public HeldMessage in(String newSession) {
         return new HeldMessage(message, group, partitionId, token, origin, newSession, lease);
     }
 

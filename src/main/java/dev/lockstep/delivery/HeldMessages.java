@@ -47,10 +47,12 @@ public class HeldMessages {
      * Claims the partition's next message until the transaction ends, and sets a savepoint after the claim. A crash of the server undoes
      * such a claim and nobody could count it, so a message that may have crashed a consumer has to be leased first. So has each message of
      * a queue with limits: no other transaction sees such a claim.
+     *
+     * @param most how many messages to hold, unless the first has failed before or the queue counts crashes
      */
-    public HoldAttempt hold(WorkQueue queue, long partitionId) {
-        PopRequest request = queue.request();
-        if (queue.isPlain()) {
+    public HoldAttempt hold(WorkQueue queue, long partitionId, int most) {
+        PopRequest request = queue.request().withBatch(most);
+        if (most == 1 && queue.isPlain()) {
             Optional<HoldAttempt> next = fast.holdNext(queue.caller().tenant(), request.group(), partitionId);
             if (next.isPresent()) {
                 return next.get();
@@ -59,8 +61,12 @@ public class HeldMessages {
         Candidates candidates = partitions.lockById(queue.caller().tenant(), List.of(request), List.of(partitionId));
         queue.setPlain(candidates.byId().values().stream().allMatch(Candidate::isPlain));
         ClaimDecision decision = candidates.decide(request);
+        if (decision.claims().stream().anyMatch(claim -> claim.attempt() > 1 || claim.candidate().cap() != null)) {
+            decision = candidates.decide(request.withBatch(1));
+        }
         Instant claimingSince = candidates.now().minusNanos(System.nanoTime() - startedAt);
-        if (decision.claims().stream().anyMatch(claim -> claim.candidate().limits() != null || claim.isSuspect(claimingSince))) {
+        if (decision.shared() != null
+            || decision.claims().stream().anyMatch(claim -> claim.candidate().limits() != null || claim.isSuspect(claimingSince))) {
             return HoldAttempt.MUST_LEASE;
         }
         boolean holdable = decision.claims().stream().anyMatch(claim -> claim.candidate().hasCursor());
@@ -78,6 +84,11 @@ public class HeldMessages {
         return HoldAttempt.of(held.hold(leased, lease.isLimited()).map(leased::in).orElse(null));
     }
 
+    /** Prepares the transaction for messages that a shared cursor has handed out. Returns the settings of its session. */
+    public String guard() {
+        return held.guard();
+    }
+
     /** Keeps other consumers from a message that another transaction holds, and is about to roll back. */
     public void reserve(HeldMessage message) {
         reservations.reserve(message);
@@ -85,17 +96,20 @@ public class HeldMessages {
 
     /** Holds a message again whose transaction has rolled back, at the same attempt. False if somebody else has had it since. */
     public boolean takeBack(HeldMessage message) {
-        return reservations.takeBack(message);
+        return message.isShared() || reservations.takeBack(message);
     }
 
     /**
-     * Adds the statement that completes a message together with its handler's work.
+     * Adds the statements that complete messages together with their handler's work.
      *
-     * @return to be asked once the pipeline has run: whether this transaction still held the message
+     * @param all of a shared cursor, or the first of those that the transaction holds
+     * @return to be asked once the pipeline has run: whether this worker still had all of them
      */
-    public BooleanSupplier complete(Pipeline pipeline, HeldMessage message) {
-        Rows<String> session = held.complete(pipeline, message);
-        notifier.countCompletedAfterCommit();
+    public BooleanSupplier complete(Pipeline pipeline, List<HeldMessage> all) {
+        HeldMessage message = all.get(all.size() - 1);
+        Rows<Void> closed = message.isShared() ? OpenMessageRepository.complete(pipeline, all) : null;
+        Rows<String> session = message.isShared() ? held.endGuard(pipeline) : held.complete(pipeline, message);
+        afterCommit.run(() -> all.forEach(one -> notifier.countCompleted()));
         if (message.lease() != null && message.lease().isLimited()) {
             afterCommit.fire(List.of(message.lease().released()));
         }
@@ -104,7 +118,7 @@ public class HeldMessages {
                 // not at once: a persistence context may still write with the handler's settings
                 beforeCommit.run(held::resetSession);
             }
-            return session.count() == 1;
+            return closed == null ? session.count() == 1 : closed.count() == all.size();
         };
     }
 

@@ -9,6 +9,7 @@ import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +29,16 @@ public class HeldRepository extends PipelineRepository {
             current_setting('default_transaction_read_only'), current_setting('work_mem'), pg_my_temp_schema()) as session""";
     private static final String RESET_SESSION = "reset role; reset all; discard temp";
 
-    private static final String CREATE_CURSOR = """
-        insert into lockstep.cursor (partition_id, consumer_group, committed)
-        select a.partition_id, a.consumer_group, a.committed
-        from (select ?::bigint as partition_id, ?::text as consumer_group, ?::bigint as committed) a
-        where lockstep.keep_partition(a.partition_id)""";
+    /** Makes a COMMIT fail that the handler sends itself. After its own ROLLBACK there is nothing to close. */
+    private static final String GUARD = "declare lockstep_guard cursor with hold for select lockstep.refuse_commit()";
+    private static final String END_GUARD = "close lockstep_guard";
+
+    private static final String CREATE_CURSORS = """
+        insert into lockstep.cursor (consumer_group, partition_id, committed)
+        select ?, a.partition_id, a.committed
+        from unnest(?, ?) as a (partition_id, committed)
+        where lockstep.keep_partition(a.partition_id)
+        order by a.partition_id""";
 
     private static final String WANTED = "(select ?::bigint as partition_id, ?::text as consumer_group) a cross join lateral "
         + CursorRepository.NEWEST + " newest";
@@ -47,10 +53,10 @@ public class HeldRepository extends PipelineRepository {
     /** The claim has locked the cursor. Changes no row if this transaction does not hold the message: the handler may have ended it. */
     private static final String COMPLETE = """
         update lockstep.cursor c
-        set total_consumed = c.total_consumed + c.lease_end - c.committed, committed = c.lease_end,
+        set total_consumed = c.total_consumed + a.last - c.committed, committed = a.last,
             lease_id = null, lease_start = null, lease_end = null, lease_until = null, lease_acquired_at = null,
             retries_used = 0, not_before = null, last_consumed_at = statement_timestamp()
-        from (select ?::bigint as partition_id, ?::text as consumer_group, %s offset 0) a
+        from (select ?::bigint as partition_id, ?::text as consumer_group, ?::bigint as last, %s offset 0) a
         cross join lateral %s newest
         where c.ctid = newest.place and c.lease_id = ? and c.lease_until = 'infinity'
         returning a.session""".formatted(SESSION, CursorRepository.NEWEST);
@@ -77,11 +83,25 @@ public class HeldRepository extends PipelineRepository {
     private record Renewal(UUID token, boolean isLive) {
     }
 
-    /** Creates the cursor of a group that is new on a partition, before its first message. */
-    void createCursor(String group, long partitionId, long firstOffset) {
-        Pipeline pipeline = new Pipeline();
-        pipeline.update(CREATE_CURSOR, partitionId, group, firstOffset - 1);
+    /** Adds the statement that creates the cursors of a group that is new on partitions, before their first messages. */
+    static void createCursors(Pipeline pipeline, String group, List<ClaimDecision.Candidate> partitions) {
+        pipeline.update(CREATE_CURSORS, group, SqlArray.bigints(partitions, ClaimDecision.Candidate::partitionId),
+            SqlArray.bigints(partitions, partition -> partition.nextRead() - 1));
+    }
+
+    /** Begins the transaction of a handler whose messages only their lease holds. Returns the settings of the session. */
+    String guard() {
+        Pipeline pipeline = Pipeline.ofCommand(GUARD);
+        Rows<String> session = pipeline.query("select " + SESSION, row -> row.getString("session"));
         run(pipeline);
+        planner.share();
+        return session.list().get(0);
+    }
+
+    /** Adds the statements that let such a transaction commit. The row has the settings of the session. */
+    Rows<String> endGuard(Pipeline pipeline) {
+        pipeline.update(END_GUARD);
+        return pipeline.query("select " + SESSION, row -> row.getString("session"));
     }
 
     /** Adds what follows the claim for a handler, and returns the settings of the session. */
@@ -103,9 +123,10 @@ public class HeldRepository extends PipelineRepository {
         return held.count() == 1 ? session.first() : Optional.empty();
     }
 
-    /** Adds the statement that settles a message that this transaction holds. If it does, the row has the settings of the session. */
+    /** Adds the statement that settles the held messages up to this one. If they are held, the row has the settings of the session. */
     Rows<String> complete(Pipeline pipeline, HeldMessage held) {
-        return pipeline.query(COMPLETE, row -> row.getString("session"), held.partitionId(), held.group(), held.token());
+        return pipeline.query(COMPLETE, row -> row.getString("session"), held.partitionId(), held.group(), held.message().offset(),
+            held.token());
     }
 
     /** Adds the statement that copies the message to the archive. */
@@ -115,6 +136,19 @@ public class HeldRepository extends PipelineRepository {
 
     /** Whether each lease was live, and is renewed. A lease whose cursor is locked is missing. */
     Map<UUID, Boolean> renew(List<RunningLease> leases) {
+        Map<UUID, Boolean> live = renewCursors(leases.stream().filter(lease -> !lease.isOfOpenMessages()).toList());
+        // the lease of a cursor has gone to its messages if the queue has become a work queue
+        leases.stream().filter(lease -> lease.isOfOpenMessages() || !live.getOrDefault(lease.token(), true)).forEach(lease -> {
+            Pipeline pipeline = new Pipeline();
+            Rows<Instant> end = OpenMessageRepository.extend(pipeline, null, new LeaseId(lease.token(), List.of(lease.partitionId())),
+                lease.seconds());
+            run(pipeline);
+            live.put(lease.token(), end.count() > 0);
+        });
+        return live;
+    }
+
+    private Map<UUID, Boolean> renewCursors(List<RunningLease> leases) {
         Pipeline pipeline = new Pipeline();
         Rows<Renewal> renewals = pipeline.query(RENEW, row -> new Renewal(Columns.uuid(row, "lease_id"), row.getBoolean("is_live")),
             SqlArray.bigints(leases, RunningLease::partitionId), SqlArray.texts(leases, RunningLease::group),
@@ -126,10 +160,11 @@ public class HeldRepository extends PipelineRepository {
     }
 
     /** @param delayMillis before the next delivery of the partition */
-    void release(RunningLease lease, long delayMillis) {
+    void release(RunningLease lease, List<Long> offsets, long delayMillis) {
         Pipeline pipeline = new Pipeline();
         CursorRepository.lock(pipeline, List.of(new CursorKey(lease.partitionId(), lease.group())));
         pipeline.update(RELEASE, lease.partitionId(), lease.group(), lease.token());
+        OpenMessageRepository.release(pipeline, new CursorKey(lease.partitionId(), lease.group()), lease.token(), offsets, delayMillis);
         if (delayMillis > 0) {
             CursorRepository.delay(pipeline, Map.of(new CursorKey(lease.partitionId(), lease.group()), Duration.ofMillis(delayMillis)));
         }

@@ -56,6 +56,9 @@ final class KnownPartitions {
         /** The set that {@link LimitGates} keeps it in, if it is limited. */
         TreeSet<Partition> heldBy;
         long queueId;
+        /** Whether any number of pops may look at it at once. Then it stays ready until one finds it empty. */
+        boolean shared;
+        private long reportedAt;
         private State state = State.IDLE;
         private long priority;
         /** When it was served last, or else when the index learnt of it. */
@@ -157,7 +160,23 @@ final class KnownPartitions {
                 taken.add(next.id);
             }
         }
+        taken.stream().map(all::get).filter(partition -> partition.shared).forEach(partition -> {
+            serve(partition, ReadinessIndex.now());
+            move(partition, State.READY);
+        });
         return taken;
+    }
+
+    /** The next ones, without taking them. */
+    List<Long> peek(int limit) {
+        return ready.stream().limit(limit).map(partition -> partition.id).toList();
+    }
+
+    /** Takes out a shared partition that a pop has looked at, unless it was reported since the pop asked the database. */
+    void takeShared(Partition partition, long askedAt) {
+        if (partition.state == State.READY && partition.reportedAt < askedAt) {
+            move(partition, State.IDLE);
+        }
     }
 
     /** Adds those whose time has come. */
@@ -172,6 +191,7 @@ final class KnownPartitions {
 
     /** Adds a partition that may have messages to claim now. */
     void add(Partition partition) {
+        partition.reportedAt = ReadinessIndex.now();
         switch (partition.state) {
             case IDLE, LATER, LIMITED -> move(partition, State.READY);
             case HELD -> partition.state = State.HELD_AND_READY;
@@ -231,7 +251,7 @@ final class KnownPartitions {
     /** A worker has the partition, which was taken, until it is released. */
     void hold(Partition partition) {
         serve(partition, ReadinessIndex.now());
-        partition.state = State.HELD;
+        move(partition, State.HELD);
     }
 
     /** A worker is done with the partition. @param lookAgain when to look at it again without an event, null for never */

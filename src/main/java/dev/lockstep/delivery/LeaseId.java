@@ -23,6 +23,16 @@ public record LeaseId(UUID token, List<Long> partitionIds) {
         return new LeaseId(new UUID(random, 1L << 63 | partitionIds.get(0)), List.copyOf(partitionIds));
     }
 
+    /** A new lease on single messages of a work queue. Its UUID has version 7, so that its acks need not lock the cursor to know that. */
+    static LeaseId ofOpenMessages(long partitionId) {
+        return new LeaseId(new UUID(RANDOM.nextLong() & ~0xF000L | 0x7000L, 1L << 63 | partitionId), List.of(partitionId));
+    }
+
+    /** Whether the text, which may be null, names such a lease. */
+    static boolean isOfOpenMessages(String text) {
+        return text != null && text.length() == 36 && text.charAt(14) == '7';
+    }
+
     /** The lease that a client names; empty if no pop can have returned it. */
     public static Optional<LeaseId> parse(String text) {
         if (!FORM.matcher(text).matches()) {

@@ -1,6 +1,7 @@
 package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.WorkQueue.LeasedBatch;
+import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.wake.AfterCommit;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -9,6 +10,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Renews and releases the leases of this server's workers. */
 @Stateless
@@ -20,10 +22,15 @@ public class LeaseService {
      * @param seconds the length of each renewal
      */
     public record RunningLease(UUID token, long partitionId, String group, long seconds) {
+        boolean isOfOpenMessages() {
+            return LeaseId.isOfOpenMessages(token.toString());
+        }
     }
 
     @Inject
     private HeldRepository held;
+    @Inject
+    private CandidateRepository partitions;
     @Inject
     private AfterCommit afterCommit;
 
@@ -38,13 +45,26 @@ public class LeaseService {
      * @param delayMillis before that delivery
      */
     public void release(LeasedBatch batch, long delayMillis) {
-        held.release(batch.lease(), delayMillis);
+        release(batch, batch.messages(), delayMillis);
+    }
+
+    /** The same. On a work queue, other messages than these keep the lease. */
+    public void release(LeasedBatch batch, List<HeldMessage> messages, long delayMillis) {
+        held.release(batch.lease(), messages.stream().map(one -> one.message().offset()).toList(), delayMillis);
         afterCommit.fire(List.of(batch.released()));
     }
 
-    /** Creates the cursor of a group that is new on a partition, so that other transactions see the row that a claim locks. */
+    /**
+     * Creates the cursor of a group that is new on a partition, and on those that come next. Inside a handler's transaction nobody would see
+     * the row, so other consumers would wait for it instead of skipping it.
+     */
     @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
-    public void createCursor(String group, long partitionId, long firstOffset) {
-        held.createCursor(group, partitionId, firstOffset);
+    public void createCursors(WorkQueue queue, long partitionId) {
+        List<Long> ids = Stream.concat(Stream.of(partitionId), queue.upcoming(partitionId).stream()).distinct().toList();
+        Pipeline pipeline = new Pipeline();
+        HeldRepository.createCursors(pipeline, queue.request().group(),
+            partitions.lockById(queue.caller().tenant(), List.of(queue.request()), ids).byId().values().stream()
+                .filter(partition -> partition.registered() && !partition.hasCursor() && partition.nextRead() < partition.nextOffset()).toList());
+        held.run(pipeline);
     }
 }

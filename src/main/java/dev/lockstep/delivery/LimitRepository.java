@@ -2,6 +2,7 @@ package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.Allowance.Leased;
 import dev.lockstep.delivery.ClaimDecision.Claim;
+import dev.lockstep.group.SharedCursors;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
@@ -53,22 +54,27 @@ public class LimitRepository extends PipelineRepository {
         left join lateral %s l on true
         left join lateral (
             select c.partition_id, c.consumer_group,
-                case when (select g.conflation from lockstep.consumer_group g where g.queue_id = w.queue_id and g.name = c.consumer_group)
+                case when c.scanned is not null then s.messages
+                     when (select g.conflation from lockstep.consumer_group g where g.queue_id = w.queue_id and g.name = c.consumer_group)
                      then 1 else c.lease_end - greatest(c.committed, c.lease_start - 1) end as messages,
-                ceil(extract(epoch from c.lease_until - n.now) * 1000)::bigint as ends_in
+                ceil(extract(epoch from coalesce(s.until, c.lease_until) - n.now) * 1000)::bigint as ends_in
             from (select * from unnest(l.partition_ids, l.groups) as k (partition_id, consumer_group)
                   union all
                   select o.partition_id, o.consumer_group
                   from lockstep.partition p
                   cross join lateral (select * from lockstep.cursor k where k.partition_id = p.id offset 0) o
                   where l.partition_ids is null and p.queue_id = w.queue_id and p.name between w.limit_key and w.last_name
-                    and o.lease_id is not null and w.consumer_group in ('', o.consumer_group)) a
+                    and (o.lease_id is not null or o.scanned is not null) and w.consumer_group in ('', o.consumer_group)) a
             cross join lateral %s c
-            where c.lease_end > c.committed and (w.last_name is not null or %s)
+            cross join lateral (
+                select count(*) as messages, min(o.due_at) as until from lockstep.open_message o
+                where c.scanned is not null and %s and o.due_at > n.now and (w.last_name is not null or %s)) s
+            where s.messages > 0 or c.lease_end > c.committed and (w.last_name is not null or %s)
               and (c.lease_until > clock_timestamp()
                    or (select e.lease_until <= clock_timestamp() from lockstep.cursor e where e.ctid = c.place
                        for no key update skip locked) is not true)) c on true
-        order by w.place""".formatted(NEWEST, CursorRepository.NEWEST, HAS_VALUE.formatted("w"));
+        order by w.place""".formatted(NEWEST, CursorRepository.NEWEST, SharedCursors.inLane("c", SharedCursors.LEASED),
+            HAS_VALUE.formatted("w").replace("c.lease_start", "o.message_offset"), HAS_VALUE.formatted("w"));
 
     private static final String VALUES = """
         (select ?::bigint as queue_id, ?::text as consumer_group, ?::text as limit_key, ?::bigint[] as partition_ids, ?::text[] as groups,
@@ -126,6 +132,11 @@ public class LimitRepository extends PipelineRepository {
         Map<Limits.Key, Allowance> allowances = lock(limits, together);
         decisions.forEach(decision -> decision.limit(allowances));
         return allowances.values();
+    }
+
+    /** Locks one limit, and returns what it allows. */
+    Allowance lock(Limits.Key key, Limits limits, boolean together) {
+        return lock(Map.of(key, limits), together).get(key);
     }
 
     private Map<Limits.Key, Allowance> lock(Map<Limits.Key, Limits> limits, boolean together) {

@@ -4,6 +4,7 @@ import dev.lockstep.delivery.CursorState.Lease;
 import dev.lockstep.platform.database.DatabaseException;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.Caller;
@@ -45,6 +46,10 @@ public class PartitionControlService {
      */
     public long release(Caller caller, long partitionId, String group) {
         Locked locked = lock(caller, Ack.of("", partitionId, group, null));
+        long ofSharedCursor = makeDue(locked, true);
+        if (ofSharedCursor > 0) {
+            return ofSharedCursor;
+        }
         if (!isLeased(locked)) {
             throw conflict("the group has leased no message of the partition");
         }
@@ -65,7 +70,7 @@ public class PartitionControlService {
         if (isLeased(locked)) {
             throw conflict("the next message is leased; release the lease first");
         }
-        boolean wasDelayed = cursors.endDelay(locked.key());
+        boolean wasDelayed = cursors.endDelay(locked.key()) || makeDue(locked, false) > 0;
         notifier.notifyAfterCommit(locked.key(), locked.state().partitions());
         return wasDelayed;
     }
@@ -105,6 +110,18 @@ public class PartitionControlService {
             throw new Refusal(ErrorCode.NOT_FOUND, "The group has no position on this partition");
         }
         return new Locked(state, new CursorChanges(state.cursors()), key);
+    }
+
+    /** Ends all leases of a shared cursor, or all delays, and returns how many messages had one. */
+    private long makeDue(Locked locked, boolean leased) {
+        if (!locked.cursor().isShared()) {
+            return 0;
+        }
+        Pipeline write = new Pipeline();
+        Rows<Void> messages = OpenMessageRepository.makeDue(write, locked.key(), leased);
+        cursors.run(write);
+        notifier.notifyAfterCommit(locked.key(), locked.state().partitions());
+        return messages.count();
     }
 
     private void write(Locked locked, List<AckDecision> decisions) {

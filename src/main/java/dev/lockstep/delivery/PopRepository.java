@@ -241,7 +241,10 @@ public class PopRepository extends PipelineRepository {
         List<Claim> claims = delivery.claims();
         Pipeline pipeline = new Pipeline();
         CursorRepository.lock(pipeline, claims.stream().map(claim -> new CursorKey(claim.partitionId(), request.group())).toList());
-        if (delivery.leaseToken() == null) {
+        if (delivery.decision().shared() != null) {
+            OpenMessageRepository.release(pipeline, new CursorKey(claims.get(0).partitionId(), request.group()), delivery.leaseToken(),
+                delivery.messages().stream().map(PoppedMessage::offset).toList(), 0);
+        } else if (delivery.leaseToken() == null) {
             pipeline.update(RELEASE_SETTLED, request.group(), SqlArray.bigints(claims, Claim::partitionId),
                 SqlArray.bigints(claims, Claim::start), SqlArray.bigints(claims, Claim::end));
         } else {

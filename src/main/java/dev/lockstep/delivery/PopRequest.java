@@ -118,6 +118,11 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
         return Booleans.parse(text).orElse(false);
     }
 
+    /** The same request for another number of messages. */
+    PopRequest withBatch(int messages) {
+        return new PopRequest(messages, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation);
+    }
+
     /** The same request as a discovery makes it. */
     PopRequest discovering() {
         long seconds = leaseSeconds > 0 ? leaseSeconds : DISCOVERY_LEASE_SECONDS;

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -48,6 +49,7 @@ public class PopService {
         private final PopRequest request;
         private final List<Long> partitionIds;
         private final IntFunction<List<Long>> more;
+        private Set<Long> shared = Set.of();
 
         /**
          * @param partitionIds what it may claim from, in this order
@@ -58,6 +60,12 @@ public class PopService {
             this.request = request;
             this.partitionIds = new ArrayList<>(partitionIds);
             this.more = more;
+        }
+
+        /** Says which of its partitions other calls of a batch may have too. */
+        PopCall sharing(Set<Long> ids) {
+            shared = ids;
+            return this;
         }
 
         UUID tenant() {
@@ -87,7 +95,7 @@ public class PopService {
 
         @Override
         public List<Long> conflicts() {
-            return partitionIds;
+            return shared.isEmpty() ? partitionIds : partitionIds.stream().filter(id -> !shared.contains(id)).toList();
         }
 
         @Override
@@ -111,6 +119,8 @@ public class PopService {
     @Inject
     private PopRepository pops;
     @Inject
+    private HandOuts handOuts;
+    @Inject
     private AfterCommit afterCommit;
     @Inject
     private Pauses pauses;
@@ -129,7 +139,11 @@ public class PopService {
 
     private List<Delivery> claim(List<ClaimDecision> decisions, boolean together) {
         notifier.countDeadLettersAfterCommit(decisions);
-        return pops.claim(decisions, together);
+        Map<ClaimDecision, Delivery> handedOut = new IdentityHashMap<>();
+        decisions.stream().filter(decision -> decision.shared() != null)
+            .collect(Collectors.groupingBy(decision -> decision.shared().partitionId(), TreeMap::new, Collectors.toList())).values()
+            .forEach(some -> handOuts.serve(some, together).forEach(delivery -> handedOut.put(delivery.decision(), delivery)));
+        return pops.claim(decisions, together).stream().map(delivery -> handedOut.getOrDefault(delivery.decision(), delivery)).toList();
     }
 
     /**
@@ -160,11 +174,8 @@ public class PopService {
         calls.forEach(call -> locked.addAll(call.partitionIds()));
         Candidates candidates = partitions.lockById(any.tenant(), requests, List.copyOf(locked));
         Map<PopCall, ClaimDecision> decisions = new LinkedHashMap<>();
-        for (PopCall call : calls) {
-            ClaimDecision decision = new ClaimDecision(call.request());
-            decision.add(candidates, call.partitionIds());
-            decisions.put(call, decision);
-        }
+        Iterator<ClaimDecision> decided = candidates.decide(requests, calls.stream().map(PopCall::partitionIds).toList()).iterator();
+        calls.forEach(call -> decisions.put(call, decided.next()));
         addMissing(decisions, requests, locked);
         return List.copyOf(decisions.values());
     }
@@ -207,7 +218,9 @@ public class PopService {
             .values().forEach(some -> {
                 Supplier<List<ClaimDecision>> decisions = lock(pipeline, caller, some);
                 claims.add(() -> {
-                    Iterator<Optional<Delivery>> claimed = claimFitting(decisions.get(), together, ofSteps.size() == 1).iterator();
+                    // the steps have locked partitions, which come after cursors
+                    List<ClaimDecision> free = decisions.get().stream().map(ClaimDecision::withoutWaiting).toList();
+                    Iterator<Optional<Delivery>> claimed = claimFitting(free, together, ofSteps.size() == 1).iterator();
                     some.forEach(pop -> claimed.next().ifPresent(delivery -> deliveries.put(pop, delivery)));
                 });
             });
@@ -223,12 +236,9 @@ public class PopService {
             return lockPinned(pipeline, caller, any.request(), any.target());
         }
         Supplier<Candidates> candidates = partitions.lockById(pipeline, caller.tenant(), ofOneKind.stream().map(StepPop::request).toList(),
-            ofOneKind.stream().flatMap(pop -> pop.call().partitionIds().stream()).toList());
-        return () -> ofOneKind.stream().map(pop -> {
-            ClaimDecision decision = new ClaimDecision(pop.request());
-            decision.add(candidates.get(), pop.call().partitionIds());
-            return decision;
-        }).toList();
+            ofOneKind.stream().flatMap(pop -> pop.call().partitionIds().stream()).distinct().toList());
+        return () -> candidates.get().decide(ofOneKind.stream().map(StepPop::request).toList(),
+            ofOneKind.stream().map(pop -> pop.call().partitionIds()).toList());
     }
 
     /**

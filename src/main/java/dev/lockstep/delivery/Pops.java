@@ -39,6 +39,8 @@ public class Pops {
     private ReadinessIndexes indexes;
     @Inject
     private Switches switches;
+    @Inject
+    private OrderedQueues ordered;
 
     private final BatchCommitter<PopCall, Delivery> batches = new BatchCommitter<>(
         calls -> service.claimTogether(calls), PopCall.MAX_MESSAGES_OF_BATCH);
@@ -53,6 +55,7 @@ public class Pops {
         if (areClosed()) {
             return Delivery.nothing(request);
         }
+        ordered.requireFor(caller, target, request);
         if (target.isPinned()) {
             return attemptPinned(caller, target, request);
         }
@@ -82,9 +85,12 @@ public class Pops {
     }
 
     private Delivery claim(ReadinessIndex index, PopCall call) {
+        Set<Long> shared = index.shared(call.partitionIds());
         try {
-            Optional<Delivery> batched = call.fitsBatch() ? batches.commit(call) : Optional.empty();
+            Optional<Delivery> batched = call.fitsBatch() ? batches.commit(call.sharing(shared)) : Optional.empty();
             Delivery delivery = batched.orElseGet(() -> transactions.retry(() -> service.claim(call)));
+            index.forgetSharing(shared.stream()
+                .filter(id -> delivery.decision().candidates().stream().noneMatch(found -> found.partitionId() == id)).toList());
             index.learn(delivery, call.request().autoAck());
             return delivery;
         } catch (RuntimeException e) {
@@ -117,6 +123,7 @@ public class Pops {
         if (areClosed()) {
             return new StepPop(pop.target(), request, null, new PopCall(caller.tenant(), request, List.of(), limit -> List.of()));
         }
+        ordered.requireFor(caller, pop.target(), request);
         if (pop.target().isPinned()) {
             return pop;
         }
@@ -127,7 +134,8 @@ public class Pops {
         if (candidates.size() < request.partitions()) {
             candidates.addAll(index.deliverable(own.stream()));
         }
-        return new StepPop(pop.target(), request, index, new PopCall(caller.tenant(), request, List.copyOf(candidates), limit -> List.of()));
+        return new StepPop(pop.target(), request, index,
+            new PopCall(caller.tenant(), request, List.copyOf(candidates), limit -> List.of()).sharing(index.shared(candidates)));
     }
 
     /** Tells the readiness index what became of the partitions. @param delivery null if the step was not committed */

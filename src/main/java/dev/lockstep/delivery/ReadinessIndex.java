@@ -13,11 +13,14 @@ import dev.lockstep.platform.wake.RemotePartitionsReady;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -108,6 +111,22 @@ final class ReadinessIndex {
     /** Those of the partitions that belong to the target, as far as the index knows, and are not paused. */
     synchronized List<Long> deliverable(Stream<Long> partitionIds) {
         return partitionIds.map(partitions::find).filter(known -> known != null && !partitions.isPaused(known)).map(known -> known.id).toList();
+    }
+
+    /** The partitions whose turn comes next, without taking them. */
+    synchronized List<Long> peek(int limit) {
+        return partitions.peek(limit);
+    }
+
+    /** Those of the partitions that consumers share, as far as the index knows. */
+    synchronized Set<Long> shared(Collection<Long> partitionIds) {
+        return partitionIds.stream().map(partitions::find).filter(known -> known != null && known.shared).map(known -> known.id)
+            .collect(Collectors.toSet());
+    }
+
+    /** A pop has learnt nothing of these partitions: they may be gone. The next one takes them out like any other. */
+    synchronized void forgetSharing(Collection<Long> partitionIds) {
+        shared(partitionIds).forEach(id -> partitions.get(id).shared = false);
     }
 
     private void addDue() {
@@ -205,6 +224,7 @@ final class ReadinessIndex {
         for (Found found : page.found()) {
             Partition partition = partitions.get(found.partitionId(), KnownPartitions.NEVER);
             partition.queueId = queueId;
+            partition.shared = found.shared() && !target.isPinned();
             if (!partition.wasServed() && found.servedAgo() != null) {
                 partitions.serve(partition, now() - found.servedAgo().toNanos());
             }
@@ -230,6 +250,7 @@ final class ReadinessIndex {
         if (decision.isUnregistered()) {
             refill.forgetRegistration();
         }
+        decision.candidates().forEach(this::learnSharing);
         decision.candidates().stream().filter(candidate -> candidate.limits() != null || !gates.isEmpty()).forEach(this::learnLimit);
         decision.expired().stream().filter(Expired::givenUp).forEach(expired -> gates.goOn(partitions.get(expired.candidate().partitionId())));
         decision.allowances().forEach(allowance -> gates.learn(allowance, settled).forEach(partitions::add));
@@ -240,10 +261,23 @@ final class ReadinessIndex {
             Partition partition = partitions.get(claim.partitionId());
             gates.goOn(partition);
             partitions.serve(partition, now());
+            if (decision.shared() != null) {
+                continue;
+            }
             if (!settled) {
                 addLater(claim.partitionId(), Duration.ofSeconds(claim.leaseSeconds()).plusMillis(1));
             } else if (claim.leavesMore()) {
                 add(claim.partitionId());
+            }
+        }
+    }
+
+    private void learnSharing(Candidate candidate) {
+        Partition partition = partitions.find(candidate.partitionId());
+        if (partition != null && !target.isPinned()) {
+            partition.shared = candidate.sharing() != null;
+            if (partition.shared) {
+                partitions.takeShared(partition, candidate.sharing().askedAt());
             }
         }
     }
@@ -342,9 +376,10 @@ final class ReadinessIndex {
             return taken;
         }
 
-        /** Learns from an attempt. If a limit denied what it chose, the pop may have what it left for that. */
+        /** Learns from an attempt. If it got nothing of what it chose, the pop may have what it left for that. */
         void learn(ClaimDecision decision) {
-            left += decision.denied().isEmpty() ? 0 : decision.untouched().size();
+            left += decision.denied().isEmpty() && decision.shared() == null ? 0 : decision.untouched().size();
+            left += decision.sharesMore() ? 1 : 0;
         }
     }
 

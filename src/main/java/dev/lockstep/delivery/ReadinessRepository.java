@@ -51,8 +51,12 @@ public class ReadinessRepository extends PipelineRepository {
     /**
      * @param readyIn until the messages can be claimed, zero or less if they can be now
      * @param servedAgo how long ago the group last got messages from the partition, null if it never did
+     * @param shared whether consumers share it message by message
      */
-    record Found(long partitionId, Duration readyIn, Duration servedAgo) {
+    record Found(long partitionId, Duration readyIn, Duration servedAgo, boolean shared) {
+        Found(long partitionId, Duration readyIn, Duration servedAgo) {
+            this(partitionId, readyIn, servedAgo, false);
+        }
     }
 
     private static final String QUEUES = """
@@ -68,22 +72,24 @@ public class ReadinessRepository extends PipelineRepository {
      */
     private static final String PARTITIONS = """
         select a.place, g.queue_id is not null or a.consumer_group = '%s' and %s as registered, clock_timestamp() as now,
-            s.partitions, s.last_name, s.ids, s.waits, s.served
+            s.partitions, s.last_name, s.ids, s.waits, s.served, s.shared_id
         from unnest(?, ?, ?, ?) with ordinality as a (queue_id, consumer_group, from_name, most, place)
         cross join lateral (select * from lockstep.queue where id = a.queue_id offset 0) q
         left join lockstep.consumer_group g on g.queue_id = a.queue_id and g.name = a.consumer_group
         cross join lateral (
             select count(*) as partitions, max(r.name) as last_name,
+                max(r.id) filter (where not r.ordered and r.name = 'Default') as shared_id,
                 array_agg(r.id) filter (where r.ready) as ids,
                 array_agg(ceil(extract(epoch from r.ready_at - clock_timestamp()) * 1000)::bigint) filter (where r.ready) as waits,
                 array_agg((extract(epoch from clock_timestamp() - r.served_at) * 1000)::bigint) filter (where r.ready) as served
             from (
-                select p.name, p.id, p.next_offset > n.next_read as ready,
+                select p.name, p.id, q.ordered, p.next_offset > n.next_read or c.next_due is not null as ready,
                     coalesce(c.lease_acquired_at, c.last_consumed_at) as served_at,
-                    greatest(c.lease_until, c.not_before,
+                    greatest(case when p.next_offset <= n.next_read then c.next_due
+                                  when q.ordered or p.name <> 'Default' then greatest(c.lease_until, c.not_before) end,
                         case when q.window_buffer > 0
                              then p.last_created_at + make_interval(secs => least(q.window_buffer, 3155760000)) end,
-                        case when q.delayed_processing > 0 and p.next_offset > n.next_read
+                        case when q.delayed_processing > 0 and p.next_offset > n.next_read and c.next_due is null
                              then (select m.created_at from lockstep.message m where m.partition_id = p.id and m.message_offset = n.next_read)
                                   + make_interval(secs => least(q.delayed_processing, 3155760000)) end) as ready_at
                 from (select * from lockstep.partition v where v.queue_id = a.queue_id and v.name >= a.from_name
@@ -132,7 +138,7 @@ public class ReadinessRepository extends PipelineRepository {
         List<Found> found = new ArrayList<>();
         for (int i = 0; i < ids.length; i++) {
             found.add(new Found(ids[i], Duration.ofMillis(waits[i] == null ? 0 : waits[i]),
-                served[i] == null ? null : Duration.ofMillis(served[i])));
+                served[i] == null ? null : Duration.ofMillis(served[i]), ids[i] == row.getLong("shared_id")));
         }
         return new Page(row.getBoolean("registered"), Columns.instant(row, "now"), row.getString("last_name"),
             row.getInt("partitions") < limit, found);

@@ -40,7 +40,7 @@ public class ReservationRepository extends PipelineRepository {
         from (select ?::bigint as partition_id, ?::text as consumer_group, ?::uuid as token, ?::bigint as committed, ?::bigint as first,
                   ?::bigint as last, ?::int as attempt) a
         cross join lateral %s newest
-        where c.ctid = newest.place and (c.lease_id = a.token
+        where c.ctid = newest.place and c.scanned is null and (c.lease_id = a.token
             or c.committed = a.committed and coalesce(c.lease_until <= statement_timestamp(), true)
                 and a.attempt = case when c.attempt_offset = a.first then c.attempt_count + 1 else 1 end)"""
         .formatted(CursorRepository.NEWEST);

@@ -76,6 +76,6 @@ public record StepPop(PopTarget target, PopRequest request, ReadinessIndex index
 
     /** The cursors that it may move. */
     public List<CursorKey> cursors() {
-        return call == null ? List.of() : call.partitionIds().stream().map(id -> new CursorKey(id, request.group())).toList();
+        return call == null ? List.of() : call.conflicts().stream().map(id -> new CursorKey(id, request.group())).toList();
     }
 }

@@ -16,8 +16,11 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A queue as the workers of one handler see it on this node: where there may be messages, and waiting for them. */
 public final class WorkQueue {
@@ -55,43 +58,35 @@ public final class WorkQueue {
     }
 
     /**
-     * The result of an attempt to hold a message.
+     * The result of an attempt to hold messages.
      *
-     * @param held null if there is no message to be had now
+     * @param held in order; empty if there is no message to be had now
      * @param later when to look again, null to wait for an event
-     * @param newCursorAt the offset at which the group starts here, null if it has a cursor. The cursor has to be created first
+     * @param needsCursor whether the group's cursor has to be created first
      * @param moved whether the transaction moved the group over messages without a delivery, and has to be committed
      * @param mustLease whether the message has to be leased first
      */
-    public record HoldAttempt(HeldMessage held, Duration later, Long newCursorAt, boolean moved, boolean mustLease) {
-        public static final HoldAttempt MUST_LEASE = new HoldAttempt(null, null, null, false, true);
-
-        private static HoldAttempt nothing(Duration later, Long newCursorAt, boolean moved) {
-            return new HoldAttempt(null, later, newCursorAt, moved, false);
-        }
+    public record HoldAttempt(List<HeldMessage> held, Duration later, boolean needsCursor, boolean moved, boolean mustLease) {
+        public static final HoldAttempt MUST_LEASE = new HoldAttempt(List.of(), null, false, false, true);
 
         /** @param held null if another consumer has the message */
         static HoldAttempt of(HeldMessage held) {
-            return held == null ? nothing(ClaimDecision.BUSY, null, false) : new HoldAttempt(held, null, null, false, false);
+            return new HoldAttempt(Stream.ofNullable(held).toList(), ClaimDecision.BUSY, false, false, false);
         }
 
         static HoldAttempt of(HeldDelivery held, String group) {
-            Delivery delivery = held.delivery();
-            if (delivery.isEmpty()) {
-                return nothing(null, null, false);
-            }
-            Claim claim = delivery.claims().get(0);
-            return of(new HeldMessage(delivery.messages().get(0), group, claim.partitionId(), delivery.leaseToken(),
-                HeldMessage.Origin.of(claim), held.session(), null));
+            return new HoldAttempt(messages(held.delivery(), group, held.session(), null), null, false, false, false);
         }
 
         static HoldAttempt of(ClaimDecision decision) {
-            if (decision.isUnregistered()) {
-                return nothing(lookAgain(decision), null, false);
-            }
-            return decision.claims().stream().findFirst().filter(claim -> !claim.candidate().hasCursor())
-                .map(claim -> nothing(null, claim.start(), false)).orElse(nothing(lookAgain(decision), null, decision.movesCursors()));
+            boolean needsCursor = decision.claims().stream().anyMatch(claim -> !claim.candidate().hasCursor());
+            return new HoldAttempt(List.of(), lookAgain(decision), needsCursor, decision.movesCursors(), false);
         }
+    }
+
+    private static List<HeldMessage> messages(Delivery delivery, String group, String session, LeasedBatch lease) {
+        return delivery.claims().stream().flatMap(claim -> delivery.messages().stream().map(message -> new HeldMessage(message, group,
+            claim.partitionId(), delivery.leaseToken(), HeldMessage.Origin.of(claim, message), session, lease))).toList();
     }
 
     /** @param later when to look again if there is no lease, null to wait for an event */
@@ -115,9 +110,17 @@ public final class WorkQueue {
         }
 
         public List<HeldMessage> messages() {
-            long partitionId = claim().partitionId();
-            return delivery.messages().stream().map(message -> new HeldMessage(message, request.group(), partitionId, delivery.leaseToken(),
-                HeldMessage.Origin.of(claim()), null, this)).toList();
+            return WorkQueue.messages(delivery, request.group(), null, this);
+        }
+
+        /** Whether a shared cursor has handed them out. Then they have no order, and each is settled alone. */
+        public boolean isShared() {
+            return delivery.decision().shared() != null;
+        }
+
+        /** Whether that cursor has more at once. */
+        public boolean sharesMore() {
+            return delivery.decision().sharesMore();
         }
 
         public UUID token() {
@@ -143,6 +146,8 @@ public final class WorkQueue {
         }
     }
 
+    private static final int CURSORS_AT_ONCE = 256;
+
     private final Pops pops;
     private final WaitingPops waitingPops;
     private final ReadinessIndexes indexes;
@@ -151,6 +156,8 @@ public final class WorkQueue {
     private final PopRequest request;
     private volatile boolean limited;
     private volatile boolean plain = true;
+    private volatile boolean leasesAhead;
+    private Set<Long> upcoming = Set.of();
 
     private WorkQueue(Pops pops, WaitingPops waitingPops, ReadinessIndexes indexes, Caller caller, String queue, PopRequest request) {
         this.pops = pops;
@@ -196,16 +203,36 @@ public final class WorkQueue {
         return lease(() -> pops.attempt(caller, target, request));
     }
 
-    /** The same from the partition that this worker has. */
-    public LeaseAttempt lease(long partitionId) {
+    /** The same from the partition that this worker has. @param ofShared how many messages to lease if consumers share it */
+    public LeaseAttempt lease(long partitionId, int ofShared) {
+        PopRequest sized = request.withBatch(leasesAhead && isShared(partitionId) ? ofShared : 1);
         Duration[] later = new Duration[1];
         Optional<LeasedBatch> lease = lease(() -> {
-            Delivery delivery = pops.attempt(index(), request, partitionId);
+            Delivery delivery = pops.attempt(index(), sized, partitionId);
             limited = delivery.decision().candidates().stream().anyMatch(candidate -> candidate.limits() != null);
+            if (delivery.decision().shared() != null) {
+                // a message that waits in this node would take a place of a limit, or be suspected of a crash
+                leasesAhead = !limited && !delivery.decision().shared().sharing().countsDeliveries();
+            }
             later[0] = lookAgain(delivery.decision());
             return delivery;
         });
         return new LeaseAttempt(lease.orElse(null), later[0]);
+    }
+
+    /** Whether consumers share the partition message by message, as far as this node knows. */
+    public boolean isShared(long partitionId) {
+        return !index().shared(List.of(partitionId)).isEmpty();
+    }
+
+    /** Partitions that this node's workers will come to soon. None for one of those, whose slot would only repeat another's work. */
+    synchronized Set<Long> upcoming(long partitionId) {
+        if (upcoming.contains(partitionId)) {
+            return Set.of();
+        }
+        Set<Long> next = index().peek(CURSORS_AT_ONCE).stream().filter(id -> !upcoming.contains(id)).collect(Collectors.toSet());
+        upcoming = next.size() < CURSORS_AT_ONCE / 2 && !upcoming.isEmpty() ? upcoming : next;
+        return next;
     }
 
     /** Whether the queue had limits at the last lease. Then every message has to be leased. */

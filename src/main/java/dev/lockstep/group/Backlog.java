@@ -6,7 +6,8 @@ package dev.lockstep.group;
  *
  * <p>It defines two common table expressions: {@code part}, the partitions, and {@code backlog}, a row for each partition and each group
  * that has a cursor or a registration on its queue. Offsets are dense, so a backlog is the difference of two offsets and no message is
- * counted. On a partition without a cursor a group starts where its registration says. Nothing is locked.
+ * counted, but for the open ones of {@link SharedCursors}.
+ * On a partition without a cursor a group starts where its registration says. Nothing is locked.
  *
  * <p>Columns of {@code backlog}: {@code queue_id}, {@code partition_id}, {@code partition} (its name), {@code consumer_group};
  * {@code next_read}, the first offset that is not settled; {@code unsettled}, the number of messages from there on, and {@code leased},
@@ -38,14 +39,16 @@ public final class Backlog {
 
     private static final String BACKLOG = """
         , backlog as materialized (
-            select r.queue_id, r.name as consumer_group, p.id as partition_id, p.name as partition, n.next_read,
-                   greatest(p.next_offset - n.next_read, 0) as unsettled,
+            select r.queue_id, r.name as consumer_group, p.id as partition_id, p.name as partition,
+                   least(n.next_read, s.open[3]) as next_read,
+                   greatest(p.next_offset - n.next_read - least(c.ahead, greatest(c.scanned + 1 - n.next_read, 0)), 0)
+                       + coalesce(s.open[1], 0) as unsettled,
                    case when c.lease_until > clock_timestamp()
                         then greatest(least(c.lease_end + 1, p.next_offset) - greatest(c.committed + 1, p.log_start), 0)
-                        else 0 end as leased,
-                   coalesce(c.attempt_offset = n.next_read or c.lease_until > clock_timestamp(), false) as taken,
-                   c.committed, case when c.lease_until > clock_timestamp() then c.lease_id end as lease_id, c.total_consumed,
-                   c.last_consumed_at
+                        else coalesce(s.open[2], 0) end as leased,
+                   coalesce(c.attempt_offset = n.next_read or c.lease_until > clock_timestamp() or s.open[4] > 0, false) as taken,
+                   c.committed, case when c.lease_until > clock_timestamp() then c.lease_id end as lease_id,
+                   c.total_consumed - coalesce(s.open[1], 0) as total_consumed, c.last_consumed_at
             from queue_group r
             join part p on p.queue_id = r.queue_id
             left join lockstep.consumer_group g on g.queue_id = r.queue_id and g.name = r.name
@@ -55,6 +58,11 @@ public final class Backlog {
                            case when g.mode is null or g.mode = 'all' or p.created_at >= g.start_at then p.log_start
                                 when p.last_created_at < g.start_at then p.next_offset
                                 else lockstep.first_offset_since(p.id, p.log_start, p.next_offset, g.start_at) end)) as next_read) n
+            cross join lateral (
+                select case when c.scanned is not null then (
+                    select array[count(*), count(o.lease_id) filter (where o.due_at > clock_timestamp()), min(o.message_offset), max(o.attempts)]
+                    from lockstep.open_message o
+                    where o.partition_id = p.id and o.consumer_group = r.name and o.message_offset >= p.log_start) end as open offset 0) s
         )""";
 
     private Backlog() {

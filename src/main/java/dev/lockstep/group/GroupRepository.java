@@ -61,7 +61,7 @@ public class GroupRepository extends PipelineRepository {
         update lockstep.cursor c
         set lease_id = null, lease_start = null, lease_end = null, lease_until = null, lease_acquired_at = null,
             released_lease_id = null, released_from = null, released_to = null,
-            retries_used = 0, attempt_offset = null, attempt_count = 0, not_before = null
+            retries_used = 0, attempt_offset = null, attempt_count = 0, not_before = null, scanned = null, ahead = null, next_due = null
         from (select p.id, w.consumer_group
             %s) a
         cross join lateral %s newest
@@ -102,6 +102,8 @@ public class GroupRepository extends PipelineRepository {
                         else lockstep.first_offset_since(p.id, p.log_start, p.next_offset, ?::timestamptz) end as first
             offset 0) n
         where c.partition_id = any (?) and c.consumer_group = ? and p.id = c.partition_id""";
+
+    private static final String DROP_OPEN_MESSAGES = "delete from lockstep.open_message where partition_id = any (?) and consumer_group = ?";
 
     /** In the order of the partitions; waits until a transaction that holds a cursor has settled. */
     private static final String DELETE_CURSORS = """
@@ -199,6 +201,7 @@ public class GroupRepository extends PipelineRepository {
     /** Moves locked cursors before the first message created at or after an instant, or to the end if it is null. */
     void move(List<Long> partitionIds, String group, Instant from) {
         Pipeline pipeline = new Pipeline();
+        pipeline.update(DROP_OPEN_MESSAGES, SqlArray.bigints(partitionIds), group);
         pipeline.update(MOVE_CURSORS, from, from, SqlArray.bigints(partitionIds), group);
         run(pipeline);
     }

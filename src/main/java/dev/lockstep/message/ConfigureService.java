@@ -8,6 +8,7 @@ import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.platform.upgrade.OlderNodes;
 import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.platform.wake.PartitionsReady;
 import jakarta.ejb.Stateless;
@@ -30,6 +31,8 @@ public class ConfigureService {
     @Inject
     private Settings settings;
     @Inject
+    private OlderNodes olderNodes;
+    @Inject
     private AfterCommit afterCommit;
 
     /** The queue as the request leaves it. */
@@ -41,6 +44,12 @@ public class ConfigureService {
         QueueOptions before = isNew ? QueueOptions.configured() : queue.options();
         QueueOptions after = request.optionsAfter(before);
         requireKey(queue.name(), after);
+        if (before.ordered() && !after.ordered()) {
+            olderNodes.requireNone("work queues");
+        }
+        if (after.ordered() && !before.ordered() && queues.hasMessagesInWork(queue.id())) {
+            throw new Refusal(ErrorCode.CONFLICT, "ordered cannot become true while messages are leased or wait for a retry");
+        }
         queue.configure(request.labelAfter(queue.namespace(), request.namespace()),
             request.labelAfter(queue.task(), request.task()), after);
         if (after.deliversEarlierThan(before)) {

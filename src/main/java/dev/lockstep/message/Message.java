@@ -29,6 +29,9 @@ public class Message {
     private String onlyGroup;
     /** Stands for the value of a field of the payload, if the limits of the queue go by one; otherwise null. */
     private UUID limitKey;
+    /** Null for the usual one. */
+    private Short priority;
+    private Instant expiresAt;
     /** JSON text, or an envelope if it is encrypted. */
     private String payload;
 

@@ -25,7 +25,7 @@ final class OptionWarnings {
 
     /** Options that are only stored, because clients send them. */
     private static final Map<String, String> WITHOUT_EFFECT = Map.of(
-        "retryDelay", "a failed message is delivered again at once; to retry later, ack it and schedule a timer in one step",
+        "retryDelay", "use retryBackoff, or delayMs in the ack",
         "ttl", "use retentionEnabled with retentionSeconds, or maxWaitTimeSeconds",
         "maxSize", NO_MAX_SIZE,
         "minPopWaitTime", "use windowBuffer to let messages gather",

@@ -16,7 +16,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * The options of a queue (contract section B.2), one field each. The field's name is the option's name in JSON and, in snake case, its
@@ -82,6 +81,11 @@ public class QueueOptions {
     private String limitKey = "queue";
     /** Whether all groups share the limits; otherwise each group has its own. */
     private boolean sharedLimits;
+    /** Whether the partition {@code Default} keeps its order like the others; otherwise consumers share it message by message. */
+    private boolean ordered = true;
+    /** How long a failed message waits; null = not at all. */
+    @jakarta.persistence.Convert(converter = RetryBackoff.AsText.class)
+    private RetryBackoff retryBackoff;
 
     /** What configure accepts for an option; without it any text, any boolean, or any integer; a negative one counts as 0. */
     @Retention(RetentionPolicy.RUNTIME)
@@ -129,6 +133,9 @@ public class QueueOptions {
 
     private static Object parse(Field option, JsonValue value) {
         Accepts accepts = option.getAnnotation(Accepts.class);
+        if (option.getType() == RetryBackoff.class) {
+            return RetryBackoff.parse(value);
+        }
         if (option.getType() == boolean.class) {
             require(value.isBoolean(), option, "be a boolean");
             return value.is(JsonValue.Kind.TRUE);
@@ -163,7 +170,9 @@ public class QueueOptions {
 
     /** The values by option. */
     Map<String, Object> values() {
-        return OPTIONS.stream().collect(Collectors.toMap(Field::getName, this::get));
+        Map<String, Object> values = new HashMap<>();
+        OPTIONS.forEach(option -> values.put(option.getName(), get(option)));
+        return values;
     }
 
     /** These options with some values replaced. */
@@ -197,13 +206,17 @@ public class QueueOptions {
         return priority;
     }
 
+    public boolean ordered() {
+        return ordered;
+    }
+
     boolean encryptionEnabled() {
         return encryptionEnabled;
     }
 
     /** Whether messages become ready earlier with these options than with others. */
     boolean deliversEarlierThan(QueueOptions other) {
-        return delayedProcessing < other.delayedProcessing || windowBuffer < other.windowBuffer;
+        return delayedProcessing < other.delayedProcessing || windowBuffer < other.windowBuffer || ordered != other.ordered;
     }
 
     /**

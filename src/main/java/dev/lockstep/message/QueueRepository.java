@@ -3,6 +3,7 @@ package dev.lockstep.message;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.step.Push;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
@@ -51,6 +52,20 @@ public class QueueRepository extends PipelineRepository {
     List<Long> partitionsWithMessages(long queueId) {
         return entities.createQuery("select p.id from Partition p where p.queueId = :queue and p.nextOffset > p.logStart", Long.class)
             .setParameter("queue", queueId).setMaxResults(MAX_REPORTED_PARTITIONS).getResultList();
+    }
+
+    /** Whether the queue exists, and has {@code ordered: false}. */
+    public boolean isWorkQueue(UUID tenant, String name) {
+        return entities.createQuery("select q.options.ordered from Queue q where q.tenant = :tenant and q.name = :name", Boolean.class)
+            .setParameter("tenant", tenant).setParameter("name", name).getResultList().contains(false);
+    }
+
+    /** Whether messages of a work queue were delivered and are not settled. */
+    boolean hasMessagesInWork(long queueId) {
+        return !entities.createQuery("""
+                select o.attempts from Partition p join OpenMessage o on o.partitionId = p.id
+                where p.queueId = :queue and p.name = :name and o.attempts > 0 and o.messageOffset >= p.logStart""", Integer.class)
+            .setParameter("queue", queueId).setParameter("name", Push.DEFAULT_PARTITION).setMaxResults(1).getResultList().isEmpty();
     }
 
     /** Forgets what the limits of the queue have let through. The next claims count what consumers have. */

@@ -61,6 +61,7 @@ public class RetentionRepository extends PipelineRepository {
             %s as young_wait,
             case when q.completed_retention_seconds > 0 then least(
                 (select min(c.committed) from lockstep.cursor c where c.partition_id = p.id),
+                (select min(o.message_offset) - 1 from lockstep.open_message o where o.partition_id = p.id and o.message_offset >= p.log_start),
                 case when %s
                     and not exists (select from lockstep.cursor c where c.partition_id = p.id and c.consumer_group = '%s' offset 0)
                     then p.log_start - 1 end,
@@ -70,7 +71,9 @@ public class RetentionRepository extends PipelineRepository {
                  where g.queue_id = q.id
                    and exists (select from lockstep.cursor c where c.partition_id = p.id)
                    and not exists (select from lockstep.cursor c where c.partition_id = p.id and c.consumer_group = g.name))) end as read_by_all,
-            (select min(c.lease_start) from lockstep.cursor c where c.partition_id = p.id and c.lease_until > n.now) as leased_from
+            least((select min(c.lease_start) from lockstep.cursor c where c.partition_id = p.id and c.lease_until > n.now),
+                (select min(o.message_offset) from lockstep.open_message o
+                 where o.partition_id = p.id and o.lease_id is not null and o.due_at > n.now)) as leased_from
         from lockstep.partition p
         join lockstep.queue q on q.id = p.queue_id
         cross join (select clock_timestamp() as now) n

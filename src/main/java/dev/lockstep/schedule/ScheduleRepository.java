@@ -1,5 +1,6 @@
 package dev.lockstep.schedule;
 
+import dev.lockstep.group.SharedCursors;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.ConcurrentChangeException;
@@ -49,8 +50,9 @@ public class ScheduleRepository extends PipelineRepository {
                 where q.tenant = ? and q.name = a.queue and case when c.committed is null
                     then not exists (select from lockstep.consumer_group g
                         where g.queue_id = q.id and g.name = a.consumer_group and g.start_at > m.created_at)
-                    else m.message_offset > c.committed end)""".formatted(Newest.of("lockstep.partition", "queue_id, name", "q.id, a.partition"),
-            TransactionIds.same("m", "p.id", "a.transaction_id"), Newest.of("lockstep.cursor", "partition_id, consumer_group", "p.id, a.consumer_group"));
+                    else not %s end)""".formatted(Newest.of("lockstep.partition", "queue_id, name", "q.id, a.partition"),
+            TransactionIds.same("m", "p.id", "a.transaction_id"), Newest.of("lockstep.cursor", "partition_id, consumer_group", "p.id, a.consumer_group"),
+            SharedCursors.hasSettled("c", "m"));
 
     /** When a schedule is due, and the database's time when it was read. */
     record Planned(UUID tenant, String name, Instant dueAt, Instant now) {

@@ -10,6 +10,7 @@ import dev.lockstep.message.PushDecision;
 import dev.lockstep.message.PushNotifier;
 import dev.lockstep.message.PushResource.ItemResponse;
 import dev.lockstep.message.PushState;
+import dev.lockstep.message.QueueRepository;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.ConcurrentChangeException;
@@ -46,6 +47,8 @@ public class StreamService {
     @Inject
     private MessageRepository messages;
     @Inject
+    private QueueRepository queues;
+    @Inject
     private PushNotifier pushNotifier;
     @Inject
     private AckNotifier ackNotifier;
@@ -69,6 +72,7 @@ public class StreamService {
 
     /** Stores a query, or finds it by its name. */
     public Registered register(UUID tenant, Registration query) {
+        requireOrder(!queues.isWorkQueue(tenant, query.sourceQueue()));
         Optional<UUID> added = streams.add(tenant, query);
         if (added.isPresent()) {
             return new Registered(added.get(), Outcome.FRESH);
@@ -117,6 +121,7 @@ public class StreamService {
         if (query.count() == 0 || partition.count() == 0 || source == null || !source.tenant().equals(tenant)) {
             throw notFound();
         }
+        requireOrder(!state.isOfOpenMessage(cycle.ack()));
         CycleDecision decision = CycleDecision.of(tenant, cycle, state, closable.first().equals(Optional.of((long) deleted.size())));
         if (!decision.applies()) {
             return CycleResponse.passedBy(cycle, source.queue());
@@ -125,6 +130,12 @@ public class StreamService {
         write(tenant, cycle, decision, pushes);
         ackNotifier.notifyAfterCommit(decision.acks(), List.of(decision.cursors()), state.partitions());
         return CycleResponse.applied(cycle, source.queue(), pushes == null ? List.of() : responses(pushes), decision.response());
+    }
+
+    private static void requireOrder(boolean isOrdered) {
+        if (!isOrdered) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, "a stream needs order, and its source queue has ordered: false");
+        }
     }
 
     static Refusal notFound() {

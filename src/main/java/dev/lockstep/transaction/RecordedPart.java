@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.lockstep.delivery.HeldMessage;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.message.PartitionName;
 import dev.lockstep.step.Ack;
@@ -36,7 +37,7 @@ public record RecordedPart(String type, String operation, String queue, String p
     /** The parts of a step. @param transactionIds one for each message; null for one that never got any */
     static List<RecordedPart> of(StepCall call, List<String> transactionIds, List<Write> keys) {
         List<RecordedPart> parts = new ArrayList<>();
-        List<Ack> acks = call.held() == null ? call.acks() : List.of(call.held().ack());
+        List<Ack> acks = call.held().isEmpty() ? call.acks() : call.held().stream().map(HeldMessage::ack).toList();
         acks.forEach(ack -> parts.add(new RecordedPart("ack", ack.status().name().toLowerCase(Locale.ROOT), null, null,
             Long.toString(ack.partitionId()), ack.transactionId(), ack.consumerGroup(), null, null, null, null)));
         for (int i = 0; i < call.messages().size(); i++) {

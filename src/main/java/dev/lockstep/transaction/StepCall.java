@@ -1,7 +1,7 @@
 package dev.lockstep.transaction;
 
-import dev.lockstep.delivery.CursorKey;
 import dev.lockstep.delivery.HeldMessage;
+import dev.lockstep.delivery.OpenAcks;
 import dev.lockstep.delivery.StepPop;
 import dev.lockstep.kv.KvKey;
 import dev.lockstep.message.NewMessage;
@@ -56,9 +56,14 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
         return new StepCall(caller, step, acks, messages, pop, key, part);
     }
 
-    /** The completed message that the transaction holds; null without one. */
-    HeldMessage held() {
-        return handler == null ? null : handler.held();
+    /** The completed messages of a transactional handler. */
+    List<HeldMessage> held() {
+        return handler == null ? List.of() : handler.held();
+    }
+
+    /** The step of several calls of a handler, whose messages continue a trace each. */
+    public StepCall withMessages(List<NewMessage> traced) {
+        return new StepCall(caller, step, acks, traced, pop, key, handler);
     }
 
     /** Whether anything may have to be written once the step is decided. */
@@ -120,7 +125,7 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
     @Override
     public List<Object> conflicts() {
         List<Object> conflicts = new ArrayList<>(NewMessage.conflicts(messages));
-        acks.forEach(ack -> conflicts.add(CursorKey.of(ack)));
+        acks.stream().flatMap(OpenAcks::conflicts).forEach(conflicts::add);
         step.keys().stream().filter(KeyOperation.Write.class::isInstance).forEach(write -> conflicts.add(KvKey.of((KeyOperation.Write) write)));
         step.timers().forEach(timer -> conflicts.add(new TimerName(timer.queue(), timer.timerKey())));
         if (pop != null) {

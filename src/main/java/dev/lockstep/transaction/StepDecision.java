@@ -185,7 +185,7 @@ record StepDecision(StepCall call, CursorChanges cursors, AckDecision acks, KvDe
     /** The applied step for the history. @param transactionIds those of all messages of the batch; those of this step are next */
     List<RecordedPart> recorded(Iterator<String> transactionIds) {
         List<String> own = Stream.generate(transactionIds::next).limit(call.messages().size()).toList();
-        if (call.handler() != null && call.held() == null && call.acks().isEmpty()) {
+        if (call.handler() != null && call.held().isEmpty() && call.acks().isEmpty()) {
             // recorded when the handler's message is settled
             return List.of();
         }

@@ -258,7 +258,8 @@ public final class StepParser {
         String status = text(element, "status", where);
         requireText(status, "status", where);
         Ack ack = new Ack(text(element, "transactionId", where), partitionId(element, where), group == null ? null : group.stringOrNull(),
-            text(element, "leaseId", where), AckParser.status(status, index), text(element, "error", where));
+            text(element, "leaseId", where), AckParser.status(status, index), text(element, "error", where),
+            AckParser.delay(element, where, ErrorCode.BAD_REQUEST));
         check(ack, where);
         return ack;
     }

@@ -108,17 +108,25 @@ public class StepService {
     /** The same, also for steps with a pop. */
     public Outcome applyWithPop(StepCall call) {
         Pipeline load = new Pipeline();
-        BooleanSupplier wasHeld = call.held() == null ? () -> true : held.complete(load, call.held());
-        if (call.handler() != null && call.handler().archived() != null) {
-            held.archive(load, call.handler().archived());
+        BooleanSupplier wasHeld = call.held().isEmpty() ? () -> true : held.complete(load, call.held());
+        if (call.handler() != null) {
+            call.handler().archived().forEach(message -> held.archive(load, message));
         }
         State state = steps.lockAndLoad(load, call);
         if (!wasHeld.getAsBoolean()) {
             throw new StepRefusedException(ErrorCode.REJECTED_ACK.wireName(),
-                "the handler ended its transaction, or settled its message, by itself");
+                call.held().get(0).isShared() ? "the lease is lost" : "the handler ended its transaction, or settled its message, by itself");
         }
         StepDecision decision = StepDecision.of(call, state, settings.number(Setting.ENTRY_MAX_BYTES));
         return write(new Pipeline(), List.of(decision), state, false).get(0);
+    }
+
+    /** Only takes the locks of a step. Steps that together have all its parts must follow in the same transaction. */
+    public void lock(StepCall call) {
+        State state = steps.lockAndLoad(new Pipeline(), call);
+        if (!call.messages().isEmpty()) {
+            state.pushes();
+        }
     }
 
     /**

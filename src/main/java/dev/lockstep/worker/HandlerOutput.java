@@ -14,6 +14,7 @@ import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.step.Timer;
 import dev.lockstep.timer.TimerParser;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,34 @@ public final class HandlerOutput {
 
     synchronized List<Timer> timers() {
         return List.copyOf(timers.values());
+    }
+
+    /** Whether it has parts whose effect the next call of the handler must see, and whose preconditions it must not change. */
+    synchronized boolean endsTransaction() {
+        return !keys.isEmpty() || !positions.isEmpty();
+    }
+
+    /**
+     * One step that does what the steps of several calls would do one after the other.
+     *
+     * @throws IllegalStateException if two of them push one transactionId: only its queue's window can tell whether that is a duplicate
+     */
+    static Step together(List<HandlerOutput> outputs) {
+        HandlerOutput all = new HandlerOutput(null);
+        Map<List<String>, HandlerOutput> pushedBy = new HashMap<>();
+        for (HandlerOutput one : outputs) {
+            for (Push push : one.pushes()) {
+                if (push.transactionId() != null
+                    && pushedBy.computeIfAbsent(List.of(push.queue(), push.partition(), push.transactionId()), id -> one) != one) {
+                    throw new IllegalStateException("two messages of a transaction push the same transactionId");
+                }
+                all.pushes.add(push);
+            }
+            all.timers.putAll(one.timers);
+            all.keys.addAll(one.keys);
+            all.positions.addAll(one.positions);
+        }
+        return all.step();
     }
 
     /** What was applied at once. */

@@ -25,7 +25,7 @@ import java.util.List;
  *
  * @param name the class of the handler
  * @param fromStart where the group starts if it is new: at the first message or at its registration; null for the server's default
- * @param batch the most messages in a lease
+ * @param batch the most messages in a lease, or in transactional mode in a transaction
  * @param leaseSeconds 0 for the queue's leaseTime
  * @param timeoutSeconds the transaction timeout, 0 for the server's default
  */
@@ -34,6 +34,7 @@ record HandlerPlan(String name, String queue, String group, Boolean fromStart, M
     static final int MAX_CONCURRENCY = 1000;
     private static final int SPARE_CONNECTIONS = 2;
     static final int MAX_IN_FLIGHT = 100_000;
+    static final int MAX_PER_TRANSACTION = 1000;
     static final long MAX_LEASE_SECONDS = 86_400;
     /** Less than the time after which the database ends an idle transaction. */
     static final int MAX_TIMEOUT_SECONDS = 110;
@@ -80,7 +81,9 @@ record HandlerPlan(String name, String queue, String group, Boolean fromStart, M
         require(isWithin(options.leaseSeconds(), 0, MAX_LEASE_SECONDS), "leaseSeconds", "0 to " + MAX_LEASE_SECONDS);
         require(isWithin(options.timeoutSeconds(), 0, MAX_TIMEOUT_SECONDS), "timeoutSeconds", "0 to " + MAX_TIMEOUT_SECONDS);
         Boolean fromStart = group.equals(Ack.QUEUE_MODE) ? Boolean.TRUE : fromStart(options.subscription());
-        int batch = options.mode() == Mode.TRANSACTIONAL ? 1 : inFlight / options.concurrency();
+        require(isWithin(options.messagesPerTransaction(), 1, options.mode() == Mode.TRANSACTIONAL ? MAX_PER_TRANSACTION : 1),
+            "messagesPerTransaction", "1 to " + MAX_PER_TRANSACTION + ", and 1 in regular mode");
+        int batch = options.mode() == Mode.TRANSACTIONAL ? options.messagesPerTransaction() : inFlight / options.concurrency();
         return new HandlerPlan(type.getName(), options.queue(), group, fromStart, options.mode(), options.concurrency(), batch,
             options.leaseSeconds(), options.timeoutSeconds(), RetryRule.of(options.retry()), options.startOnDeployment());
     }

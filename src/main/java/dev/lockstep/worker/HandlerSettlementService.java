@@ -1,14 +1,17 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.delivery.HeldMessage;
+import dev.lockstep.message.NewMessage;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Step;
+import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.step.StepResult;
 import dev.lockstep.transaction.HandlerPart;
 import dev.lockstep.transaction.StepCall;
 import dev.lockstep.transaction.StepRules;
 import dev.lockstep.transaction.StepService;
+import dev.lockstep.transaction.StepsAtCommit;
 import dev.lockstep.worker.spi.WorkerEvent.Kind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -21,6 +24,8 @@ public class HandlerSettlementService {
     private StepService steps;
     @Inject
     private StepRules rules;
+    @Inject
+    private StepsAtCommit atCommit;
 
     void requireValid(Step step) {
         rules.requireValid(step);
@@ -33,9 +38,19 @@ public class HandlerSettlementService {
         return steps.apply(StepCall.of(caller, step, null).with(HandlerPart.NOTHING));
     }
 
-    /** Completes the message that the current transaction holds, with the handler's step. */
-    void complete(HandlerCall call, Disposition disposition) {
-        apply(call, disposition, call.output().step(), call.held());
+    /** Completes the messages of the current transaction, with the steps of their calls as one. Only the last has keys or positions. */
+    void complete(List<Handled> all) {
+        HandlerCall last = all.get(all.size() - 1).call();
+        Step step = all.size() == 1 ? last.output().step() : HandlerOutput.together(all.stream().map(one -> one.call().output()).toList());
+        List<NewMessage> traced = all.stream().map(one -> one.call().output())
+            .flatMap(output -> output.pushes().stream().map(push -> NewMessage.of(push, last.caller().producerSub(), output.trace()))).toList();
+        StepCall own = StepCall.of(last.caller(), step, null).withMessages(traced);
+        try {
+            atCommit.applyBefore(List.of(own));
+        } catch (StepRefusedException e) {
+            throw new IllegalStateException("a step that the handler left for the commit was refused: " + e.getMessage(), e);
+        }
+        apply(own, all, all.stream().map(one -> one.call().held()).toList());
     }
 
     /**
@@ -46,17 +61,19 @@ public class HandlerSettlementService {
     Kind settle(HandlerCall call, Disposition disposition) {
         Ack ack = disposition.ack(call.held());
         Step step = disposition.keepsWork() ? call.output().step() : new Step();
-        boolean retried = apply(call, disposition, step.ack(ack), null).retried();
+        boolean retried = apply(StepCall.of(call.caller(), step.ack(ack), call.output().trace()),
+            List.of(new Handled(call, disposition)), List.of()).retried();
         if (ack.status() == Ack.Status.COMPLETED) {
             return Kind.SUCCEEDED;
         }
         return retried ? Kind.RETRIED : Kind.DEAD_LETTERED;
     }
 
-    private StepService.Outcome apply(HandlerCall call, Disposition disposition, Step step, HeldMessage held) {
-        rules.requireNotPaused(step);
-        HandlerPart part = new HandlerPart(held, disposition.action() == Disposition.Action.ARCHIVE ? call.held() : null,
-            disposition.keepsWork() ? call.output().writes() : List.of(), disposition.detail());
-        return steps.applyWithPop(StepCall.of(call.caller(), step, call.output().trace()).with(part));
+    private StepService.Outcome apply(StepCall step, List<Handled> all, List<HeldMessage> held) {
+        rules.requireNotPaused(step.step());
+        return steps.applyWithPop(step.with(new HandlerPart(held,
+            all.stream().filter(one -> one.disposition().action() == Disposition.Action.ARCHIVE).map(one -> one.call().held()).toList(),
+            all.stream().filter(one -> one.disposition().keepsWork()).flatMap(one -> one.call().output().writes().stream()).toList(),
+            all.get(0).disposition().detail())));
     }
 }

@@ -2,21 +2,16 @@ package dev.lockstep.worker;
 
 import dev.lockstep.delivery.HeldMessage;
 import dev.lockstep.delivery.LeaseService;
-import dev.lockstep.delivery.LeaseService.RunningLease;
 import dev.lockstep.delivery.WorkQueue.LeasedBatch;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.worker.Disposition.Action;
+import dev.lockstep.worker.LeaseRenewals.RenewedLease;
 import dev.lockstep.worker.spi.WorkerEvent.Kind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -26,31 +21,6 @@ import java.util.concurrent.locks.LockSupport;
 @ApplicationScoped
 public class RegularMode {
     private static final System.Logger LOG = System.getLogger(RegularMode.class.getName());
-    /** A lease is renewed after this part of its length. */
-    private static final int RENEWALS_PER_LEASE = 3;
-
-    /** A lease of a running handler. It is lost if it ends before it was renewed, or if another consumer has taken it. */
-    private static final class RenewedLease {
-        private final RunningLease lease;
-        private volatile long renewedAt = System.nanoTime();
-        private volatile boolean lost;
-
-        RenewedLease(RunningLease lease) {
-            this.lease = lease;
-        }
-
-        boolean isLost() {
-            return lost || System.nanoTime() - renewedAt >= lengthNanos();
-        }
-
-        boolean isDue(long now) {
-            return !lost && now - renewedAt >= lengthNanos() / RENEWALS_PER_LEASE;
-        }
-
-        private long lengthNanos() {
-            return TimeUnit.SECONDS.toNanos(lease.seconds());
-        }
-    }
 
     @Inject
     private LeaseService leases;
@@ -60,13 +30,12 @@ public class RegularMode {
     private Transactions transactions;
     @Inject
     private UncountedFailures uncounted;
-    private final Map<UUID, RenewedLease> running = new ConcurrentHashMap<>();
-    private final AtomicBoolean renewing = new AtomicBoolean();
+    @Inject
+    private LeaseRenewals renewals;
 
     /** Handles the messages of a lease in order, up to the first that is not completed. That one and the rest are delivered again. */
     void handle(Worker worker, LeasedBatch batch) {
-        RenewedLease lease = new RenewedLease(batch.lease());
-        running.put(batch.token(), lease);
+        RenewedLease lease = renewals.begin(batch);
         Runnable release = () -> release(batch, lease, 0);
         worker.addLease(release);
         try {
@@ -82,7 +51,7 @@ public class RegularMode {
             }
         } finally {
             worker.removeLease(release);
-            running.remove(batch.token());
+            renewals.end(lease);
         }
     }
 
@@ -98,7 +67,7 @@ public class RegularMode {
             return false;
         }
         if (disposition.action() == Action.ABANDON) {
-            release(batch, lease, TransactionalModeService.PAUSE.toMillis());
+            release(batch, lease, HandlerTransactions.PAUSE.toMillis());
             call.reportAbandoned(disposition, disposition.reason());
             return false;
         }
@@ -106,7 +75,7 @@ public class RegularMode {
             Kind outcome = settle(worker, lease, call, disposition);
             uncounted.forget(call);
             call.report(disposition, outcome);
-            return outcome == Kind.SUCCEEDED;
+            return outcome == Kind.SUCCEEDED || batch.isShared();
         } catch (RuntimeException e) {
             boolean isLost = e instanceof StepRefusedException refused && refused.reason() == StepRefusedException.Reason.REJECTED_ACK;
             if (disposition.keepsWork() && !isLost) {
@@ -131,52 +100,17 @@ public class RegularMode {
                     throw e;
                 }
             }
-            LockSupport.parkNanos(TransactionalModeService.PAUSE.toNanos());
+            LockSupport.parkNanos(HandlerTransactions.PAUSE.toNanos());
         }
     }
 
     /** Releases what is not settled yet. From now on the handler's result has no effect. */
     private void release(LeasedBatch batch, RenewedLease lease, long delayMillis) {
-        lease.lost = true;
-        running.remove(batch.token());
+        renewals.end(lease);
         try {
             leases.release(batch, delayMillis);
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "a lease was not released; it will end by itself", e);
-        }
-    }
-
-    /** Whether a lease must be renewed and no renewal is running. */
-    boolean isRenewalDue() {
-        long now = System.nanoTime();
-        return !renewing.get() && running.values().stream().anyMatch(lease -> lease.isDue(now));
-    }
-
-    /** Renews all leases that are due, by one statement. */
-    void renewLeases() {
-        if (!renewing.compareAndSet(false, true)) {
-            return;
-        }
-        try {
-            long now = System.nanoTime();
-            List<RenewedLease> due = running.values().stream().filter(lease -> lease.isDue(now)).toList();
-            if (!due.isEmpty()) {
-                Map<UUID, Boolean> live = leases.renew(due.stream().map(lease -> lease.lease).toList());
-                due.forEach(lease -> renewed(lease, live.get(lease.lease.token()), now));
-            }
-        } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.WARNING, "the leases of running handlers were not renewed and will be tried again: {0}", e.toString());
-        } finally {
-            renewing.set(false);
-        }
-    }
-
-    /** @param live null if the cursor was locked, so that the renewal has to be repeated */
-    private static void renewed(RenewedLease lease, Boolean live, long at) {
-        if (Boolean.TRUE.equals(live)) {
-            lease.renewedAt = at;
-        } else if (Boolean.FALSE.equals(live)) {
-            lease.lost = true;
         }
     }
 }

@@ -31,6 +31,7 @@ final class Worker {
     private final DeployedHandler handler;
     private final WorkQueue queue;
     private final Services services;
+    private final Stock stock;
     private final List<Slot> slots = new CopyOnWriteArrayList<>();
     private final HandlerActivity activity = new HandlerActivity();
     private final Set<Runnable> leases = ConcurrentHashMap.newKeySet();
@@ -42,6 +43,7 @@ final class Worker {
         this.handler = handler;
         this.queue = queue;
         this.services = services;
+        this.stock = services.transactional().newStock();
         setConcurrency(plan);
     }
 
@@ -71,6 +73,10 @@ final class Worker {
         return queue;
     }
 
+    Stock stock() {
+        return stock;
+    }
+
     boolean isStarted() {
         return started;
     }
@@ -97,6 +103,10 @@ final class Worker {
 
     /** Starts the slots that neither run nor wait, after a failure or a suspension. */
     void resume() {
+        List<HeldMessage> stale = stock.removeStale(false);
+        if (!stale.isEmpty()) {
+            services.threads().execute(() -> services.transactional().release(stale));
+        }
         if (isWorking() && !queue.isClosed()) {
             slots.stream().filter(Slot::isWanted).forEach(Slot::start);
         }
@@ -121,6 +131,7 @@ final class Worker {
     void abandonHandlers() {
         abandoned = true;
         leases.forEach(Runnable::run);
+        stock.abandon();
         slots.forEach(Slot::interrupt);
     }
 
@@ -146,22 +157,31 @@ final class Worker {
     /** Handles one message, or one lease. Returns false if there is none. */
     private boolean handleNext() {
         if (plan.isTransactional()) {
-            Optional<Long> partition = queue.next();
+            Optional<Long> partition = stock.isLow() ? queue.next() : Optional.empty();
             partition.ifPresent(this::handleInTransaction);
-            return partition.isPresent();
+            return isWorking() && services.transactional().handleStock(this) || partition.isPresent();
         }
         Optional<LeasedBatch> batch = queue.lease();
+        wake(batch.filter(LeasedBatch::sharesMore).isPresent() ? 2 : 0);
         batch.ifPresent(leased -> services.regular().handle(this, leased));
         return batch.isPresent();
     }
 
+    /** Starts waiting slots. An event wakes one for each partition, but a shared cursor has work for many. */
+    private void wake(int most) {
+        if (most > 0) {
+            slots.stream().filter(slot -> slot.state.get() == State.WAITING).limit(most).forEach(Slot::wake);
+        }
+    }
+
     private void handleInTransaction(long partitionId) {
-        Optional<Duration> lookAgain = Optional.of(TransactionalModeService.PAUSE);
+        Optional<Duration> lookAgain = Optional.of(HandlerTransactions.PAUSE);
         try {
             lookAgain = services.transactional().handleNext(this, partitionId);
         } finally {
             queue.release(partitionId, lookAgain.orElse(null));
         }
+        wake(stock.size() - (lookAgain.filter(Duration::isZero).isPresent() ? 0 : 1));
     }
 
     private enum State { IDLE, WAITING, RUNNING }
@@ -204,6 +224,11 @@ final class Worker {
             }
         }
 
+        void wake() {
+            cancelWait();
+            start();
+        }
+
         void interrupt() {
             Thread running = thread;
             if (state.get() == State.RUNNING && running != null) {
@@ -223,6 +248,7 @@ final class Worker {
             } finally {
                 thread = null;
                 if (!wait) {
+                    services.transactional().release(stock.removeStale(!isWorking() || queue.isClosed()));
                     state.set(State.IDLE);
                 }
             }
@@ -239,6 +265,8 @@ final class Worker {
             wait.begin();
             if (!started || !isWanted()) {
                 cancelWait();
+            } else if (stock.size() > 0) {
+                wake();
             }
         }
     }

@@ -23,7 +23,7 @@ public class WorkerThreads implements PeriodicJob {
     private static final int RUNS_PER_RESUME = 5;
 
     @Inject
-    private RegularMode regular;
+    private LeaseRenewals renewals;
     @Inject
     private OwnThreads factory;
     private final AtomicInteger number = new AtomicInteger();
@@ -87,8 +87,8 @@ public class WorkerThreads implements PeriodicJob {
         if (resumeSlots == null) {
             return;
         }
-        if (regular.isRenewalDue()) {
-            execute(regular::renewLeases);
+        if (renewals.isRenewalDue()) {
+            execute(renewals::renewLeases);
         }
         if (runs++ % RUNS_PER_RESUME == 0) {
             suspended = ServerSuspension.isSuspended();

@@ -48,7 +48,7 @@ class QueueOptionsTest {
             "windowBuffer":0,"retentionEnabled":false,"retentionSeconds":0,"completedRetentionSeconds":0,"maxWaitTimeSeconds":0,\
             "encryptionEnabled":false,"priority":0,"retryDelay":1000,"ttl":3600,"maxSize":0,"minPopWaitTime":0,"retentionSinkHold":"",\
             "retentionSinkHoldMaxSeconds":604800,"maxDeliveries":0,"maxLeased":0,"rateLimit":0,\
-            "rateInterval":1,"limitKey":"queue","sharedLimits":false,"maxQueueSize":0}""", Json.write(new QueueOptions()));
+            "rateInterval":1,"limitKey":"queue","sharedLimits":false,"ordered":true,"retryBackoff":null,"maxQueueSize":0}""", Json.write(new QueueOptions()));
     }
 
     /** The document lists each option as {@code name: {type: …, default: …}}. */
@@ -56,7 +56,7 @@ class QueueOptionsTest {
     void areDocumentedWithTheirDefaults() throws IOException {
         String document = Files.readString(Path.of("src/main/resources/META-INF/openapi.yaml"));
         String list = document.substring(document.indexOf("\n    QueueOptions:"));
-        Matcher lines = Pattern.compile("(?m)^        (\\w+): \\{type: \\w+, default: ('[^']*'|[^,}]+)").matcher(list);
+        Matcher lines = Pattern.compile("(?m)^        (\\w+): \\{type: (?:\\w+|\\[.*?]), default: ('[^']*'|[^,}]+)").matcher(list);
         List<String> documented = new ArrayList<>();
         JsonNode defaults = Json.read(Json.write(QueueOptions.configured()));
         while (documented.size() < defaults.size() - 1 && lines.find()) {

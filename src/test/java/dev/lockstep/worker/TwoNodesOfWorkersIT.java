@@ -27,6 +27,8 @@ class TwoNodesOfWorkersIT {
     private static final int PARTITIONS = 40;
     private static final long SEED = Long.getLong("worker.seed", 7);
     private static final String QUEUE = "quiet-flow";
+    /** A work queue, whose handler has several messages in a transaction. */
+    private static final String WORK = "quiet-sharing";
     private static final List<List<List<String>>> SCRIPTS = List.of(
         List.of(List.of("insert", "completed")), List.of(List.of("insert", "completed")), List.of(List.of("insert", "archived")),
         List.of(List.of("insert", "throw:x"), List.of("insert", "completed")),
@@ -43,6 +45,7 @@ class TwoNodesOfWorkersIT {
             ScriptedMessages.of(new Broker(here.http()), database, QUEUE);
             Broker broker = new Broker(here.http());
             broker.http().post("/api/v1/configure", Map.of("queue", QUEUE, "options", Map.of("retryLimit", 1000, "maxDeliveries", 3, "leaseTime", 5)));
+            broker.http().post("/api/v1/configure", Map.of("queue", WORK, "options", Map.of("retryLimit", 1000, "ordered", false)));
             long start = System.nanoTime();
             push(broker);
             interfere(database, there);
@@ -50,6 +53,10 @@ class TwoNodesOfWorkersIT {
             System.out.printf("workers: %d messages through two nodes, with kills, in %d ms; %d archived%n", MESSAGES,
                 (System.nanoTime() - start) / 1_000_000, archived(database));
             assertWhole(database);
+            Awaitility.await().atMost(Duration.ofMinutes(5)).until(() -> broker.http()
+                .get("/api/v1/resources/queues/" + WORK + "/depth?group=" + ScriptedMessages.GROUP).json().path("pending").asInt(-1) == 0);
+            assertEquals((MESSAGES + 3) / 4 + " 0",
+                database.text("select count(*) || ' ' || count(*) - count(distinct place) from handled where place like ?", WORK + "/%"));
         }
     }
 
@@ -58,7 +65,10 @@ class TwoNodesOfWorkersIT {
         List<Map<String, Object>> items = new ArrayList<>();
         for (int i = 0; i < MESSAGES; i++) {
             items.add(Broker.item(QUEUE, "p" + i % PARTITIONS, "m" + i, Map.of("attempts", SCRIPTS.get(random.nextInt(SCRIPTS.size())))));
-            if (items.size() == 200 || i == MESSAGES - 1) {
+            if (i % 4 == 0) {
+                items.add(Broker.item(WORK, null, "m" + i, Map.of("attempts", SCRIPTS.get(random.nextInt(SCRIPTS.size())))));
+            }
+            if (items.size() >= 200 || i == MESSAGES - 1) {
                 assertEquals(201, broker.push(items).status());
                 items.clear();
             }

@@ -30,19 +30,26 @@ public @interface QueueHandler {
 
     Mode mode() default Mode.TRANSACTIONAL;
 
-    /** How many messages this handler processes at once on each node, 1 to 1000. Each is of another partition. */
+    /** How many messages this handler processes at once on each node, 1 to 1000: of a work queue, or each of another partition. */
     int concurrency() default 1;
 
     /**
+     * How many messages may share a transaction in transactional mode, 1 to 1000. The handler is called for each. A transaction takes only
+     * messages that wait already, of a work queue or of one partition, and no further one after 100 ms. If one of them fails, all are undone
+     * and handled again one by one, and that costs none of them an attempt.
+     */
+    int messagesPerTransaction() default 1;
+
+    /**
      * How many messages this handler may hold at once on each node: those that it processes, and in regular mode those that are leased
-     * with them and come next. 0 stands for the concurrency; otherwise from the concurrency to 100,000. Transactional mode always claims
-     * one message per transaction.
+     * with them and come next. 0 stands for the concurrency; otherwise from the concurrency to 100,000. Transactional mode has
+     * {@link #messagesPerTransaction} instead.
      */
     int maxInFlight() default 0;
 
     /**
-     * The seconds of the lease in regular mode, which is renewed while the handler runs: 0 for the queue's leaseTime, otherwise 1 to
-     * 86,400.
+     * The seconds of the lease in regular mode and on a work queue, which is renewed while the handler runs: 0 for the queue's
+     * leaseTime, otherwise 1 to 86,400.
      */
     long leaseSeconds() default 0;
 

@@ -1,0 +1,197 @@
+package dev.lockstep.delivery;
+
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what a shared cursor hands out. The cursor moves over the messages of the usual priority. Those with another one become open
+ * messages as soon as they are seen, ahead of the cursor, and wait there like retries. A higher priority comes first, then what is open.
+ */
+@NullMarked
+final class HandOutDecision {
+    static final int USUAL_PRIORITY = 4;
+
+    /** Where a message was found. */
+    enum Source {
+        /** Among the open messages that are due. */
+        OPEN,
+        /** Beyond what was scanned, with a priority of its own. */
+        RANKED,
+        /** Next behind the cursor. */
+        NEXT
+    }
+
+    /**
+     * A message that may be handed out.
+     *
+     * @param isWanted false if it is not for the group, or retention has removed it
+     * @param expiries null as long as no lease of it has expired; otherwise how many did that had no other message
+     * @param limitValue what it counts for if limits go by a field
+     */
+    record Item(Source source, long offset, int priority, Instant dueAt, boolean isWanted, boolean isExpired, boolean isEncrypted,
+                long bytes, String limitValue, int attempts, @Nullable Integer expiries) {
+    }
+
+    /**
+     * The locked cursor, and what was read behind it.
+     *
+     * @param scanned up to where the items have all messages with a priority of their own
+     * @param ahead how many messages behind the cursor had become open before
+     * @param hasAllNext whether they also have all others up to there
+     * @param maxDeliveries 0 for any number
+     */
+    record State(Instant now, long committed, long scanned, long ahead, boolean hasAllNext, long maxDeliveries, List<Item> items) {
+    }
+
+    /** A message that becomes a dead letter, or is dropped if the queue keeps none. */
+    record GivenUp(Item item, String why) {
+    }
+
+    private final State state;
+    private final Deque<Item> next = new ArrayDeque<>();
+    private final PriorityQueue<Item> waiting = new PriorityQueue<>(
+        Comparator.comparingInt(Item::priority).reversed().thenComparing(Item::dueAt).thenComparingLong(Item::offset));
+    private final Set<Item> ranked = new LinkedHashSet<>();
+    private final List<Item> dropped = new ArrayList<>();
+    private final List<GivenUp> givenUp = new ArrayList<>();
+    private long committed;
+    private long ahead;
+    private long passed;
+
+    HandOutDecision(State state) {
+        this.state = state;
+        this.committed = state.committed();
+        this.ahead = state.ahead();
+        state.items().stream().sorted(Comparator.comparingLong(Item::offset)).forEach(this::add);
+    }
+
+    private void add(Item item) {
+        if (item.source() == Source.NEXT) {
+            if (item.offset() <= state.scanned()) {
+                next.add(item);
+            }
+            return;
+        }
+        if (item.source() == Source.RANKED) {
+            ahead++;
+            passed++;
+        }
+        if (!drops(item)) {
+            if (item.source() == Source.RANKED) {
+                ranked.add(item);
+            }
+            if (!item.dueAt().isAfter(state.now())) {
+                waiting.add(item);
+            }
+        }
+    }
+
+    /** Whether the message is settled without a delivery. */
+    private boolean drops(Item item) {
+        Integer expiries = item.expiries();
+        if (item.isWanted() && item.isExpired()) {
+            givenUp.add(new GivenUp(item, FailureRepository.EXPIRED));
+        } else if (item.isWanted() && state.maxDeliveries() > 0 && expiries != null && expiries >= state.maxDeliveries()) {
+            givenUp.add(new GivenUp(item, FailureRepository.NO_ACK.formatted(expiries)));
+        } else if (item.isWanted()) {
+            return false;
+        }
+        return dropped.add(item);
+    }
+
+    /** The message whose turn it is. */
+    Optional<Item> first() {
+        while (!next.isEmpty() && drops(next.getFirst())) {
+            moveOver(next.removeFirst());
+        }
+        if (next.isEmpty() && state.hasAllNext()) {
+            committed = Math.max(committed, state.scanned());
+            ahead = 0;
+        }
+        Optional<Item> usual = Optional.ofNullable(next.peekFirst()).filter(item -> !item.dueAt().isAfter(state.now()));
+        boolean usualMayWait = usual.isPresent() || (next.isEmpty() && !state.hasAllNext());
+        return Optional.ofNullable(waiting.peek()).filter(item -> item.priority() >= USUAL_PRIORITY || !usualMayWait).or(() -> usual);
+    }
+
+    /** All messages between two of the usual priority have one of their own. */
+    private void moveOver(Item item) {
+        ahead -= item.offset() - committed - 1;
+        committed = item.offset();
+        passed++;
+    }
+
+    /**
+     * Takes messages for one lease. One with which a consumer may have crashed gets a lease of its own, if the queue counts that.
+     *
+     * @param bytes the most of all messages together; a single one may have more
+     * @param allowed which messages a limit was asked for
+     */
+    List<Item> take(long messages, long bytes, Predicate<Item> allowed) {
+        List<Item> taken = new ArrayList<>();
+        long left = bytes;
+        for (Optional<Item> first = first(); first.filter(allowed).isPresent() && taken.size() < messages; first = first()) {
+            Item item = first.orElseThrow();
+            left -= item.bytes() + ClaimDecision.BYTES_PER_MESSAGE;
+            if (!taken.isEmpty() && (left < 0 || isSuspect(item) || isSuspect(taken.get(0)))) {
+                break;
+            }
+            if (item.source() == Source.NEXT) {
+                moveOver(next.removeFirst());
+            } else {
+                ranked.remove(waiting.remove());
+            }
+            taken.add(item);
+        }
+        return taken;
+    }
+
+    private boolean isSuspect(Item item) {
+        return state.maxDeliveries() > 0 && item.expiries() != null;
+    }
+
+    /** When the next message behind the cursor may be delivered, if it was read. */
+    Optional<Instant> nextRipeAt() {
+        return Optional.ofNullable(next.peekFirst()).map(Item::dueAt);
+    }
+
+    State state() {
+        return state;
+    }
+
+    long committed() {
+        return committed;
+    }
+
+    long ahead() {
+        return ahead;
+    }
+
+    /** How many messages have left the log for the group. */
+    long passed() {
+        return passed;
+    }
+
+    /** Messages that become open without a lease. */
+    Set<Item> ranked() {
+        return ranked;
+    }
+
+    List<Item> dropped() {
+        return dropped;
+    }
+
+    List<GivenUp> givenUp() {
+        return givenUp;
+    }
+}

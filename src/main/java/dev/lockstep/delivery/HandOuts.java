@@ -1,0 +1,124 @@
+package dev.lockstep.delivery;
+
+import dev.lockstep.delivery.ClaimDecision.Candidate;
+import dev.lockstep.delivery.ClaimDecision.Claim;
+import dev.lockstep.delivery.Claims.MessageRow;
+import dev.lockstep.delivery.HandOutDecision.Item;
+import dev.lockstep.delivery.HandOutRepository.Share;
+import dev.lockstep.delivery.SharedCursorRepository.Locked;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.Rows;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Serves pops from a shared cursor, in their transaction. All pops of a batch take their turn under one lock. */
+@NullMarked
+@ApplicationScoped
+public class HandOuts {
+    @Inject
+    private SharedCursorRepository cursors;
+    @Inject
+    private HandOutRepository messages;
+    @Inject
+    private LimitRepository limits;
+    @Inject
+    private AckNotifier notifier;
+
+    /**
+     * Returns a delivery for each pop, and tells it when to look again.
+     *
+     * @param pops of one kind, which have chosen the same partition
+     * @param together whether they wait for locks no longer than a moment
+     */
+    List<Delivery> serve(List<ClaimDecision> pops, boolean together) {
+        Candidate partition = pops.get(0).shared();
+        CursorKey cursor = new CursorKey(partition.partitionId(), pops.get(0).request().group());
+        long wanted = pops.stream().mapToLong(pop -> Math.min(pop.request().batch(), pop.bytes() / ClaimDecision.BYTES_PER_MESSAGE)).sum();
+        Optional<Locked> locked = cursors.lock(partition, cursor, wanted, together);
+        if (locked.isPresent() && locked.get().state().items().stream().anyMatch(item -> item.isExpired() || !item.isWanted())) {
+            // messages that nobody gets seldom come alone
+            locked = cursors.lock(partition, cursor, wanted + ClaimDecision.LOOK_AHEAD, together);
+        }
+        if (locked.isPresent() && !locked.get().isDrained()) {
+            return serve(pops, cursor, locked.get(), together);
+        }
+        if (locked.isPresent()) {
+            Pipeline pipeline = new Pipeline();
+            OpenMessageRepository.unshare(pipeline, cursor);
+            messages.run(pipeline);
+        }
+        pops.forEach(pop -> pop.lookAgain(Duration.ZERO));
+        return pops.stream().map(Delivery::nothing).toList();
+    }
+
+    private List<Delivery> serve(List<ClaimDecision> pops, CursorKey cursor, Locked locked, boolean together) {
+        Candidate partition = pops.get(0).shared();
+        HandOutDecision decision = new HandOutDecision(locked.state());
+        Optional<Allowance> allowance = decision.first().filter(first -> partition.limits() != null)
+            .map(first -> limits.lock(limitKey(partition, cursor, first), partition.limits(), together));
+        List<Share> shares = pops.stream().map(pop -> take(pop, cursor, decision, allowance)).toList();
+        if (locked.deadLetters()) {
+            messages.giveUp(partition, cursor, decision.givenUp());
+            notifier.countDeadLettersAfterCommit(decision.givenUp().size());
+        }
+        Pipeline pipeline = new Pipeline();
+        Rows<Optional<Instant>> nextDue = messages.write(pipeline, cursor, locked, decision, shares);
+        Rows<MessageRow> rows = messages.read(pipeline, partition, shares.stream().flatMap(share -> share.items().stream()).toList());
+        LimitRepository.write(pipeline, allowance.stream().toList());
+        messages.run(pipeline);
+
+        allowance.filter(limit -> limit.left(pops.get(0).request().autoAck()) == 0 && (limit.key().field() == null || rows.count() == 0))
+            .map(limit -> limit.opensIn().plusMillis(1)).or(() -> lookAgain(locked, decision, nextDue.list().get(0), rows.count() > 0))
+            .ifPresent(delay -> pops.forEach(pop -> pop.lookAgain(delay)));
+        Map<Long, MessageRow> byOffset = rows.list().stream().collect(Collectors.toMap(MessageRow::offset, row -> row));
+        return IntStream.range(0, pops.size()).mapToObj(i -> delivery(pops.get(i), shares.get(i), byOffset)).toList();
+    }
+
+    private static Limits.Key limitKey(Candidate partition, CursorKey cursor, Item item) {
+        return partition.limits().key(partition.queueId(), partition.partition(), item.limitValue(), cursor.group());
+    }
+
+    private static Share take(ClaimDecision pop, CursorKey cursor, HandOutDecision decision, Optional<Allowance> allowance) {
+        boolean settles = pop.request().autoAck();
+        long most = Math.min(pop.request().batch(), allowance.map(limit -> limit.left(settles)).orElse(Long.MAX_VALUE));
+        List<Item> items = decision.take(most, pop.bytes(),
+            item -> allowance.map(limit -> limit.key().equals(limitKey(pop.shared(), cursor, item))).orElse(true));
+        allowance.ifPresent(limit -> limit.take(cursor, items.size(), settles));
+        return new Share(items, settles ? null : LeaseId.ofOpenMessages(cursor.partitionId()), pop.leaseSeconds(pop.shared()));
+    }
+
+    private static Optional<Duration> lookAgain(Locked locked, HandOutDecision decision, Optional<Instant> nextDue, boolean delivered) {
+        Instant now = locked.state().now();
+        Optional<Instant> behindCursor = decision.nextRipeAt().or(() -> Optional.of(now).filter(at -> decision.committed() < locked.end()));
+        boolean wentOn = delivered || decision.passed() > 0 || !decision.dropped().isEmpty();
+        // what is due and was not to be had is being settled by its consumer
+        Duration least = wentOn ? Duration.ZERO : ClaimDecision.BUSY;
+        return Stream.concat(behindCursor.stream(), nextDue.stream()).min(Comparator.naturalOrder())
+            .map(at -> at.isAfter(now) ? Duration.between(now, at) : least);
+    }
+
+    private static Delivery delivery(ClaimDecision pop, Share share, Map<Long, MessageRow> rows) {
+        Candidate partition = pop.shared();
+        LeaseId lease = share.lease();
+        String leaseId = lease == null ? "" : lease.text();
+        List<PoppedMessage> popped = share.items().stream().flatMap(item -> Stream.ofNullable(rows.get(item.offset()))
+            .map(row -> row.popped(partition.queue(), partition.partition(), item.attempts() + 1, leaseId, pop.request().group())))
+            .toList();
+        if (popped.isEmpty()) {
+            return Delivery.nothing(pop);
+        }
+        long first = popped.get(0).offset();
+        Claim claim = new Claim(partition, first, first, first, popped.get(0).deliveryAttempt(), share.leaseSeconds());
+        return new Delivery(popped, List.of(claim), pop, lease == null ? null : lease.token(), leaseId);
+    }
+}

@@ -1,0 +1,181 @@
+package dev.lockstep.delivery;
+
+import dev.lockstep.delivery.ClaimDecision.Candidate;
+import dev.lockstep.delivery.HandOutDecision.Item;
+import dev.lockstep.delivery.HandOutDecision.Source;
+import dev.lockstep.group.SharedCursors;
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Locks a shared cursor and reads what it may hand out. The cost grows neither with the backlog nor with what waits for a retry. */
+@NullMarked
+@ApplicationScoped
+public class SharedCursorRepository extends PipelineRepository {
+    /** How far one claim looks ahead for messages with a priority of their own, and how many of them it opens. */
+    private static final int MAX_SCANNED = 200_000;
+    private static final int MAX_RANKED = 5000;
+
+    private static final String WANTED = "(select ?::bigint as partition_id, ?::text as consumer_group) a";
+    private static final String PARTITION = Newest.of("lockstep.partition", "id", "a.partition_id");
+
+    /** What the cursor has leased or is about to retry becomes open messages, so that its consumer can still ack them. */
+    private static final String OPEN_LEASE = """
+        insert into lockstep.open_message (partition_id, consumer_group, message_offset, priority, lease_id, due_at, attempts, failures,
+            alone)
+        select a.partition_id, a.consumer_group, n, %d, c.lease_id, coalesce(c.lease_until, c.not_before, statement_timestamp()),
+            c.attempt_count, case when n = c.committed + 1 then c.retries_used else 0 end, c.lease_start is not distinct from c.lease_end
+        from %s
+        cross join lateral %s c
+        cross join generate_series(greatest(c.committed + 1, c.lease_start),
+            coalesce(c.lease_end, case when c.retries_used > 0 or c.not_before is not null then c.committed + 1 end)) n
+        where c.scanned is null and n < (select p.next_offset from %s p)"""
+        .formatted(HandOutDecision.USUAL_PRIORITY, WANTED, CursorRepository.NEWEST, PARTITION);
+
+    private static final String SHARE = """
+        update lockstep.cursor c
+        set committed = greatest(c.committed, o.last), scanned = greatest(c.committed, o.last), ahead = 0, next_due = o.due_at,
+            total_consumed = c.total_consumed + o.messages, attempt_offset = -1, attempt_count = 0, retries_used = 0, not_before = null,
+            lease_id = null, lease_start = null, lease_end = null, lease_until = null
+        from %s
+        cross join lateral %s newest
+        cross join lateral (
+            select max(message_offset) as last, min(due_at) as due_at, count(*) as messages from lockstep.open_message
+            where newest.scanned is null and partition_id = a.partition_id and consumer_group = a.consumer_group) o
+        where c.ctid = newest.place and c.scanned is null""".formatted(WANTED, CursorRepository.NEWEST);
+
+    /** Retention must not remove a message between its reading and its lease. */
+    private static final String KEEP = "select lockstep.keep_partition(?)";
+
+    private static final String MESSAGE = """
+        m.message_id is not null and coalesce(m.only_group, s.consumer_group) = s.consumer_group as is_wanted,
+        m.expires_at <= s.now as is_expired, m.encrypted, octet_length(m.payload) + octet_length(m.transaction_id) as bytes, m.limit_key""";
+
+    private static final String FROM_LOG = """
+        select '%s', m.message_offset, coalesce(m.priority, %d), case when s.delay > '0' or m.created_at < s.now
+                then m.created_at + s.delay else s.now end, 0, null::int, %s
+        from lockstep.message m where m.partition_id = s.partition_id and m.message_offset <= s.scan_end""";
+
+    /**
+     * The cursor in each row, with an item if there are any. Only those who lock the cursor change open messages without a lease, so only
+     * expired leases are locked. A queue that is ordered again hands out nothing new, but for what lies before open messages.
+     */
+    private static final String READ = """
+        select s.*, i.*
+        from (select a.partition_id, a.consumer_group, ?::bigint as most, statement_timestamp() as now, c.next_due, p.next_offset,
+                  q.ordered, q.max_deliveries, q.dead_letter_queue, make_interval(secs => least(q.delayed_processing, 3155760000)) as delay,
+                  greatest(c.committed, p.log_start - 1) as committed, greatest(c.scanned, c.committed, p.log_start - 1) as scanned,
+                  case when not q.ordered then least(p.next_offset - 1, greatest(c.scanned, c.committed, p.log_start - 1) + %1$d)
+                       when c.ahead > 0 then c.scanned else c.committed end as scan_end,
+                  case when c.ahead > 0 and (c.committed + 1 < p.log_start or c.committed >= c.scanned)
+                       then (select count(m.priority) from lockstep.message m
+                             where m.partition_id = p.id and m.message_offset > c.committed and m.message_offset <= c.scanned)
+                       else c.ahead end as ahead,
+                  q.ordered and not exists (select from lockstep.open_message o
+                      where o.partition_id = p.id and o.consumer_group = a.consumer_group offset 0) as is_drained
+              from %3$s
+              cross join lateral %4$s c
+              cross join lateral %5$s p
+              cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
+              where c.scanned is not null offset 0) s
+        left join lateral (
+            select 'OPEN' as source, o.message_offset, o.priority, o.due_at, o.attempts,
+                case when o.lease_id is null then o.expiries else coalesce(o.expiries, 0) + o.alone::int end as expiries, %6$s
+            from (select o.* from generate_series(0, 9) lane
+                  cross join lateral (select * from lockstep.open_message o where %7$s and o.due_at between s.next_due and s.now
+                                      order by o.due_at, o.message_offset + 0 limit s.most) o
+                  union all
+                  select * from (select * from lockstep.open_message o where %8$s and o.due_at between s.next_due and s.now
+                                 order by o.due_at, o.message_offset + 0 limit s.most for update skip locked) expired) o
+            left join lateral (
+                select * from lockstep.message where partition_id = o.partition_id and message_offset = o.message_offset offset 0) m on true
+            where s.next_due <= s.now
+            union all
+            (%9$s and m.message_offset > s.scanned and m.priority is not null order by m.message_offset limit %2$d)
+            union all
+            (%10$s and m.message_offset > s.committed and m.priority is null order by m.message_offset limit s.most)) i on true"""
+        .formatted(MAX_SCANNED, MAX_RANKED, WANTED, CursorRepository.NEWEST, PARTITION, MESSAGE, SharedCursors.inLane("s", "lane"),
+            SharedCursors.inLane("s", SharedCursors.LEASED), FROM_LOG.formatted(Source.RANKED, HandOutDecision.USUAL_PRIORITY, MESSAGE),
+            FROM_LOG.formatted(Source.NEXT, HandOutDecision.USUAL_PRIORITY, MESSAGE));
+
+    /**
+     * A locked cursor.
+     *
+     * @param hasDue whether open messages may have been due
+     * @param end the last offset that it may hand out
+     * @param isDrained whether its queue is ordered again, and it has nothing left that needs sharing
+     */
+    record Locked(HandOutDecision.State state, boolean hasDue, long end, boolean deadLetters, boolean isDrained) {
+    }
+
+    /**
+     * Locks the group's cursor, after it has created or shared it if need be. Empty if a seek or a deletion came first.
+     *
+     * @param most how many messages to read of each priority
+     * @param together whether to wait for locks no longer than a moment
+     */
+    Optional<Locked> lock(Candidate partition, CursorKey cursor, long most, boolean together) {
+        Pipeline pipeline = new Pipeline();
+        if (together && (!partition.locked() || partition.sharing().mayBeRemoved())) {
+            pipeline.waitAMoment();
+        }
+        if (!partition.hasCursor()) {
+            HeldRepository.createCursors(pipeline, cursor.group(), List.of(partition));
+        }
+        if (!partition.locked()) {
+            CursorRepository.lock(pipeline, List.of(cursor));
+        }
+        if (!partition.sharing().hasBegun()) {
+            pipeline.update(OPEN_LEASE, cursor.partitionId(), cursor.group());
+            pipeline.update(SHARE, cursor.partitionId(), cursor.group());
+        }
+        if (partition.sharing().mayBeRemoved()) {
+            pipeline.query(KEEP, row -> true, cursor.partitionId());
+        }
+        List<Item> items = new ArrayList<>();
+        List<Locked> locked = new ArrayList<>();
+        pipeline.query(READ, row -> {
+            if (row.getString("source") != null) {
+                items.add(item(row));
+            }
+            return row.isLast() && locked.add(locked(row, items, most));
+        }, most, cursor.partitionId(), cursor.group());
+        run(pipeline);
+        return locked.stream().findFirst();
+    }
+
+    private static Item item(ResultSet row) throws SQLException {
+        return new Item(Source.valueOf(row.getString("source")), row.getLong("message_offset"), row.getInt("priority"),
+            Columns.instant(row, "due_at"), row.getBoolean("is_wanted"), row.getBoolean("is_expired"), row.getBoolean("encrypted"),
+            row.getLong("bytes"), Objects.toString(Columns.uuid(row, "limit_key"), ""), row.getInt("attempts"),
+            row.getObject("expiries", Integer.class));
+    }
+
+    private static Locked locked(ResultSet row, List<Item> items, long most) throws SQLException {
+        LongSummaryStatistics ranked = offsets(items, Source.RANKED);
+        LongSummaryStatistics next = offsets(items, Source.NEXT);
+        long committed = row.getLong("committed");
+        long scanned = ranked.getCount() == MAX_RANKED ? ranked.getMax() : Math.max(committed, row.getLong("scan_end"));
+        Instant now = Columns.instant(row, "now");
+        Instant due = Columns.instant(row, "next_due");
+        HandOutDecision.State state = new HandOutDecision.State(now, committed, scanned, row.getLong("ahead"),
+            next.getCount() < most || next.getMax() >= scanned, row.getLong("max_deliveries"), items);
+        return new Locked(state, due != null && !due.isAfter(now), row.getBoolean("ordered") ? scanned : row.getLong("next_offset") - 1,
+            row.getBoolean("dead_letter_queue"), row.getBoolean("is_drained") && state.ahead() == 0);
+    }
+
+    private static LongSummaryStatistics offsets(List<Item> items, Source source) {
+        return items.stream().filter(item -> item.source() == source).mapToLong(Item::offset).summaryStatistics();
+    }
+}

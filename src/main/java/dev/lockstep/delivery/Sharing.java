@@ -1,0 +1,18 @@
+package dev.lockstep.delivery;
+
+import java.time.Instant;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a pop knows of a partition whose messages are handed out one by one, before it has locked the cursor.
+ *
+ * @param hasBegun whether the cursor is shared already
+ * @param nextDue no open message is due earlier; null if there is none
+ * @param mayBeRemoved whether retention removes messages that are not settled
+ * @param countsDeliveries whether the queue has {@code maxDeliveries}
+ * @param askedAt the time before the database was asked, by {@link ReadinessIndex#now}
+ */
+@NullMarked
+record Sharing(boolean hasBegun, @Nullable Instant nextDue, boolean mayBeRemoved, boolean countsDeliveries, long askedAt) {
+}

@@ -1,0 +1,33 @@
+package dev.lockstep.group;
+
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * SQL for readers of shared cursors: those of the partition {@code Default} of a work queue. Such a cursor says what was handed out, and
+ * the rows of {@code open_message} say what of that is not settled.
+ */
+@NullMarked
+public final class SharedCursors {
+    /** The lane of open messages that have a lease. The others are in the lane of their priority. */
+    public static final int LEASED = 10;
+
+    private SharedCursors() {
+    }
+
+    /** The condition on open messages {@code o} that finds a lane of a cursor in the index, in the order of {@code due_at}. */
+    public static String inLane(String cursor, Object lane) {
+        return """
+            o.partition_id + 0 = %1$s.partition_id and o.consumer_group || '' = %1$s.consumer_group collate "C"
+                and case when o.lease_id is null then o.priority else 10 end = %2$s""".formatted(cursor, lane);
+    }
+
+    /** Whether the group of a cursor, shared or not, has settled a message. */
+    public static String hasSettled(String cursor, String message) {
+        return """
+            (case when %1$s.scanned is null then %2$s.message_offset <= %1$s.committed
+                  else %2$s.message_offset <= case when %2$s.priority is null then %1$s.committed else %1$s.scanned end
+                      and not exists (select from lockstep.open_message o where o.partition_id = %1$s.partition_id
+                          and o.consumer_group = %1$s.consumer_group and o.message_offset = %2$s.message_offset offset 0) end)"""
+            .formatted(cursor, message);
+    }
+}

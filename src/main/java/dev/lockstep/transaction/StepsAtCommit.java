@@ -1,0 +1,102 @@
+package dev.lockstep.transaction;
+
+import dev.lockstep.kv.KvKey;
+import dev.lockstep.message.NewMessage;
+import dev.lockstep.platform.database.BeforeCommit;
+import dev.lockstep.platform.database.Planner;
+import dev.lockstep.step.KeyOperation;
+import dev.lockstep.step.Push;
+import dev.lockstep.step.Step;
+import jakarta.annotation.Resource;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** The steps that Java callers have handed over in the current transaction, until it commits. */
+@NullMarked
+@ApplicationScoped
+public class StepsAtCommit {
+    private record Waiting(List<StepCall> calls) {
+    }
+
+    @Inject
+    private StepService steps;
+    @Inject
+    private Planner planner;
+    @Inject
+    private BeforeCommit beforeCommit;
+    @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
+    private TransactionSynchronizationRegistry transaction;
+
+    void add(StepCall call) {
+        List<StepCall> waiting = waiting();
+        if (waiting.isEmpty()) {
+            transaction.putResource(this, new Waiting(waiting));
+            // twice, so that it runs behind persistence contexts that join later: their writes may wait for locks
+            beforeCommit.run(() -> beforeCommit.run(this::applyAtCommit));
+        }
+        // a copy, because the caller may go on with its step
+        waiting.add(merged(List.of(call)));
+    }
+
+    private List<StepCall> waiting() {
+        return transaction.getResource(this) instanceof Waiting waiting ? waiting.calls() : new ArrayList<>();
+    }
+
+    private void applyAtCommit() {
+        try {
+            applyBefore(List.of());
+        } catch (RuntimeException e) {
+            throw LockstepService.failure(e);
+        }
+    }
+
+    /** Applies the steps now, and takes the locks of those that follow together with theirs. */
+    public void applyBefore(List<StepCall> following) {
+        List<StepCall> waiting = waiting();
+        if (waiting.isEmpty()) {
+            return;
+        }
+        transaction.putResource(this, new Waiting(new ArrayList<>()));
+        planner.share();
+        List<StepCall> calls = arePlainPushes(waiting) ? List.of(merged(waiting)) : waiting;
+        List<StepCall> all = Stream.concat(calls.stream(), following.stream().filter(StepCall::mayWrite)).toList();
+        if (all.size() > 1) {
+            all.stream().collect(Collectors.groupingBy(StepCall::tenant, TreeMap::new, Collectors.toList())).values()
+                .forEach(ofTenant -> steps.lock(merged(ofTenant)));
+        }
+        calls.forEach(steps::apply);
+    }
+
+    /** Whether the steps together do what they would do one after the other. */
+    private static boolean arePlainPushes(List<StepCall> calls) {
+        Collection<?> transactionIds = NewMessage.conflicts(StepRepository.all(calls, StepCall::messages));
+        return Set.copyOf(transactionIds).size() == transactionIds.size() && calls.stream().allMatch(call ->
+            call.caller().equals(calls.get(0).caller()) && call.acks().isEmpty() && call.step().keys().isEmpty()
+                && call.step().timers().isEmpty() && call.step().positions().isEmpty());
+    }
+
+    /** All parts of the steps, without a second write of a key. */
+    private static StepCall merged(List<StepCall> calls) {
+        Step step = new Step();
+        Set<KvKey> written = new HashSet<>();
+        for (StepCall call : calls) {
+            call.acks().forEach(step::ack);
+            call.step().operations().stream().filter(Push.class::isInstance).map(Push.class::cast).forEach(step::push);
+            call.step().keys().stream().filter(key -> !(key instanceof KeyOperation.Write write) || written.add(KvKey.of(write)))
+                .forEach(step::key);
+            call.step().timers().forEach(step::timer);
+            call.step().positions().forEach(step::position);
+        }
+        return StepCall.of(calls.get(0).caller(), step, null);
+    }
+}

@@ -1,0 +1,98 @@
+package dev.lockstep.worker;
+
+import dev.lockstep.delivery.LeaseService;
+import dev.lockstep.delivery.LeaseService.RunningLease;
+import dev.lockstep.delivery.WorkQueue.LeasedBatch;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Renews the leases of this node's handlers while they have the messages. */
+@NullMarked
+@ApplicationScoped
+public class LeaseRenewals {
+    private static final System.Logger LOG = System.getLogger(LeaseRenewals.class.getName());
+    /** A lease is renewed after this part of its length. */
+    private static final int RENEWALS_PER_LEASE = 3;
+
+    /** A lease of a running handler. It is lost if it ends before it was renewed, or if another consumer has taken it. */
+    static final class RenewedLease {
+        private final RunningLease lease;
+        private volatile long renewedAt = System.nanoTime();
+        private volatile boolean lost;
+
+        RenewedLease(RunningLease lease) {
+            this.lease = lease;
+        }
+
+        boolean isLost() {
+            return lost || System.nanoTime() - renewedAt >= lengthNanos();
+        }
+
+        boolean isDue(long now) {
+            return !lost && now - renewedAt >= lengthNanos() / RENEWALS_PER_LEASE;
+        }
+
+        private long lengthNanos() {
+            return TimeUnit.SECONDS.toNanos(lease.seconds());
+        }
+    }
+
+    @Inject
+    private LeaseService leases;
+    private final Map<UUID, RenewedLease> running = new ConcurrentHashMap<>();
+    private final AtomicBoolean renewing = new AtomicBoolean();
+
+    RenewedLease begin(LeasedBatch batch) {
+        RenewedLease lease = new RenewedLease(batch.lease());
+        running.put(batch.token(), lease);
+        return lease;
+    }
+
+    /** From now on the lease counts as lost. */
+    void end(RenewedLease lease) {
+        lease.lost = true;
+        running.remove(lease.lease.token());
+    }
+
+    /** Whether a lease must be renewed and no renewal is running. */
+    boolean isRenewalDue() {
+        long now = System.nanoTime();
+        return !renewing.get() && running.values().stream().anyMatch(lease -> lease.isDue(now));
+    }
+
+    /** Renews all leases that are due, in one transaction. */
+    void renewLeases() {
+        if (!renewing.compareAndSet(false, true)) {
+            return;
+        }
+        try {
+            long now = System.nanoTime();
+            List<RenewedLease> due = running.values().stream().filter(lease -> lease.isDue(now)).toList();
+            if (!due.isEmpty()) {
+                Map<UUID, Boolean> live = leases.renew(due.stream().map(lease -> lease.lease).toList());
+                due.forEach(lease -> renewed(lease, live.get(lease.lease.token()), now));
+            }
+        } catch (RuntimeException e) {
+            LOG.log(System.Logger.Level.WARNING, "leases of handlers were not renewed and will be tried again: {0}", e.toString());
+        } finally {
+            renewing.set(false);
+        }
+    }
+
+    /** Without an answer the cursor was locked, and the renewal has to be repeated. */
+    private static void renewed(RenewedLease lease, @Nullable Boolean live, long at) {
+        if (Boolean.TRUE.equals(live)) {
+            lease.renewedAt = at;
+        } else if (Boolean.FALSE.equals(live)) {
+            lease.lost = true;
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package dev.lockstep.worker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.TestDatabase;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Handlers on work queues, and several messages in a transaction. */
+@ArquillianTest
+@RunAsClient
+class HandlerWorkQueuesIT {
+    private final Broker broker = Broker.ofTestServer();
+    private final TestDatabase database = TestDatabase.ofTestServer();
+    private final String word = Broker.unique("word");
+    private final String insert = "insert:" + word + "|";
+    private String queue;
+
+    @Deployment
+    static WebArchive war() {
+        return LockstepArchive.with().addPackage("dev.lockstep.worker.scripted");
+    }
+
+    private void use(String name) {
+        queue = name;
+        ScriptedMessages.of(broker, database, queue);
+        broker.http().post("/api/v1/configure", Map.of("queue", queue, "options", Map.of("ordered", false)));
+    }
+
+    @AfterEach
+    void restoreTheOrder() {
+        ScriptedMessages.await().until(
+            () -> broker.http().post("/api/v1/configure", Map.of("queue", queue, "options", Map.of("ordered", true))).status() == 200);
+    }
+
+    /** Pushes messages together. A semicolon separates the scripts of a message's attempts. */
+    private void push(String partition, List<String> messages) {
+        broker.push(messages.stream().map(message -> Broker.item(queue, partition, null,
+            Map.of("attempts", Stream.of(message.split(";")).map(attempt -> attempt.split("\\|")).toList()))).toList());
+    }
+
+    private List<String> awaitAttempts(int rows) {
+        return ScriptedMessages.await().until(() -> database.texts("select attempt::text from handled where word = ? order by 1", word),
+            found -> found.size() >= rows);
+    }
+
+    @Test
+    void allSlotsWorkOnMessagesWithoutAPartition() throws SQLException {
+        use("scripted");
+        try (Connection gate = database.open()) {
+            gate.createStatement().execute("select pg_advisory_lock(3501)");
+            push(null, Collections.nCopies(20, insert + "gate:3501|completed"));
+            ScriptedMessages.await().until(() -> database.number("select count(*) from pg_locks where objid = 3501 and not granted") == 8);
+        }
+        assertEquals(Collections.nCopies(20, "1"), awaitAttempts(20));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"throw:x", "retry:0", "rollbackOnly|completed", "swallow:commit|completed", "sql:rollback|completed",
+        "swallow:commit and chain|completed", "swallow:select 1/0|completed", "userCommit|completed", "userRollback|completed"})
+    void failedWorkIsUndone(String ending) {
+        use("scripted");
+        push(null, List.of(insert + ending + ";" + insert + "completed"));
+        assertEquals(List.of("2"), awaitAttempts(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"scripted", "regular", "quiet-sharing"})
+    void aMessageThatWaitsHoldsNoOtherBack(String name) {
+        use(name);
+        push(null, List.of("retry:600000;completed", "dead:no", "push:" + word + "|completed", "push:" + word + "|archived"));
+        ScriptedMessages.await().until(() -> broker.drain(word).size() == 2);
+        String partition = ScriptedMessages.await().until(() -> database.texts("""
+            select o.partition_id::text from lockstep.open_message o where o.consumer_group = 'workers' and o.failures = 1"""),
+            found -> !found.isEmpty()).get(0);
+        assertTrue(broker.http().post("/api/v1/resources/partitions/" + partition + "/retry", Map.of("consumerGroup", "workers")).json()
+            .get("wasDelayed").asBoolean());
+    }
+
+    @Test
+    void theLeaseIsRenewedWhileTheHandlerRuns() {
+        use("quiet-sharing");
+        push(null, List.of(insert + "park:2600|throw:late;" + insert + "completed"));
+        assertEquals(List.of("2"), awaitAttempts(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Default", "named"})
+    void messagesShareATransactionAndAFailureCostsTheOthersNothing(String partition) {
+        use("quiet-sharing");
+        List<String> messages = new ArrayList<>(Collections.nCopies(80, insert + "push:" + word + "|completed"));
+        messages.set(42, insert + "throw:x;" + messages.get(0));
+        push(partition, messages);
+        assertEquals(Stream.concat(Collections.nCopies(79, "1").stream(), Stream.of("2")).toList(), awaitAttempts(80));
+        assertEquals(80, broker.drain(word).size());
+        assertEquals(4, database.number("select count(*) from handled where word = ? group by xmin::text order by 1 desc limit 1", word));
+    }
+}
