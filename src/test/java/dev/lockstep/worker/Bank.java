@@ -41,6 +41,7 @@ final class Bank {
         database.execute("""
             create table if not exists bank_account (name text primary key, balance bigint not null);
             create table if not exists bank_entry (id bigserial, account text, debit text);
+            create table if not exists bank_fee (account text, debit text);
             create table if not exists bank_copy (debit text)""");
     }
 

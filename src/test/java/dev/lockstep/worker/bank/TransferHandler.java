@@ -22,6 +22,7 @@ public class TransferHandler implements MessageHandler<Debit> {
     public HandlerResult onMessage(Debit debit, HandlerContext context) throws SQLException {
         context.increment("debited", debit.account(), debit.amount());
         context.push(Push.to("credits", debit).partition(debit.account()));
+        context.push("fees", debit);
         return teller.take(debit, context);
     }
 }

@@ -1,0 +1,25 @@
+package dev.lockstep.worker.bank;
+
+import dev.lockstep.worker.spi.HandlerContext;
+import dev.lockstep.worker.spi.HandlerResult;
+import dev.lockstep.worker.spi.MessageHandler;
+import dev.lockstep.worker.spi.QueueHandler;
+import dev.lockstep.worker.spi.Retry;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+
+/** Books the fee of each transfer, from a work queue and several in a transaction. */
+@ApplicationScoped
+@QueueHandler(queue = "fees", concurrency = 2, messagesPerTransaction = 5, retry = @Retry(delayMillis = 5, multiplier = 1))
+public class FeeHandler implements MessageHandler<Debit> {
+    @Inject
+    private Calls calls;
+
+    @Override
+    public HandlerResult onMessage(Debit debit, HandlerContext context) {
+        context.execute("insert into bank_fee values (?, ?)", debit.account(), debit.id());
+        context.increment("fees", "all", 1);
+        context.increment("charged", debit.account(), debit.amount());
+        return Teller.result(calls.nextEnding("fee", debit));
+    }
+}
