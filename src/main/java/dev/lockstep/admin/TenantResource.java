@@ -2,6 +2,7 @@ package dev.lockstep.admin;
 
 import dev.lockstep.admin.TenantRepository.Part;
 import dev.lockstep.platform.audit.Audited;
+import dev.lockstep.platform.cell.Assignments;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
@@ -41,6 +42,8 @@ public class TenantResource {
     private TenantRepository tenants;
     @Inject
     private QueueDeletionService queues;
+    @Inject
+    private Assignments assignments;
     @Inject
     private CurrentCaller caller;
     @Inject
@@ -87,7 +90,11 @@ public class TenantResource {
 
     /** In all cells, because a tenant that was assigned to another one has left its data where it was. */
     private Deleted purge(UUID tenant) {
-        return Cell.all().stream().map(cell -> cell.call(() -> purgeInCell(tenant))).reduce(Deleted::plus).orElseThrow();
+        // refuses a tenant whose cell this server does not have
+        Cell.of(tenant);
+        Deleted deleted = Cell.all().stream().map(cell -> cell.call(() -> purgeInCell(tenant))).reduce(Deleted::plus).orElseThrow();
+        assignments.assign(tenant, Cell.first());
+        return deleted;
     }
 
     private Deleted purgeInCell(UUID tenant) {

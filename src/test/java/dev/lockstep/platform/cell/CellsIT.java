@@ -166,6 +166,13 @@ class CellsIT {
         assertEquals(0, count("eu", "queue", tenant) + count("us", "queue", tenant));
     }
 
+    @Test
+    void aPurgeEndsTheAssignment() {
+        Tenant tenant = Tenant.in("eu");
+        assertEquals(200, http().delete("/api/v1/resources/tenant?tenant=" + tenant.id()).status());
+        assertFalse(http().get("/api/v1/cells").json().get("tenants").has(tenant.id().toString()));
+    }
+
     private static void schedule(Tenant tenant) {
         Response saved = tenant.call("PUT", "/api/v1/schedules/tick", Map.of("queue", "ticks", "cron", "0 0 29 2 *", "payload", 7));
         assertEquals(200, saved.status(), saved::text);
