@@ -854,7 +854,7 @@ paths:
     put:
       tags: [Operations]
       summary: Assigns a tenant to a cell
-      description: What the tenant has stored stays in its former cell.
+      description: The tenant's schedules follow it; all else that it has stored stays in its former cell.
       parameters:
         - {name: cell, in: path, required: true, description: The schema of the cell, schema: {type: string}, example: lockstep}
         - {name: tenant, in: path, required: true, description: The tenant's UUID; never the default tenant,

@@ -21,6 +21,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
+import dev.lockstep.step.StatementLimit;
 import jakarta.ejb.Schedule;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Stateless;
@@ -71,7 +72,8 @@ class ArchitectureTest {
     static final ArchRule JDBC_ONLY_IN_REPOSITORIES = noClasses()
             .that().haveSimpleNameNotEndingWith("Repository").and().resideOutsideOfPackage(DATABASE_START)
             .and(describe("are not a repository's own", type -> !topLevel(type).getSimpleName().endsWith("Repository")))
-            .should().dependOnClassesThat().resideInAnyPackage("java.sql..", "javax.sql..", "org.hibernate..")
+            .and(describe("do not work on an application's connection", type -> !type.isEquivalentTo(StatementLimit.class)))
+        .should().dependOnClassesThat().resideInAnyPackage("java.sql..", "javax.sql..", "org.hibernate..")
             .because("the database is the repositories' business");
 
     @ArchTest

@@ -3,6 +3,7 @@ package dev.lockstep.transaction;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Planner;
+import dev.lockstep.platform.database.SecondDataSource;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.CallMemory;
@@ -46,7 +47,8 @@ public class LockstepService implements Lockstep {
             applied = true;
             return result;
         } catch (RuntimeException e) {
-            throw failure(e);
+            throw transaction.getTransactionStatus() != Status.STATUS_NO_TRANSACTION && SecondDataSource.caused(e)
+                ? new StepFailedException(ErrorCode.INTERNAL.wireName(), SecondDataSource.MESSAGE, false, false, e) : failure(e);
         } finally {
             if (!applied) {
                 markForRollback();

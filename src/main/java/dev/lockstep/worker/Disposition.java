@@ -2,6 +2,7 @@ package dev.lockstep.worker;
 
 import dev.lockstep.delivery.HeldMessage;
 import dev.lockstep.platform.database.DatabaseFailure;
+import dev.lockstep.platform.database.SecondDataSource;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.KeyOperation;
 import dev.lockstep.step.Step;
@@ -155,6 +156,9 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
 
     /** What people should read. The exception of a commit says only that it failed, and its cause says why. */
     static String text(Throwable thrown) {
+        if (SecondDataSource.caused(thrown)) {
+            return SecondDataSource.MESSAGE;
+        }
         Throwable cause = thrown.getCause();
         boolean isOfCommit = thrown instanceof RollbackException || cause instanceof RollbackException;
         return cause != null && isOfCommit ? text(cause) : cut(String.valueOf(thrown));

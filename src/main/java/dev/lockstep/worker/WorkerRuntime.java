@@ -106,7 +106,7 @@ public class WorkerRuntime extends HandlerHost {
         List<Worker> starting = workers.stream().filter(worker -> worker.plan().startsOnDeployment()).toList();
         markStarted(starting, () -> deployed.put(deployment, workers));
         starting.forEach(this::open);
-        scheduling.declare(deployment.getClass().getName(), schedules);
+        scheduling.declare(nameOf(deployment), schedules);
     }
 
     /** Marks all of the workers as started or none, so that handlers that start at the same time share the connection pool's limit. */

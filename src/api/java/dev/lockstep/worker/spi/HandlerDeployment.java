@@ -4,8 +4,10 @@ import jakarta.enterprise.concurrent.ContextService;
 import jakarta.enterprise.concurrent.ManagedTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
+import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.context.control.RequestContextController;
+import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Any;
@@ -24,16 +26,19 @@ import java.lang.reflect.UndeclaredThrowableException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
 /**
- * Registers the handlers of a deployment, which needs one bean that extends this class. On WildFly, it also depends on the module
- * {@code deployment.lockstep.war}.
+ * A bean that extends this class registers the handlers of its deployment, and can stop and start them. A WAR needs none:
+ * {@link HandlerDiscovery} finds its handlers. On WildFly, the deployment depends on the module {@code deployment.lockstep.war}.
  * <pre>
  * &#64;ApplicationScoped
  * public class OrderHandlers extends HandlerDeployment {
@@ -54,13 +59,41 @@ public abstract class HandlerDeployment implements Workers {
     private Instance<RequestContextController> requests;
     /** Payara's; null on other servers. */
     private TransactionManager payara;
+    /** Of the instances of handlers, which end with the deployment. */
+    private final Queue<CreationalContext<?>> creations = new ConcurrentLinkedQueue<>();
+
+    /** For the container. */
+    public HandlerDeployment() {
+    }
+
+    /** For a deployment that has no such bean. */
+    HandlerDeployment(BeanManager beans) {
+        this.beans = beans;
+        this.events = beans.getEvent().select(WorkerEvent.class);
+        this.requests = beans.createInstance().select(RequestContextController.class);
+    }
+
+    String deploymentName() {
+        return getClass().getName();
+    }
+
+    boolean takes(Class<?> handler) {
+        return true;
+    }
+
+    static Set<Class<?>> beanClasses(BeanManager beans) {
+        return beans.getBeans(Object.class, Any.Literal.INSTANCE).stream().map(Bean::getBeanClass).filter(Objects::nonNull)
+            .collect(Collectors.toSet());
+    }
 
     /** The deployment has started, so its handlers start. */
     protected void deploy(@Observes @Initialized(ApplicationScoped.class) Object started) throws NamingException {
         // not injected: not every server does that for a class outside the deployment, such as one in the library folder of a Payara domain
         ContextService contexts = InitialContext.doLookup("java:comp/DefaultContextService");
         payara = payaraTransactions();
-        HandlerHost.enter(this, handlers(contexts));
+        List<DeployedHandler> handlers = handlers(contexts);
+        DataSourceAdvice.give(beanClasses(beans), !handlers.isEmpty());
+        HandlerHost.enter(this, handlers);
     }
 
     private static TransactionManager payaraTransactions() {
@@ -74,6 +107,8 @@ public abstract class HandlerDeployment implements Workers {
     /** The deployment is about to stop, so its handlers stop first. */
     protected void undeploy(@Observes @BeforeDestroyed(ApplicationScoped.class) Object stopping) {
         HandlerHost.leave(this);
+        creations.forEach(CreationalContext::release);
+        creations.clear();
     }
 
     @Override
@@ -97,10 +132,10 @@ public abstract class HandlerDeployment implements Workers {
             Class<?> type = bean.getBeanClass();
             QueueHandler options = type.getAnnotation(QueueHandler.class);
             Scheduled schedule = type.getAnnotation(Scheduled.class);
-            if (options != null) {
+            if (options != null && takes(type)) {
                 bean.getTypes().stream().filter(HandlerDeployment::isHandler).findFirst().ifPresent(handler -> handlers.add(
                     new DeployedHandler(type, ConfiguredOptions.of(type, options), schedule == null ? null : ConfiguredOptions.of(type, schedule),
-                        inContext(handler(bean, handler), contexts), classifier(bean), events::fire)));
+                        inContext(() -> handler(bean, handler), contexts), classifier(bean), events::fire)));
             }
         }
         return handlers;
@@ -122,22 +157,37 @@ public abstract class HandlerDeployment implements Workers {
     }
 
     private Object reference(Bean<?> bean, Type type) {
-        return beans.getReference(bean, type, beans.createCreationalContext(bean));
+        CreationalContext<?> creation = beans.createCreationalContext(bean);
+        creations.add(creation);
+        return beans.getReference(bean, type, creation);
     }
 
     private FailureClassifier classifier(Bean<?> bean) {
-        return bean.getTypes().contains(FailureClassifier.class) ? (FailureClassifier) reference(bean, FailureClassifier.class) : null;
+        if (!bean.getTypes().contains(FailureClassifier.class)) {
+            return null;
+        }
+        FailureClassifier classifier = (FailureClassifier) reference(bean, FailureClassifier.class);
+        return bean.getScope() != Dependent.class ? classifier : failure -> {
+            synchronized (classifier) {
+                return classifier.isRetryable(failure);
+            }
+        };
     }
 
     /**
      * Runs a handler with the class loader and the naming context of this deployment, in the transaction of the calling thread. Calls at the
-     * same time have a proxy each: Payara keeps the transaction in the proxy's context, so they would get each other's connections.
+     * same time have a proxy each: Payara keeps the transaction in the proxy's context, so they would get each other's connections. Each
+     * proxy has its own reference to the bean, and so its own instance of a dependent one.
      */
     @SuppressWarnings("unchecked")
-    private MessageHandler<Message> inContext(MessageHandler<Message> handler, ContextService contexts) {
-        MessageHandler<Message> inRequest = (message, context) -> inRequest(handler, message, context);
-        Supplier<MessageHandler<Message>> proxies = contexts.createContextualProxy(
-            () -> contexts.createContextualProxy(inRequest, IN_TRANSACTION, MessageHandler.class), IN_TRANSACTION, Supplier.class);
+    private MessageHandler<Message> inContext(Supplier<MessageHandler<Message>> handlers, ContextService contexts) {
+        // the first one now, so that a handler that cannot be created fails the deployment
+        Queue<MessageHandler<Message>> first = new ConcurrentLinkedQueue<>(List.of(handlers.get()));
+        Supplier<MessageHandler<Message>> proxies = contexts.createContextualProxy(() -> {
+            MessageHandler<Message> handler = Optional.ofNullable(first.poll()).orElseGet(handlers);
+            MessageHandler<Message> inRequest = (message, context) -> inRequest(handler, message, context);
+            return contexts.createContextualProxy(inRequest, IN_TRANSACTION, MessageHandler.class);
+        }, IN_TRANSACTION, Supplier.class);
         Queue<MessageHandler<Message>> idle = new ConcurrentLinkedQueue<>();
         return (message, context) -> {
             MessageHandler<Message> proxy = Optional.ofNullable(idle.poll()).orElseGet(proxies);

@@ -46,6 +46,23 @@ public abstract class HandlerHost implements Workers {
         }
     }
 
+    /** The name that owns the schedules of a deployment. */
+    protected static String nameOf(HandlerDeployment deployment) {
+        return deployment.deploymentName();
+    }
+
+    static List<HandlerDeployment> deployments() {
+        synchronized (DEPLOYED) {
+            return List.copyOf(DEPLOYED.keySet());
+        }
+    }
+
+    static List<Class<?>> handlerTypes() {
+        synchronized (DEPLOYED) {
+            return DEPLOYED.values().stream().flatMap(List::stream).<Class<?>>map(DeployedHandler::type).toList();
+        }
+    }
+
     static void enter(HandlerDeployment deployment, List<DeployedHandler> handlers) {
         HandlerHost host;
         synchronized (DEPLOYED) {

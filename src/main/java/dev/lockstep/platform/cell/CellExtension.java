@@ -20,9 +20,18 @@ import org.eclipse.microprofile.config.ConfigProvider;
 /** Gives each cell its own instances of Lockstep's application-scoped beans, if there are several cells. */
 public class CellExtension implements Extension {
     private static final String OWN = "dev.lockstep.";
+    /** This extension also runs in applications that import Lockstep's services, and must leave the working cells alone then. */
+    private static boolean isConfigured;
+
+    private static synchronized void configureOnce() {
+        if (!isConfigured) {
+            Cell.configure(ConfigProvider.getConfig(Cell.class.getClassLoader()));
+            isConfigured = true;
+        }
+    }
 
     void add(@Observes BeforeBeanDiscovery discovery) {
-        Cell.configure(ConfigProvider.getConfig(Cell.class.getClassLoader()));
+        configureOnce();
         if (Cell.areSeveral()) {
             discovery.addScope(CellScoped.class, true, false);
         }
@@ -38,7 +47,7 @@ public class CellExtension implements Extension {
 
     private static boolean isOfCell(AnnotatedType<?> type) {
         return type.getJavaClass().getName().startsWith(OWN) && type.isAnnotationPresent(ApplicationScoped.class)
-            && !type.isAnnotationPresent(ServerWide.class);
+            && !type.isAnnotationPresent(ServerWide.class) && type.getJavaClass().getClassLoader() == Cell.class.getClassLoader();
     }
 
     private static void rescope(AnnotatedParameterConfigurator<?> parameter) {

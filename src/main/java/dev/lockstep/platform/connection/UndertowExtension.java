@@ -25,6 +25,10 @@ public class UndertowExtension implements ServletExtension {
 
     @Override
     public void handleDeployment(DeploymentInfo deployment, ServletContext context) {
+        if (deployment.getClassLoader() != UndertowExtension.class.getClassLoader()) {
+            // an application that imports Lockstep's services
+            return;
+        }
         ParseErrorBodies parseErrors = new ParseErrorBodies();
         deployment.addInitialHandlerChainWrapper(application -> {
             HttpHandler receiver = new BodyReceiver(withHealthApart(application), () -> (BodyRules) context.getAttribute(BodyRules.ATTRIBUTE));

@@ -1,0 +1,51 @@
+package dev.lockstep.worker.spi;
+
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.context.NormalScope;
+import jakarta.enterprise.inject.Alternative;
+import jakarta.enterprise.inject.Stereotype;
+import jakarta.enterprise.inject.Vetoed;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Modifier;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Tells why a class with {@link QueueHandler} gets no messages. For Lockstep only. */
+@NullMarked
+public final class HandlerClasses {
+    private HandlerClasses() {
+    }
+
+    /** Whether the class is meant to get messages, and no deployment has registered it, or a class that takes its place. */
+    public static boolean isLeftOut(Class<?> type) {
+        return type.isAnnotationPresent(QueueHandler.class) && !Modifier.isAbstract(type.getModifiers())
+            && !type.isAnnotationPresent(Vetoed.class) && !type.getPackage().isAnnotationPresent(Vetoed.class)
+            && !type.isAnnotationPresent(Alternative.class) && HandlerHost.handlerTypes().stream().noneMatch(type::isAssignableFrom);
+    }
+
+    /** What is wrong with a class that is left out, and the remedy; empty if the class itself is right. */
+    public static Optional<String> fault(Class<?> type) {
+        if (!MessageHandler.class.isAssignableFrom(type)) {
+            return Optional.of(notRunning(type, "it must implement MessageHandler"));
+        }
+        return Stream.of(type.getAnnotations()).map(Annotation::annotationType).anyMatch(HandlerClasses::makesABean) ? Optional.empty()
+            : Optional.of(notRunning(type, "it has no scope, so it is no CDI bean. Add @ApplicationScoped or @Dependent"));
+    }
+
+    /** For a class that is left out, and has no {@link #fault}. */
+    public static String notFound(Class<?> type) {
+        return notRunning(type, "no bean of it was found. It needs a constructor that CDI can call, and beans.xml must not exclude it. "
+            + "Outside a WAR, its module also needs an @ApplicationScoped class that extends HandlerDeployment");
+    }
+
+    /** The sentence for the log. */
+    public static String notRunning(Class<?> type, String why) {
+        return "The handler " + type.getName() + " does not run: " + why;
+    }
+
+    private static boolean makesABean(Class<? extends Annotation> annotation) {
+        return annotation == Dependent.class || annotation.isAnnotationPresent(NormalScope.class)
+            || annotation.isAnnotationPresent(Stereotype.class) || annotation.getPackageName().equals("jakarta.ejb");
+    }
+}

@@ -1,0 +1,5 @@
+/**
+ * Finds applications on the same WildFly that are set up wrongly. It looks from outside, because no code of Lockstep runs in an application
+ * that lacks the dependency on it. Changes nothing in an application, and has no tables.
+ */
+package dev.lockstep.application;

@@ -1,0 +1,80 @@
+package dev.lockstep.worker.setup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.Management;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.jboss.arquillian.container.test.api.Deployer;
+import org.jboss.arquillian.test.api.ArquillianResource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+
+/** Deploys applications beside Lockstep for one test, and reads what the server logs meanwhile. */
+abstract class SetupCase {
+    final Broker broker = Broker.ofTestServer();
+    final String replies = Broker.unique("replies");
+
+    @ArquillianResource
+    private Deployer deployer;
+    private final List<String> deployed = new ArrayList<>();
+    private Path log;
+    private int loggedBefore;
+
+    @BeforeEach
+    void findLog() throws IOException {
+        if ("payara".equals(System.getProperty("test.server"))) {
+            log = Path.of(System.getProperty("test.server.log"));
+        } else {
+            try (Management management = Management.ofTestServer()) {
+                log = management.log();
+            }
+        }
+        loggedBefore = (int) Files.size(log);
+    }
+
+    void deploy(String... names) {
+        for (String name : names) {
+            deployer.deploy(name);
+            deployed.add(name);
+        }
+    }
+
+    @AfterEach
+    void undeploy() {
+        deployed.forEach(deployer::undeploy);
+        deployed.clear();
+    }
+
+    /** Whether one line has all these parts. */
+    boolean isLogged(String... parts) throws IOException {
+        String all = Files.readString(log, StandardCharsets.ISO_8859_1);
+        // a shorter file has been rotated
+        return all.substring(all.length() < loggedBefore ? 0 : loggedBefore).lines()
+            .anyMatch(line -> Stream.of(parts).allMatch(line::contains));
+    }
+
+    void awaitLogged(String... parts) {
+        Awaitility.await(String.join(" ... ", parts)).atMost(Duration.ofMinutes(1)).until(() -> isLogged(parts));
+    }
+
+    long running(Class<?> handler) {
+        return broker.http().get("/api/v1/workers").json().findValuesAsText("handler").stream().filter(handler.getName()::equals).count();
+    }
+
+    List<JsonNode> awaitReplies(int count) {
+        List<JsonNode> all = new ArrayList<>();
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
+            Broker.messages(broker.pop(replies, "autoAck=true&batch=10")).forEach(message -> all.add(message.get("data")));
+            return all.size() == count;
+        });
+        return all;
+    }
+}
