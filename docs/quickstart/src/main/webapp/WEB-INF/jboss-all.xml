@@ -4,11 +4,11 @@
   <jboss-deployment-dependencies xmlns="urn:jboss:deployment-dependencies:1.0">
     <dependency name="lockstep.war"/>
   </jboss-deployment-dependencies>
-  <!-- uses Lockstep's classes instead of bringing them -->
+  <!-- uses Lockstep's classes, and lets it find the handlers. If you have a jboss-deployment-structure.xml, this belongs there -->
   <jboss-deployment-structure xmlns="urn:jboss:deployment-structure:1.3">
     <deployment>
       <dependencies>
-        <module name="deployment.lockstep.war"/>
+        <module name="deployment.lockstep.war" services="import" export="true"/>
       </dependencies>
     </deployment>
   </jboss-deployment-structure>
