@@ -1,6 +1,5 @@
 package dev.lockstep.platform.security;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.platform.security.PayloadCipher.Place;
 import java.time.Duration;
@@ -33,8 +32,7 @@ final class UnreadablePayloads {
 
     synchronized void add(Place place, String reason) {
         String text = "Message " + place.messageId() + " is handed out encrypted. " + reason;
-        // as JSON, so that a line break in the name starts no line of the log
-        log.add("tenant " + place.tenant() + ", queue " + TextNode.valueOf(place.queue()) + ". " + text, null);
+        log.add("tenant " + place.tenant() + ", queue " + place.queue() + ". " + text, null);
         Queue queue = new Queue(place.tenant(), place.queue());
         latest.remove(queue);
         latest.put(queue, new Report(nanos.getAsLong(), text));
