@@ -24,4 +24,15 @@ public interface Lockstep {
      * @throws StepFailedException if the database, or the connection to it, failed
      */
     StepResult apply(Step step);
+
+    /**
+     * Hands over a step that is applied just before the JTA transaction commits, so that it holds no lock while the caller works. All such
+     * steps of a transaction take their locks together, in Lockstep's order, and are applied in the order of these calls. If one of them is
+     * refused then, the transaction rolls back. Without a transaction this is {@link #apply}.
+     *
+     * @throws StepRefusedException if the step is invalid or needs what is paused; the transaction is marked for rollback
+     */
+    default void applyAtCommit(Step step) {
+        apply(step);
+    }
 }

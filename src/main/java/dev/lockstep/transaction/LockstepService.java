@@ -21,6 +21,7 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.function.Function;
 
 /** Steps of Java code in the same server. A step joins the caller's transaction, or gets its own. */
 @Stateless(name = "Lockstep")
@@ -35,15 +36,32 @@ public class LockstepService implements Lockstep {
     private Planner planner;
     @Inject
     private StepRules rules;
+    @Inject
+    private StepsAtCommit atCommit;
     @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
     private TransactionSynchronizationRegistry transaction;
 
     @Override
     public StepResult apply(Step step) {
+        return check(step, this::apply);
+    }
+
+    @Override
+    public void applyAtCommit(Step step) {
+        check(step, call -> {
+            if (transaction.getTransactionStatus() != Status.STATUS_ACTIVE) {
+                return apply(call);
+            }
+            atCommit.add(call);
+            return null;
+        });
+    }
+
+    private StepResult check(Step step, Function<StepCall, StepResult> then) {
         Caller caller = new Caller(step.tenant() == null ? Caller.DEFAULT_TENANT : step.tenant(), step.producer());
         boolean applied = false;
         try {
-            StepResult result = Cell.of(caller.tenant()).call(() -> apply(caller, step));
+            StepResult result = Cell.of(caller.tenant()).call(() -> then.apply(checked(caller, step)));
             applied = true;
             return result;
         } catch (RuntimeException e) {
@@ -56,10 +74,10 @@ public class LockstepService implements Lockstep {
         }
     }
 
-    private StepResult apply(Caller caller, Step step) {
+    private StepCall checked(Caller caller, Step step) {
         rules.requireValid(step);
         rules.requireNotPaused(step);
-        return apply(StepCall.of(caller, step, null));
+        return StepCall.of(caller, step, null);
     }
 
     /** A step that joined a transaction is not repeated after a deadlock, because the caller's own work was undone too. */

@@ -106,6 +106,13 @@ class HandlerStepIT {
     }
 
     @Test
+    void aStepThatIsLeftForTheCommitGoesWithTheHandlersOwn() {
+        String work = "atCommit:" + name + "|push:" + name;
+        ScriptedMessages.of(broker, database, "scripted").push(work + "|throw:x", work + "|completed").awaitSettled(1);
+        assertEquals(2, broker.drain(name).size());
+    }
+
+    @Test
     void aStepThatWaitsForAHandlersPartitionHoldsNoKey() throws SQLException {
         ScriptedMessages messages = ScriptedMessages.of(broker, database, "scripted");
         long deadlocks = TestDatabase.deadlocksOfTestServer();

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.step.Expiry;
 import dev.lockstep.step.KeyOperation;
+import dev.lockstep.step.Lockstep;
 import dev.lockstep.step.Position;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
@@ -45,6 +46,8 @@ public class Script {
     private UserTransaction userTransaction;
     @Inject
     private OwnTransaction ownTransaction;
+    @Inject
+    private Lockstep lockstep;
 
     static String place(Message message) {
         return message.queue() + "/" + message.partition() + "/" + message.offset();
@@ -78,6 +81,7 @@ public class Script {
             case "timer" -> context.timer(Timer.schedule(argument, place, Duration.ofHours(1), place, 1).partition("out"));
             case "key" -> context.put("worker", argument, context.attempt());
             case "increment" -> context.put("worker", argument + "-sum", context.increment("worker", argument, 2));
+            case "atCommit" -> lockstep.applyAtCommit(new Step().push(argument, context.attempt()));
             case "once" -> context.add(new Step().once("worker", argument, Expiry.after(Duration.ofHours(1))));
             case "onceNow" -> context.key(KeyOperation.putIfAbsent("worker", argument, 1, Expiry.after(Duration.ofHours(1))).required());
             case "create" -> context.add(new Step().key(KeyOperation.put("worker", argument, 1, Expiry.NEVER).expect(0).required()));

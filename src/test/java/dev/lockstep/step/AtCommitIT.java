@@ -1,0 +1,116 @@
+package dev.lockstep.step;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.TestDatabase;
+import jakarta.inject.Inject;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.Status;
+import jakarta.transaction.UserTransaction;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Steps that a Java caller leaves for the commit of its transaction. */
+@ArquillianTest
+class AtCommitIT {
+    @Inject
+    private Lockstep lockstep;
+    @Inject
+    private UserTransaction transaction;
+
+    private final TestDatabase database = TestDatabase.ofTestServer();
+    private final String name = Broker.unique("late");
+    private Broker broker;
+
+    @Deployment
+    static WebArchive war() {
+        return LockstepArchive.with();
+    }
+
+    @BeforeEach
+    void connect() {
+        broker = Broker.ofTestServer();
+    }
+
+    @AfterEach
+    void leaveNoTransaction() throws Exception {
+        if (transaction.getStatus() != Status.STATUS_NO_TRANSACTION) {
+            transaction.rollback();
+        }
+    }
+
+    private List<Integer> pushed() {
+        return broker.drain(name).stream().map(message -> message.get("data").asInt()).toList();
+    }
+
+    @Test
+    void holdsNoLockUntilTheCommit() throws Exception {
+        lockstep.applyAtCommit(new Step().push(name, 1));
+        transaction.begin();
+        Step step = new Step().push(name, 3);
+        lockstep.applyAtCommit(step);
+        step.push(name, 99);
+        lockstep.applyAtCommit(new Step().push(name, 4));
+        assertEquals(201, broker.push(name, null, null, 2).status());
+        transaction.commit();
+        assertEquals(List.of(1, 2, 3, 4), pushed());
+    }
+
+    @Test
+    void aRollbackAndARefusalLeaveNothing() throws Exception {
+        transaction.begin();
+        lockstep.applyAtCommit(new Step().push(name, 1));
+        transaction.rollback();
+        transaction.begin();
+        lockstep.applyAtCommit(new Step().push(name, 2).once("late", name, Expiry.NEVER));
+        lockstep.applyAtCommit(new Step().push(name, 3).once("late", name, Expiry.NEVER));
+        Throwable refused = assertThrows(RollbackException.class, transaction::commit);
+        assertTrue(Stream.iterate(refused, Objects::nonNull, Throwable::getCause).anyMatch(StepRefusedException.class::isInstance));
+        assertEquals(List.of(), pushed());
+    }
+
+    @Test
+    void anInvalidStepIsRefusedAtOnce() throws Exception {
+        transaction.begin();
+        assertThrows(StepRefusedException.class, () -> lockstep.applyAtCommit(new Step().push("", 1)));
+        assertEquals(Status.STATUS_MARKED_ROLLBACK, transaction.getStatus());
+    }
+
+    /** The rival locks a and then b, while the steps name b first. */
+    @Test
+    void locksInOneOrderAndAppliesOneAfterTheOther() throws Exception {
+        String lock = "select from lockstep.partition where name = '" + name + "%s' for update nowait";
+        List.of("a", "b").forEach(partition -> broker.push(name, name + partition, null, 0));
+        Connection rival = database.open();
+        rival.setAutoCommit(false);
+        rival.createStatement().execute(lock.formatted("a"));
+        FutureTask<Boolean> second = new FutureTask<>(() -> {
+            try (rival) {
+                database.awaitWaiting(rival, "");
+                return rival.createStatement().execute(lock.formatted("b"));
+            }
+        });
+        new Thread(second).start();
+        transaction.begin();
+        List.of("b", "a").forEach(partition -> lockstep.applyAtCommit(new Step().push(Push.to(name, 1).partition(name + partition))
+            .key(KeyOperation.increment("late", name, 1, Expiry.NEVER)).timer(Timer.schedule(name, "t", Duration.ofDays(1), "t", 1))));
+        transaction.commit();
+        assertTrue(second.get());
+        assertEquals(2, broker.key("late", name).get("value").asInt());
+        assertEquals(4, pushed().size());
+    }
+}
