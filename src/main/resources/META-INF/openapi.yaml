@@ -2324,6 +2324,7 @@ components:
                           attempt: {type: integer}
                     handled: {type: integer, description: Messages that it has completed since it was deployed}
                     failed: {type: integer, description: Attempts that have failed since}
+                    advice: {type: [string, 'null'], description: 'Why slots are idle beside a backlog, and what to do'}
                     lastFailure:
                       type: object
                       properties:

@@ -88,7 +88,7 @@ public class FastClaimRepository extends PipelineRepository {
                 (id, payload) -> cipher.decryptJson(payload, new PayloadCipher.Place(tenant, queue, partition, id)));
             long offset = message.offset();
             return new HeldMessage(message.popped(queue, partition, 1, lease.text(), group), group, partitionId, lease.token(),
-                new HeldMessage.Origin(offset - 1, offset, offset + 1 < row.getLong("next_offset")), null, null);
+                new HeldMessage.Origin(offset - 1, offset, row.getLong("next_offset") - offset - 1), null, null);
         }, tenant, partitionId, group, lease.token());
         Rows<Boolean> reserved = pipeline.query(IS_RESERVED, row -> true, partitionId, group);
         Rows<String> session = HeldRepository.beginHandler(pipeline, planner);

@@ -18,17 +18,22 @@ public record HeldMessage(PoppedMessage message, String group, long partitionId,
      *
      * @param committed the last offset that the group had settled
      * @param start the first offset that it claimed
-     * @param more whether there were messages behind this one
+     * @param behind how many messages were behind this one
      */
-    record Origin(long committed, long start, boolean more) {
+    record Origin(long committed, long start, long behind) {
         static Origin of(ClaimDecision.Claim claim, PoppedMessage message) {
-            return new Origin(claim.candidate().nextRead() - 1, claim.start(), message.offset() + 1 < claim.candidate().nextOffset());
+            return new Origin(claim.candidate().nextRead() - 1, claim.start(), claim.candidate().nextOffset() - message.offset() - 1);
         }
     }
 
     /** Whether there were messages behind it when it was claimed. */
     public boolean more() {
-        return origin.more();
+        return origin.behind() > 0;
+    }
+
+    /** How many messages had to wait for it when it was claimed. */
+    public long waiting() {
+        return isShared() ? 0 : origin.behind();
     }
 
     /** Whether a shared cursor has handed it out, so that nothing but its lease holds it. */

@@ -22,7 +22,7 @@ final class HandlerActivity {
 
     /** What other nodes learn of the handler. */
     record Report(String queue, String consumerGroup, String handler, String mode, int concurrency, boolean started, int running,
-                  List<Seen> messages, long handled, long failed, Seen lastFailure) {
+                  List<Seen> messages, long handled, long failed, Seen lastFailure, String advice) {
         /** Whether nothing but time has passed since the other report. */
         boolean isLike(Report other) {
             return handler.equals(other.handler) && concurrency == other.concurrency && started == other.started && running == 0
@@ -66,12 +66,12 @@ final class HandlerActivity {
         }
     }
 
-    Report report(HandlerPlan plan, boolean started) {
+    Report report(HandlerPlan plan, boolean started, String advice) {
         long now = System.nanoTime();
         Failure failure = lastFailure;
         List<Running> calls = running.stream().sorted(Comparator.comparingLong(call -> call.since() - now)).toList();
         return new Report(plan.queue(), plan.group(), plan.name(), plan.mode().name().toLowerCase(Locale.ROOT), plan.concurrency(),
             started, calls.size(), calls.stream().limit(MAX_MESSAGES).map(call -> call.seen(now, null)).toList(), handled.sum(), failed.sum(),
-            failure == null ? null : failure.call().seen(now, failure.error()));
+            failure == null ? null : failure.call().seen(now, failure.error()), advice);
     }
 }

@@ -4,6 +4,7 @@ import dev.lockstep.delivery.HeldMessage;
 import dev.lockstep.delivery.WorkQueue;
 import dev.lockstep.delivery.WorkQueue.LeasedBatch;
 import dev.lockstep.platform.error.FailureLog;
+import dev.lockstep.platform.error.LogText;
 import dev.lockstep.worker.spi.DeployedHandler;
 import java.time.Duration;
 import java.util.List;
@@ -34,6 +35,7 @@ final class Worker {
     private final Stock stock;
     private final List<Slot> slots = new CopyOnWriteArrayList<>();
     private final HandlerActivity activity = new HandlerActivity();
+    private final IdleSlots idleSlots = new IdleSlots();
     private final Set<Runnable> leases = ConcurrentHashMap.newKeySet();
     private volatile HandlerPlan plan;
     private volatile boolean started;
@@ -146,12 +148,15 @@ final class Worker {
 
     /** @param hasTransaction whether the current thread has the handler's transaction; null in regular mode */
     HandlerCall call(HeldMessage message, BooleanSupplier leaseLost, BooleanSupplier hasTransaction) {
+        if (idleSlots.note(message.message().partition(), message.waiting(), plan.concurrency(), System.nanoTime())) {
+            idleSlots.advice().ifPresent(advice -> LOG.log(System.Logger.Level.WARNING, "Handler {0}: {1}", plan.name(), LogText.of(advice)));
+        }
         return new HandlerCall(handler, plan, message, queue.caller(), services,
             new HandlerCall.Signals(() -> !isWorking(), leaseLost, hasTransaction), activity);
     }
 
     HandlerActivity.Report report() {
-        return activity.report(plan, started);
+        return activity.report(plan, started, isIdle() ? null : idleSlots.advice().orElse(null));
     }
 
     /** Handles one message, or one lease. Returns false if there is none. */

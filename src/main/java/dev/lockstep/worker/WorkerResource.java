@@ -41,10 +41,11 @@ public class WorkerResource {
      * @param messages the first ten of them
      * @param handled messages that it has completed since it was deployed
      * @param failed attempts that it has not
+     * @param advice why it works on fewer messages than it could, null if it does not
      */
     public record WorkerView(String node, String reportedAt, String queue, String consumerGroup, String handler, String mode, int concurrency,
                              boolean started, int running, String runningSince, List<RunningMessage> messages, long handled, long failed,
-                             LastFailure lastFailure) {
+                             LastFailure lastFailure, String advice) {
         static WorkerView of(NodeReport node, Report handler) {
             List<RunningMessage> messages = handler.messages().stream().map(seen -> new RunningMessage(at(node, seen), seen.partitionId(),
                 seen.partition(), seen.transactionId(), seen.attempt())).toList();
@@ -52,7 +53,7 @@ public class WorkerResource {
             return new WorkerView(node.node(), WireTime.micros(node.at()), handler.queue(), handler.consumerGroup(), handler.handler(),
                 handler.mode(), handler.concurrency(), handler.started(), handler.running(), messages.isEmpty() ? null : messages.get(0).since(),
                 messages, handler.handled(), handler.failed(), failure == null ? null : new LastFailure(at(node, failure), failure.error(),
-                failure.partitionId(), failure.partition(), failure.transactionId(), failure.attempt()));
+                failure.partitionId(), failure.partition(), failure.transactionId(), failure.attempt()), handler.advice());
         }
 
         private static String at(NodeReport node, Seen seen) {

@@ -66,6 +66,8 @@ public class WorkerRuntime extends HandlerHost {
     @Inject
     private ScheduleJob scheduling;
     @Inject
+    private DeclaredQueues declared;
+    @Inject
     private ConnectionPool connections;
     @Inject
     private Settings settings;
@@ -104,6 +106,7 @@ public class WorkerRuntime extends HandlerHost {
         }).toList();
         List<ScheduleDefinition> schedules = handlers.stream().filter(handler -> handler.schedule() != null).map(HandlerPlan::schedule).toList();
         List<Worker> starting = workers.stream().filter(worker -> worker.plan().startsOnDeployment()).toList();
+        declared.declare(queuesOf(deployment));
         markStarted(starting, () -> deployed.put(deployment, workers));
         starting.forEach(this::open);
         scheduling.declare(nameOf(deployment), schedules);

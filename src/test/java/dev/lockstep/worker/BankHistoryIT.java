@@ -77,6 +77,7 @@ class BankHistoryIT {
     void nothingIsLostDoneTwiceOrOutOfOrder() {
         System.out.println("the bank's history has -Dhistory.seed=" + seed);
         bank = new Bank();
+        assertEquals("f", database.text("select ordered from lockstep.queue where name = 'fees'"), "the bank declares a work queue");
         Consumer statements = client.consume(Subscription.to("statements", "clerks").concurrency(2).leaseSeconds(3), (message, any) -> {
             Debit debit = message.as(Debit.class);
             return new Step().key(KeyOperation.increment("stated", debit.account(), debit.amount(), Expiry.NEVER))
@@ -92,7 +93,7 @@ class BankHistoryIT {
     }
 
     private void play(boolean allHaveRetention) {
-        QUEUES.forEach(queue -> disturbances.configure(queue, Map.of("retryLimit", 100, "leaseTime", 3, "ordered", !queue.equals("fees"),
+        QUEUES.forEach(queue -> disturbances.configure(queue, Map.of("retryLimit", 100, "leaseTime", 3,
             "retentionEnabled", random.nextBoolean() || allHaveRetention, "completedRetentionSeconds", 1)));
         List<String> accounts = Stream.generate(() -> bank.open(BALANCE)).limit(ACCOUNTS).toList();
         List<Debit> transfers = IntStream.range(0, TRANSFERS).mapToObj(i -> transfer(pick(accounts), i)).toList();

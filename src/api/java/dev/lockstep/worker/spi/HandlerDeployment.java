@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
@@ -79,6 +80,10 @@ public abstract class HandlerDeployment implements Workers {
 
     boolean takes(Class<?> handler) {
         return true;
+    }
+
+    List<QueueDefinition> queues() {
+        return beanClasses(beans).stream().flatMap(type -> Stream.of(type.getAnnotationsByType(QueueDefinition.class))).toList();
     }
 
     static Set<Class<?>> beanClasses(BeanManager beans) {

@@ -51,6 +51,11 @@ public abstract class HandlerHost implements Workers {
         return deployment.deploymentName();
     }
 
+    /** The queues that a deployment declares. */
+    protected static List<QueueDefinition> queuesOf(HandlerDeployment deployment) {
+        return deployment.queues();
+    }
+
     static List<HandlerDeployment> deployments() {
         synchronized (DEPLOYED) {
             return List.copyOf(DEPLOYED.keySet());

@@ -73,6 +73,17 @@ public final class Warnings {
         return text.substring(0, MAX_SHOWN_CHARACTERS - (Character.isLowSurrogate(text.charAt(MAX_SHOWN_CHARACTERS)) ? 1 : 0)) + "...";
     }
 
+    /** What a parser warns of, for input that comes with no call. */
+    public static List<String> of(Runnable parser) {
+        Warnings warnings = begin(null, Map.of());
+        try {
+            parser.run();
+            return List.copyOf(warnings.sentences);
+        } finally {
+            end();
+        }
+    }
+
     static @Nullable Warnings current() {
         return CURRENT.get();
     }

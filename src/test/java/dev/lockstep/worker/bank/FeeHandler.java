@@ -3,6 +3,7 @@ package dev.lockstep.worker.bank;
 import dev.lockstep.worker.spi.HandlerContext;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.MessageHandler;
+import dev.lockstep.worker.spi.QueueDefinition;
 import dev.lockstep.worker.spi.QueueHandler;
 import dev.lockstep.worker.spi.Retry;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -10,6 +11,7 @@ import jakarta.inject.Inject;
 
 /** Books the fee of each transfer, from a work queue and several in a transaction. */
 @ApplicationScoped
+@QueueDefinition(name = "fees", options = "ordered=false")
 @QueueHandler(queue = "fees", concurrency = 2, messagesPerTransaction = 5, retry = @Retry(delayMillis = 5, multiplier = 1))
 public class FeeHandler implements MessageHandler<Debit> {
     @Inject
