@@ -1,36 +1,48 @@
 package dev.lockstep.client;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.logging.Logger;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ConsumerTest {
-    /** How a cancelled call ends is a race in the HTTP client, so this closes many. */
-    @Test
-    void closingWhileAPopWaitsLogsNoFailure() throws IOException {
-        List<String> logged = new CopyOnWriteArrayList<>();
-        Logger log = Logger.getLogger(Consumer.class.getName());
-        log.setFilter(entry -> logged.add(entry.getMessage()));
-        try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
-            LockstepClient client = new LockstepClient(URI.create("http://localhost:" + silent.getLocalPort()));
-            for (int i = 0; i < 50; i++) {
-                Consumer consumer = client.consume(Subscription.to("q", "g"), (message, delivery) -> null);
-                try (Socket pop = silent.accept()) {
-                    assertEquals('G', pop.getInputStream().read());
-                    consumer.close();
+    /** A service that closes consumers while their pops wait. */
+    public static final class Service {
+        public static void main(String[] arguments) throws IOException {
+            try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+                silent.setSoTimeout(60_000);
+                LockstepClient client = new LockstepClient(URI.create("http://localhost:" + silent.getLocalPort()));
+                // how a cancelled call ends is a race in the HTTP client
+                for (int i = 0; i < 50; i++) {
+                    Consumer consumer = client.consume(Subscription.to("q", "g"), (message, delivery) -> null);
+                    try (Socket pop = silent.accept()) {
+                        pop.getInputStream().skipNBytes(1);
+                        consumer.close();
+                    }
                 }
             }
-        } finally {
-            log.setFilter(null);
+            System.getLogger(Consumer.class.getName()).log(System.Logger.Level.WARNING, "all closed");
         }
-        assertEquals(List.of(), logged);
+    }
+
+    /** In a JVM of its own, because JBoss Modules on the class path of the tests swallows what is logged. */
+    @Test
+    void closingWhileAPopWaitsLogsNoFailure() throws IOException {
+        String classes = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .filter(entry -> !entry.endsWith(".jar") || entry.contains("jackson")).collect(Collectors.joining(File.pathSeparator));
+        Process service = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-cp", classes, Service.class.getName())
+            .redirectErrorStream(true).start();
+        String logged = new String(service.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertTrue(logged.contains("all closed"), logged);
+        assertFalse(logged.contains("a pop failed"), logged);
     }
 }
