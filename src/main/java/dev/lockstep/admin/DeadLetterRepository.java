@@ -34,20 +34,6 @@ public class DeadLetterRepository extends PipelineRepository {
         left join lockstep.partition p on p.id = d.partition_id
         where q.tenant = ?""";
 
-    /** What stands before a number that says which error it is, as in {@code HTTP 503}. */
-    private static final String BEFORE_CODE = "\\y(http(/[\\d.]*)?|http ?error|status|(status|error|exit|response)[ _]?code|sqlstate|errno)"
-        + "[ :=\"(]{0,3}";
-
-    /** The column {@code reason} has lost all numbers. Where one of them was a code, this computes it again and keeps the code. */
-    private static final String REASON = """
-        case when d.reason ~* '(http|status|code|sqlstate|errno).*<n>' then left(btrim(
-            regexp_replace(regexp_replace(regexp_replace(regexp_replace(left(d.error, 1000),
-                '[[:xdigit:]]{8}(-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12}|\\y[[:xdigit:]]{20,}\\y', '<id>', 'g'),
-                '\\y\\d{4}-\\d{2}-\\d{2}([T ][\\d:.]+(Z|[+-]\\d{2}:?\\d{2})?)?', '<date>', 'g'),
-                '\\s+', ' ', 'g'),
-                '\\y(?<!%s)\\d+\\y', '<n>', 'gi')), 120)
-        else d.reason end""".formatted(BEFORE_CODE);
-
     private static final String COUNT = "select count(*) as total\n" + ASKED;
 
     /** A page ends early when its payloads have more bytes than the last parameter; the dead letter that crosses the limit is included. */
@@ -76,8 +62,8 @@ public class DeadLetterRepository extends PipelineRepository {
             limit ?
             for update of d skip locked)""";
 
-    private static final String NEWEST = "select " + REASON + " as reason, " + """
-        d.consumer_group, d.retry_count, d.failed_at, pg_column_size(d.payload) as bytes
+    private static final String NEWEST = """
+        select d.reason, left(d.error, 1000) as error, d.consumer_group, d.retry_count, d.failed_at, pg_column_size(d.payload) as bytes
         from lockstep.dead_letter d
         join lockstep.queue q on q.id = d.queue_id
         where q.tenant = ?%s
@@ -113,8 +99,11 @@ public class DeadLetterRepository extends PipelineRepository {
             if (after != null) {
                 conditions.and("(d.failed_at, d.id) > (?, ?)", after.failedAt(), after.id());
             }
+            if (reason != null) {
+                ReasonCode.filter(conditions, reason);
+            }
             return conditions.and("q.name = ?", queue).and("d.consumer_group = ?", group).and("p.name = ?", partition)
-                .and("? in (d.reason, " + REASON + ")", reason).and("d.failed_at >= ?", from).and("d.failed_at < ?", to);
+                .and("d.failed_at >= ?", from).and("d.failed_at < ?", to);
         }
     }
 
@@ -188,7 +177,7 @@ public class DeadLetterRepository extends PipelineRepository {
     List<Failure> newestFailures(UUID tenant, QueueFilter filter, long limit) {
         Conditions asked = filter.conditions();
         Pipeline pipeline = Pipeline.ofSearches();
-        Rows<Failure> failures = pipeline.query(NEWEST.formatted(asked.sql()), row -> new Failure(row.getString("reason"),
+        Rows<Failure> failures = pipeline.query(withCodes(NEWEST.formatted(asked.sql())), row -> new Failure(reason(row),
             row.getString("consumer_group"), row.getLong("retry_count"), Columns.instant(row, "failed_at"), row.getLong("bytes")),
             asked.between(List.of(tenant), limit));
         run(pipeline);
@@ -202,12 +191,21 @@ public class DeadLetterRepository extends PipelineRepository {
         Rows<Long> total = pipeline.query(COUNT + asked.sql(), row -> row.getLong("total"),
             asked.between(List.of(tenant)));
         Rows<DeadLetterReasons.Failure> failures = pipeline.query(
-            "select q.name, d.consumer_group, " + REASON + " as reason, left(d.error, 1000) as error, d.failed_at\n" + ASKED + asked.sql()
-                + " order by d.failed_at desc, d.id desc limit ?", row -> new DeadLetterReasons.Failure(row.getString("name"),
-                row.getString("consumer_group"), row.getString("reason"), row.getString("error"), Columns.instant(row, "failed_at")),
+            withCodes("select q.name, d.consumer_group, d.reason, left(d.error, 1000) as error, d.failed_at\n" + ASKED + asked.sql()
+                + " order by d.failed_at desc, d.id desc limit ?"), row -> new DeadLetterReasons.Failure(row.getString("name"),
+                row.getString("consumer_group"), reason(row), row.getString("error"), Columns.instant(row, "failed_at")),
             asked.between(List.of(tenant), sample));
         run(pipeline);
         return DeadLetterReasons.of(total.first().orElse(0L), failures.list(), limit);
+    }
+
+    /** Looks for codes only in the rows that the limit of the query leaves. */
+    private static String withCodes(String newestFirst) {
+        return "select d.*, " + ReasonCode.SQL + " as code from (" + newestFirst + ") d order by d.failed_at desc";
+    }
+
+    private static String reason(ResultSet row) throws SQLException {
+        return ReasonCode.put(row.getString("reason"), row.getString("code"));
     }
 
     /** How many dead letters the filter has. */
