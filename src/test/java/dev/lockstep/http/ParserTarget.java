@@ -80,6 +80,11 @@ public enum ParserTarget {
         this.valid = valid;
     }
 
+    /** Loads the parsers, because what Jazzer needs to instrument them would count as their memory. */
+    public static void fuzzerInitialize() {
+        Stream.of(values()).forEach(parser -> parser.parse(parser.valid.getBytes(StandardCharsets.UTF_8)));
+    }
+
     /** The first byte chooses the parser. */
     public static void fuzzerTestOneInput(byte[] input) {
         if (input.length > 0) {
