@@ -6,7 +6,7 @@ COPY db-migrations db-migrations
 COPY src src
 # what /health shows: --build-arg COMMIT=$(git rev-parse --short HEAD)
 ARG COMMIT=unknown
-RUN mvn -B -q package -DskipTests -Dlockstep.commit=$COMMIT -Dchecks.skip=true \
+RUN mvn -B -q package -DskipTests -Dlockstep.commit=$COMMIT -Dchecks.skip=true -Dassembly.skipAssembly=true \
  && sh server-config/image.sh target/server target/lockstep.war /opt/lockstep
 
 FROM eclipse-temurin:17-jre

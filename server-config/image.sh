@@ -13,7 +13,11 @@ cp -R "$server/." "$target/"
 mkdir -p "$target/standalone/deployments"
 cp "$war" "$target/standalone/deployments/lockstep.war"
 cp "$here/environment.sh" "$here/image/lockstep" "$here/image/healthcheck" "$target/bin/"
-chmod 755 "$target/bin/lockstep" "$target/bin/healthcheck"
+# the build leaves the launcher beside the application
+mkdir -p "$target/launcher"
+cp "$(dirname "$war")"/launcher/*.jar "$(dirname "$war")/lockstep-classes.jar" "$target/launcher/"
+cp "$here/../src/run/bin/lockstep" "$target/bin/launcher"
+chmod 755 "$target/bin/launcher" "$target/bin/lockstep" "$target/bin/healthcheck"
 
 # Some platforms run a container under a user of their own choice, in group 0.
 chmod -R g=u "$target/standalone"

@@ -1,5 +1,6 @@
 package dev.lockstep.testing;
 
+import dev.lockstep.run.LocalPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;

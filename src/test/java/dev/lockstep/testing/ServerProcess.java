@@ -1,5 +1,7 @@
 package dev.lockstep.testing;
 
+import dev.lockstep.run.LocalPostgres;
+import dev.lockstep.run.ServerLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -55,13 +57,13 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /**
-     * Prepares a WildFly as it is distributed, with Lockstep's modules but without Lockstep.
+     * Prepares a WildFly as it is distributed, without Lockstep.
      *
      * @param applicationsPort the port of its other applications
      */
     public static ServerProcess distributed(String name, int applicationsPort) {
         Path home = Path.of(System.getProperty("test.wildfly.home"));
-        Folders.copy(Path.of(System.getProperty("test.server.home"), "modules", "dev"), home.resolve("modules").resolve("dev"));
+        Folders.delete(home.resolve("modules").resolve("dev"));
         ServerProcess server = new ServerProcess(name, home);
         server.javaOptions.addAll(List.of("-Djboss.http.port=" + applicationsPort, "-Djboss.https.port=" + FreePorts.next(),
             "-Djboss.management.http.port=" + server.managementPort));
@@ -103,6 +105,11 @@ public final class ServerProcess implements AutoCloseable {
         runCli(CliCommandBuilder.of(home).addJavaOption("-Djboss.server.base.dir=" + base()),
             "embed-server --std-out=discard\n" + read(script) + "stop-embedded-server\n");
         return this;
+    }
+
+    /** Installs Lockstep into the running server with the script of the distribution. */
+    public void install() {
+        Programs.assertSucceeds(Distribution.unpacked().resolve("bin/install-into-wildfly"), home, "--controller=localhost:" + managementPort);
     }
 
     /** Executes CLI commands on the running server. */

@@ -1,5 +1,6 @@
 package dev.lockstep.testing;
 
+import dev.lockstep.run.LocalPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -49,7 +50,7 @@ public final class TestDatabase {
 
     /** Creates an empty database in the PostgreSQL that all tests share. */
     public static TestDatabase create(String name) {
-        TestDatabase first = of(LocalPostgres.ofTests());
+        TestDatabase first = of(SharedPostgres.ofTests());
         first.execute("drop database if exists \"" + name + "\" with (force)");
         first.execute("create database \"" + name + "\"");
         return new TestDatabase(first.port, name, first.password);
@@ -57,7 +58,7 @@ public final class TestDatabase {
 
     /** The number of deadlocks in the shared PostgreSQL so far. */
     public static long deadlocksOfTestServer() {
-        try (Stream<String> lines = Files.lines(LocalPostgres.ofTests().log())) {
+        try (Stream<String> lines = Files.lines(SharedPostgres.ofTests().log())) {
             return lines.filter(line -> line.contains("deadlock detected")).count();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -51,7 +51,7 @@ public final class TestServer implements LoadableExtension {
     }
 
     void startDatabase(@Observes(precedence = BEFORE_ARQUILLIAN) BeforeSuite event) {
-        LocalPostgres.ofTests();
+        SharedPostgres.ofTests();
         PayaraServer.startIfTested();
     }
 

@@ -38,6 +38,7 @@ public class Settings {
     public Settings(Config config) {
         this(name -> SettingText.read(config, name), names(config));
         DatabaseAddress.check(this);
+        LauncherSettings.check(this, Boolean.getBoolean("launcher.https"));
         log();
     }
 
@@ -101,10 +102,6 @@ public class Settings {
     }
 
     private void log() {
-        if (!namesADatabase() && flag(Setting.EMBEDDED)
-                && Stream.of(Setting.EMBEDDED, Setting.EMBEDDED_PORT, Setting.DATA_DIR).anyMatch(this::isGiven)) {
-            LOG.log(Level.WARNING, "Only the launcher starts the embedded PostgreSQL. This server uses {0}", databaseAddress());
-        }
         String changed = given.keySet().stream()
                 .filter(setting -> !value(setting).equals(setting.shape().fallback()))
                 .map(setting -> setting.property() + "=" + shown(setting))

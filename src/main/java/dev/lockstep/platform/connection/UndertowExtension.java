@@ -31,7 +31,8 @@ public class UndertowExtension implements ServletExtension {
         }
         ParseErrorBodies parseErrors = new ParseErrorBodies();
         deployment.addInitialHandlerChainWrapper(application -> {
-            HttpHandler receiver = new BodyReceiver(withHealthApart(application), () -> (BodyRules) context.getAttribute(BodyRules.ATTRIBUTE));
+            HttpHandler receiver = new BodyReceiver(new StopGate(withHealthApart(application)),
+                () -> (BodyRules) context.getAttribute(BodyRules.ATTRIBUTE));
             return exchange -> {
                 parseErrors.begin();
                 exchange.addExchangeCompleteListener(UndertowExtension::completeOnIoThread);

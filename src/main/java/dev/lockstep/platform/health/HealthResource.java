@@ -23,11 +23,11 @@ public class HealthResource {
     @Inject
     private DatabaseProbe database;
 
-    /** The server is healthy if its database answers. */
+    /** The server is healthy if its database answers and it is not about to stop. */
     @GET
     @Produces(MediaType.APPLICATION_JSON)
     public Response health() {
-        boolean healthy = database.answers();
+        boolean healthy = !StopNotice.LEAVING.isGiven() && database.answers();
         HealthResponse response = new HealthResponse(healthy ? "healthy" : "unhealthy", "lockstep", BuildVersion.application(),
             BuildVersion.commit(), BuildVersion.DATA_FORMAT);
         return Response.status(healthy ? Status.OK : Status.SERVICE_UNAVAILABLE).entity(response).build();

@@ -24,7 +24,7 @@ public class ServerPhase {
     }
 
     boolean isServing() {
-        return phase == Phase.SERVING;
+        return phase == Phase.SERVING && !StopNotice.LEAVING.isGiven();
     }
 
     boolean isStarted() {
@@ -32,6 +32,6 @@ public class ServerPhase {
     }
 
     String name() {
-        return phase.name().toLowerCase(Locale.ROOT);
+        return (StopNotice.LEAVING.isGiven() ? Phase.STOPPING : phase).name().toLowerCase(Locale.ROOT);
     }
 }

@@ -38,10 +38,11 @@ public class RestStart implements ServletContextListener {
         event.getServletContext().setAttribute(BodyRules.ATTRIBUTE, bodyRules());
         phase.serve();
         String address = settings.text(Setting.BIND_ADDRESS);
-        String host = EVERYWHERE.matcher(address).matches() ? "localhost" : address;
+        String host = EVERYWHERE.matcher(address).matches() ? "localhost" : address.replaceFirst("^[^\\[]*:.*", "[$0]");
         // WildFly adds the offset to the ports of all its listeners
         long port = settings.number(Setting.PORT) + Integer.getInteger("jboss.socket.binding.port-offset", 0);
-        LOG.log(Level.INFO, "Lockstep listens on http://" + host + ":" + port + event.getServletContext().getContextPath()
+        String scheme = settings.isGiven(Setting.TLS_KEY_STORE) ? "https://" : "http://";
+        LOG.log(Level.INFO, "Lockstep listens on " + scheme + host + ":" + port + event.getServletContext().getContextPath()
             + " (PostgreSQL " + database.address() + ")");
         if (!isLoopback(address) && !settings.flag(Setting.JWT_ENABLED)) {
             LOG.log(Level.WARNING, "Everybody who can reach " + address + ":" + port + " may read, push and delete"

@@ -52,4 +52,14 @@ class ConfigurationDocumentTest {
                 .map(cell -> cell.isEmpty() ? " " : " " + cell + " ")
                 .collect(Collectors.joining("|", "|", "|"));
     }
+
+    @Test
+    void givesTheListenerForTlsTheAttributesOfThePlainOne() throws IOException {
+        List<String> dedicated = Files.readAllLines(Path.of("server-config/dedicated-server.cli"));
+
+        assertEquals(Files.readAllLines(Path.of("server-config/lockstep.cli")).stream()
+                .filter(line -> line.contains("http-listener=lockstep:write-attribute"))
+                .map(line -> line.replace("http-listener=lockstep", "https-listener=lockstep-tls")).toList(),
+            dedicated.stream().filter(line -> line.contains("https-listener=lockstep-tls:write-attribute")).toList());
+    }
 }

@@ -47,8 +47,8 @@ class OwnWildFlyIT {
         await().until(() -> databaseOf("/").equals(DEFAULT_DATABASE));
         List<String> before = server.configuration();
 
-        server.administer(ADDITIVE, "reload", ADDITIVE, "deploy " + System.getProperty("test.war"),
-            "deploy " + file(BesideArchive.withHandlers()), "deploy " + application("later.war"));
+        server.install();
+        server.administer(ADDITIVE, "deploy " + file(BesideArchive.withHandlers()), "deploy " + application("later.war"));
         assertEquals(before, kept(before, server.configuration()));
         assertEquals(List.of(DEFAULT_DATABASE, DEFAULT_DATABASE), List.of(databaseOf("/"), databaseOf("/later/")));
         new Broker(server.http()).push("beside", "p", "t", "done");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The entry point of the image, with a server that only prints its environment. */
+/** The entry point of the image, with a launcher that only prepares and prints its environment. */
 class EntryPointTest {
     private static final Path ENTRY_POINT = Path.of("server-config/image/lockstep");
 
@@ -27,12 +27,13 @@ class EntryPointTest {
         Path bin = Files.createDirectories(home.resolve("bin"));
         Files.copy(ENTRY_POINT, bin.resolve("lockstep"));
         Files.copy(Path.of("server-config/environment.sh"), bin.resolve("environment.sh"));
-        Files.writeString(bin.resolve("standalone.sh"), "#!/bin/sh\nenv\n").toFile().setExecutable(true);
+        Files.writeString(bin.resolve("launcher"), "#!/bin/sh\n. \"${0%/*}/environment.sh\"\nenv\n").toFile().setExecutable(true);
         ProcessBuilder command = new ProcessBuilder("sh", bin.resolve("lockstep").toString()).redirectErrorStream(true);
         command.environment().keySet().removeIf(name -> name.startsWith("LOCKSTEP_"));
         command.environment().putAll(environment);
         String output = new String(command.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return output.lines().filter(line -> line.contains("LOCKSTEP_")).sorted().toList();
+        assertEquals(1, output.lines().filter("LOCKSTEP_EMBEDDED=false"::equals).count(), "a container keeps no data");
+        return output.lines().filter(line -> line.contains("LOCKSTEP_") && !line.equals("LOCKSTEP_EMBEDDED=false")).sorted().toList();
     }
 
     /** Otherwise a server does not start beside services called lockstep, lockstep-db or lockstep-pg. */

@@ -82,6 +82,7 @@ class ImageIT {
             Map.entry("LOCKSTEP_CONTEXT_ROOT", "queues/"), Map.entry("LOCKSTEP_HTTP_THREADS", 17), Map.entry("LOCKSTEP_IO_THREADS", 2),
             Map.entry("LOCKSTEP_POOL_MAX", 19), Map.entry("LOCKSTEP_STATEMENT_TIMEOUT_MS", 40_000),
             Map.entry("LOCKSTEP_PG_RESPONSE_TIMEOUT_S", 41), Map.entry("LOCKSTEP_PG_PREPARE_THRESHOLD", 5), Map.entry("JWT_ENABLED", "True"),
+            Map.entry("LOCKSTEP_STOP_DELAY_S", 0),
             Map.entry("JWT_SECRET", SECRET), Map.entry("JWT_ISSUER", "a$$b"), Map.entry("LOCKSTEP_ENCRYPTION_KEY", "0f".repeat(32)))
             .forEach((name, value) -> command.environment().put(name, "\"" + value + "\"\r"));
         return command.start();

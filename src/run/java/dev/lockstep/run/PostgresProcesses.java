@@ -1,4 +1,4 @@
-package dev.lockstep.testing;
+package dev.lockstep.run;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,7 +13,7 @@ import org.awaitility.core.ConditionTimeoutException;
  * The processes of one PostgreSQL, also those that an earlier run has left behind. They run programs from a folder of their own, so neither
  * another PostgreSQL nor a process with a reused id is hit.
  */
-final class PostgresProcesses {
+public final class PostgresProcesses {
     private static final Duration FAST_SHUTDOWN_LIMIT = Duration.ofSeconds(30);
     private static final Duration KILL_LIMIT = Duration.ofSeconds(10);
 
@@ -37,7 +37,7 @@ final class PostgresProcesses {
     }
 
     /** Kills them and waits for their end. */
-    void kill() {
+    public void kill() {
         running().forEach(ProcessHandle::destroyForcibly);
         if (!haveEnded(KILL_LIMIT)) {
             throw new IllegalStateException("Processes of PostgreSQL do not end: " + running());
@@ -45,7 +45,7 @@ final class PostgresProcesses {
     }
 
     /** Makes them hang. Their connections stay open. */
-    void freeze() {
+    public void freeze() {
         signal("STOP");
         // the first process may have started others before it got the signal
         signal("STOP");
@@ -69,7 +69,8 @@ final class PostgresProcesses {
     private void signal(String name) {
         for (ProcessHandle process : running()) {
             try {
-                new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().waitFor();
+                // small systems have only the shell's own kill
+                new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start().waitFor();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             } catch (InterruptedException e) {

@@ -1,9 +1,13 @@
-package dev.lockstep.testing;
+package dev.lockstep.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.Folders;
+import dev.lockstep.testing.FreePorts;
+import dev.lockstep.testing.Http;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -54,7 +58,7 @@ class RunCommandIT {
         awaitStatus(200);
         Broker broker = new Broker(Http.to(port));
         broker.push("kept", "p", "t", "still here");
-        command.destroyForcibly();
+        command.destroyForcibly().onExit().join();
         List<ProcessHandle> orphans = processes();
         assertNotEquals(List.of(), orphans);
 
@@ -83,8 +87,8 @@ class RunCommandIT {
         Files.createDirectories(folder);
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", "trap '' INT; exec \"$0\" \"$@\"",
             ProcessHandle.current().info().command().orElseThrow(), "-cp", System.getProperty("java.class.path"),
-            "-Dtest.server.home=" + System.getProperty("test.server.home"), "-Dtest.war=" + System.getProperty("test.war"),
-            "-Dtest.build.directory=" + folder, RunLockstep.class.getName());
+            "-Dlauncher.home=" + System.getProperty("test.server.home"), "-Dlauncher.war=" + System.getProperty("test.war"),
+            "-Dlauncher.environment=server-config/environment.sh", "-Dlauncher.build=" + folder, Launcher.class.getName());
         builder.environment().keySet().removeIf(name -> name.startsWith("LOCKSTEP_"));
         builder.environment().putAll(environment);
         builder.environment().putAll(more);

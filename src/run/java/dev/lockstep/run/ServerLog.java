@@ -1,4 +1,4 @@
-package dev.lockstep.testing;
+package dev.lockstep.run;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,13 +8,13 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** What a server has logged since this object was created. */
-final class ServerLog {
+public final class ServerLog {
     private static final String FAILED_START = "Lockstep does not start";
 
     private final Path file;
     private final long from;
 
-    ServerLog(Path file) {
+    public ServerLog(Path file) {
         this(file, file.toFile().length());
     }
 
@@ -25,12 +25,12 @@ final class ServerLog {
     }
 
     /** Whether the server has given up on the application. The server itself continues to run. */
-    boolean tellsOfAFailedStart() {
+    public boolean tellsOfAFailedStart() {
         return lines().anyMatch(line -> line.contains(FAILED_START) || line.contains("WFLYCTL0013") && line.contains("deploy"));
     }
 
     /** The reason why the application did not start: its own if it logged one, otherwise the first error, or the last line. */
-    String firstError() {
+    public String firstError() {
         return lines().filter(line -> line.contains(FAILED_START)).map(line -> line.substring(line.indexOf(FAILED_START))).findFirst()
                 .or(() -> lines().filter(line -> line.contains(" ERROR ")).findFirst())
                 .or(() -> lines().reduce((line, next) -> next)).orElse("it wrote nothing");

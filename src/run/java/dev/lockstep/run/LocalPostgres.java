@@ -1,4 +1,4 @@
-package dev.lockstep.testing;
+package dev.lockstep.run;
 
 import io.zonky.test.db.postgres.embedded.DefaultPostgresBinaryResolver;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
@@ -29,15 +29,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * The embedded PostgreSQL of {@code mvn -Prun} and of the tests. Its programs, data, password and log are in one folder that only its
+ * The embedded PostgreSQL of the launcher and of the tests. Its programs, data, password and log are in one folder that only its
  * owner can read. It listens on the loopback address and restarts if somebody kills it.
  */
 public final class LocalPostgres implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofSeconds(120);
-    private static final int CONNECTIONS_OF_TESTS = 400;
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
-
-    private static LocalPostgres shared;
 
     private final Path folder;
     private final int port;
@@ -63,7 +60,7 @@ public final class LocalPostgres implements AutoCloseable {
         this(folder, port, maxConnections, null);
     }
 
-    LocalPostgres(Path folder, int port, int maxConnections, String password) {
+    public LocalPostgres(Path folder, int port, int maxConnections, String password) {
         this.folder = folder.toAbsolutePath().normalize();
         this.port = port;
         this.maxConnections = maxConnections;
@@ -79,22 +76,6 @@ public final class LocalPostgres implements AutoCloseable {
             throw new IllegalStateException("The folder " + folder + " cannot hold the embedded PostgreSQL; "
                 + "choose another by LOCKSTEP_DATA_DIR", e);
         }
-    }
-
-    /**
-     * The PostgreSQL that all integration tests share. It starts at the first call with an empty database, and ends with this JVM. The
-     * build chooses its port and password; the server that Arquillian starts inherits both from the environment.
-     */
-    public static synchronized LocalPostgres ofTests() {
-        if (shared == null) {
-            Path folder = Path.of(System.getProperty("test.build.directory"), "it-data");
-            Folders.delete(folder.resolve("pg"));
-            shared = new LocalPostgres(folder, Integer.parseInt(System.getenv("LOCKSTEP_PG_PORT")), CONNECTIONS_OF_TESTS,
-                System.getenv("LOCKSTEP_PG_PASSWORD"));
-            shared.start();
-            Runtime.getRuntime().addShutdownHook(new Thread(shared::close));
-        }
-        return shared;
     }
 
     private static String random() {
@@ -137,7 +118,7 @@ public final class LocalPostgres implements AutoCloseable {
     }
 
     /** Like {@link #start}, but does not restart what somebody kills. */
-    synchronized void launch() {
+    public synchronized void launch() {
         try {
             closeLibrary();
             // If the process that started PostgreSQL was killed, all of it still runs. If PostgreSQL's first process was, some of it may.
@@ -251,7 +232,7 @@ public final class LocalPostgres implements AutoCloseable {
     }
 
     /** All processes of this PostgreSQL. */
-    PostgresProcesses processes() {
+    public PostgresProcesses processes() {
         return new PostgresProcesses(programs());
     }
 
@@ -280,7 +261,7 @@ public final class LocalPostgres implements AutoCloseable {
     }
 
     /** The folder with the data. */
-    Path data() {
+    public Path data() {
         return folder.resolve("pg");
     }
 
@@ -297,7 +278,7 @@ public final class LocalPostgres implements AutoCloseable {
     }
 
     /** This file says that the data is whole. Without it, the next start sets the data aside. */
-    Path complete() {
+    public Path complete() {
         return folder.resolve("complete");
     }
 

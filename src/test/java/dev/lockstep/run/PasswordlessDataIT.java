@@ -1,8 +1,11 @@
-package dev.lockstep.testing;
+package dev.lockstep.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.lockstep.testing.Folders;
+import dev.lockstep.testing.FreePorts;
+import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

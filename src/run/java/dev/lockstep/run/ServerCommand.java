@@ -1,0 +1,153 @@
+package dev.lockstep.run;
+
+import dev.lockstep.platform.configuration.ResponseTimeout;
+import dev.lockstep.platform.configuration.Setting;
+import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.health.StopNotice;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.wildfly.core.launcher.StandaloneCommandBuilder;
+
+/** Makes the server's command line and environment of the settings. dedicated-server.cli reads the properties {@code launcher.…}. */
+@NullMarked
+final class ServerCommand {
+    /** Enough for bodies of the maximum size, which are in memory several times. */
+    private static final String SIZING = "-Xms64m -Xmx1g -XX:+ExitOnOutOfMemoryError";
+    private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*\"|'[^']*'|\\S)++");
+    private static final Pattern QUOTED = Pattern.compile("([\"'])(.*?)\\1");
+    /** WildFly's five minutes would cut the wait for the database, or a long migration, short. */
+    private static final int START_SECONDS = 86_400;
+
+    private final Map<String, String> environment;
+    private final List<String> arguments;
+    private final List<String> usersOptions;
+    private final Settings settings;
+    private final int portOffset;
+    private final List<String> options = new ArrayList<>(List.of(
+        // 20 times a second by default, which is a tenth of what an idle server costs
+        "-XX:PerfDataSamplingInterval=1000",
+        "-Djava.awt.headless=true",
+        // as in WildFly's own start script
+        "-Djdk.serialFilter=maxbytes=10485760;maxdepth=128;maxarray=100000;maxrefs=300000",
+        "-Djboss.as.management.blocking.timeout=" + START_SECONDS,
+        "-Dlauncher.start-timeout=" + START_SECONDS,
+        // seconds for the calls that run when the server stops
+        "-Dorg.wildfly.sigterm.suspend.timeout=30",
+        "-Dorg.jboss.logmanager.nocolor=" + !hasTerminal()));
+
+    /** @throws IllegalStateException if a setting is invalid */
+    ServerCommand(Map<String, String> variables, List<String> arguments) {
+        this.arguments = arguments;
+        environment = SecretFiles.read(variables);
+        String sizing = Stream.of("JAVA_OPTS", "JBOSS_JAVA_SIZING").map(name -> variables.getOrDefault(name, ""))
+            .filter(value -> !value.isBlank()).findFirst().orElse(SIZING);
+        usersOptions = words(variables.getOrDefault("SERVER_TOOL_OPTIONS", "") + " " + sizing);
+        Map<String, String> values = new HashMap<>(environment);
+        Stream.of(words(variables.getOrDefault("JAVA_TOOL_OPTIONS", "")), usersOptions, arguments).flatMap(List::stream)
+            .filter(option -> option.startsWith("-D") && option.contains("=")).map(option -> option.substring(2).split("=", 2))
+            .forEach(property -> values.put(property[0], property[1]));
+        settings = Settings.of(values);
+        portOffset = Integer.parseInt(values.getOrDefault("jboss.socket.binding.port-offset", "0"));
+
+        set(Setting.PG_RESPONSE_TIMEOUT_S, ResponseTimeout.seconds(settings));
+        // the host becomes part of a URL
+        if (settings.text(Setting.PG_HOST).matches("\\p{XDigit}*:\\p{XDigit}*:[\\p{XDigit}:.]*")) {
+            set(Setting.PG_HOST, "[" + settings.text(Setting.PG_HOST) + "]");
+        }
+        if (settings.text(Setting.LOG_FORMAT).equals("json")) {
+            options.addAll(List.of("-Dlauncher.text-log=OFF", "-Dlauncher.json-log=INFO"));
+        }
+        if (settings.isGiven(Setting.TLS_KEY_STORE) || settings.isGiven(Setting.TLS_PASSWORD)) {
+            options.addAll(List.of("-Dlauncher.http=false", "-Dlauncher.https=true", "-Dlauncher.key-store=" + checkedKeyStore()));
+        }
+    }
+
+    @SuppressWarnings("SystemConsoleNull") // Java 17 has no other way to tell
+    private static boolean hasTerminal() {
+        return System.console() != null;
+    }
+
+    private static List<String> words(String line) {
+        return WORD.matcher(line).results().map(word -> QUOTED.matcher(word.group()).replaceAll("$2")).toList();
+    }
+
+    /** WildFly would start without a key, and fail each handshake. */
+    private Path checkedKeyStore() {
+        if (!settings.isGiven(Setting.TLS_KEY_STORE) || !settings.isGiven(Setting.TLS_PASSWORD)) {
+            throw new IllegalStateException("TLS needs both LOCKSTEP_TLS_KEY_STORE and LOCKSTEP_TLS_PASSWORD");
+        }
+        Path file = Path.of(settings.text(Setting.TLS_KEY_STORE)).toAbsolutePath();
+        try {
+            KeyStore store = KeyStore.getInstance(file.toFile(), settings.text(Setting.TLS_PASSWORD).toCharArray());
+            for (String alias : Collections.list(store.aliases())) {
+                if (store.entryInstanceOf(alias, KeyStore.PrivateKeyEntry.class)) {
+                    return file;
+                }
+            }
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+            throw new IllegalStateException("LOCKSTEP_TLS_KEY_STORE does not open with LOCKSTEP_TLS_PASSWORD: " + e.getMessage(), e);
+        }
+        throw new IllegalStateException("LOCKSTEP_TLS_KEY_STORE has no private key: " + file);
+    }
+
+    Settings settings() {
+        return settings;
+    }
+
+    /** What WildFly adds to all its ports. */
+    int portOffset() {
+        return portOffset;
+    }
+
+    void use(LocalPostgres postgres) {
+        set(Setting.PG_HOST, "localhost");
+        set(Setting.PG_PORT, postgres.port());
+        set(Setting.PG_DATABASE, "postgres");
+        set(Setting.PG_USER, "postgres");
+        set(Setting.PG_PASSWORD, postgres.password());
+    }
+
+    private void set(Setting setting, Object value) {
+        environment.put(setting.environmentVariable(), value.toString());
+    }
+
+    /** Reads parsed classes from the archive, or writes it at the end if it is missing. */
+    void shareClasses(Path archive) {
+        options.add((Files.exists(archive) ? "-XX:SharedArchiveFile=" : "-XX:ArchiveClassesAtExit=") + archive);
+        // it warns of each class that it cannot archive
+        options.add("-Xlog:cds=off,cds+dynamic=off");
+    }
+
+    ProcessBuilder build(Path home, Path folder) throws IOException {
+        List<String> line = new ArrayList<>(StandaloneCommandBuilder.of(home).setJavaOptions(List.of()).setBaseDirectory(folder).build());
+        // of two values for an option the later one counts
+        line.addAll(1, usersOptions);
+        line.addAll(1, options);
+        line.add(1, "-Djava.io.tmpdir=" + Files.createDirectories(folder.resolve("tmp")));
+        line.add(1, "-D" + StopNotice.FOLDER + "=" + folder);
+        // otherwise calls during the start would wait instead of getting an error that says to retry
+        line.add("--graceful-startup=false");
+        line.addAll(arguments);
+        String preparation = System.getProperty("launcher.environment", home.resolve("bin/environment.sh").toString());
+        line.addAll(0, List.of("sh", "-c", ". \"$0\" && exec \"$@\"", preparation));
+
+        ProcessBuilder process = new ProcessBuilder(line);
+        Map<String, String> inherited = process.environment();
+        inherited.keySet().removeIf(name -> !environment.containsKey(name));
+        // a variable that is put again loses the bytes that the locale cannot read
+        environment.entrySet().stream().filter(variable -> !variable.getValue().equals(inherited.get(variable.getKey())))
+            .forEach(variable -> inherited.put(variable.getKey(), variable.getValue()));
+        return process;
+    }
+}

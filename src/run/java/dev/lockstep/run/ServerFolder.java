@@ -1,0 +1,132 @@
+package dev.lockstep.run;
+
+import dev.lockstep.platform.health.StopNotice;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
+import org.jspecify.annotations.NullMarked;
+
+/** The folder that a server writes to: {@code standalone} itself, or a fresh copy of it. One launcher holds it at a time. */
+@NullMarked
+final class ServerFolder implements Closeable {
+    private static final long ORPHAN_STOP_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+    private final Path path;
+    private final boolean temporary;
+    private final FileChannel lock;
+
+    private ServerFolder(Path path, boolean temporary) throws IOException {
+        this.path = Files.createDirectories(path).toRealPath();
+        this.temporary = temporary;
+        lock = FileChannel.open(path.resolve("launcher.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        if (lock.tryLock() == null) {
+            lock.close();
+            throw new IllegalStateException("Another server runs in " + path + "; stop it, or choose another folder by LOCKSTEP_WORK_DIR");
+        }
+    }
+
+    /** @param work where to keep the copy; if empty, there is one only if {@code standalone} is read-only */
+    static ServerFolder open(Path home, String work) throws IOException, InterruptedException {
+        Path standalone = home.resolve("standalone");
+        boolean inPlace = work.isEmpty() && Files.isWritable(standalone);
+        ServerFolder folder;
+        try {
+            folder = inPlace ? new ServerFolder(standalone, false)
+                : work.isEmpty() ? new ServerFolder(Files.createTempDirectory("lockstep-"), true)
+                : new ServerFolder(Path.of(work, "lockstep-server"), false);
+        } catch (IOException e) {
+            throw new IllegalStateException("The server has no folder to write to (" + e + "); name one by LOCKSTEP_WORK_DIR", e);
+        }
+        folder.endOrphans();
+        if (!inPlace) {
+            for (String part : List.of("configuration", "deployments", "data", "tmp")) {
+                FileUtils.deleteDirectory(folder.path.resolve(part).toFile());
+            }
+            for (String part : List.of("configuration", "deployments", "data/content")) {
+                copy(standalone.resolve(part), folder.path.resolve(part));
+            }
+        }
+        return folder;
+    }
+
+    /** A launcher that was killed has left its server running. */
+    private void endOrphans() throws InterruptedException {
+        long start = System.nanoTime();
+        for (ProcessHandle orphan : ProcessHandle.allProcesses().filter(this::runsHere).toList()) {
+            orphan.destroy();
+            while (runsHere(orphan)) {
+                if (System.nanoTime() - start > ORPHAN_STOP_NANOS && !orphan.destroyForcibly()) {
+                    throw new IllegalStateException("Process " + orphan.pid() + " still runs in " + path);
+                }
+                TimeUnit.MILLISECONDS.sleep(100);
+            }
+        }
+    }
+
+    private boolean runsHere(ProcessHandle process) {
+        return process.info().commandLine().filter(line -> line.contains(" -D" + StopNotice.FOLDER + "=" + path + " -")).isPresent();
+    }
+
+    /** The copies are writable, also if the originals are not. */
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.exists(from) ? Files.walk(from) : Stream.empty()) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Path copy = to.resolve(from.relativize(file));
+                Files.createDirectories(copy.getParent());
+                Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING).toFile().setWritable(true);
+            }
+        }
+    }
+
+    void deploy(Path war) throws IOException {
+        copy(war, application(""));
+    }
+
+    void forgetLastRun(Path home) throws IOException {
+        if (!Files.exists(application(""))) {
+            throw new IllegalStateException(application("") + " is missing");
+        }
+        // WildFly leaves the format and the absolute path of its last log there
+        copy(home.resolve("bin/logging.properties"), path.resolve("configuration/logging.properties"));
+        StopNotice.withdrawAll(path);
+        Files.deleteIfExists(application(".deployed"));
+        Files.deleteIfExists(application(".failed"));
+        Files.writeString(application(".dodeploy"), "");
+    }
+
+    boolean isDeployed() {
+        return Files.exists(application(".deployed"));
+    }
+
+    boolean hasFailed() {
+        return Files.exists(application(".failed"));
+    }
+
+    private Path application(String marker) {
+        return path.resolve("deployments/lockstep.war" + marker);
+    }
+
+    Path path() {
+        return path;
+    }
+
+    Path log() {
+        return path.resolve("log/server.log");
+    }
+
+    @Override
+    public void close() throws IOException {
+        lock.close();
+        if (temporary) {
+            FileUtils.deleteDirectory(path.toFile());
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package dev.lockstep.documents;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.platform.health.StopNotice;
+import dev.lockstep.testing.Distribution;
+import dev.lockstep.testing.FreePorts;
+import dev.lockstep.testing.Http;
+import dev.lockstep.testing.Json;
+import dev.lockstep.testing.Programs;
+import dev.lockstep.testing.TestDatabase;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The unpacked archive, run as docs/install.md says. */
+class DistributionIT {
+    private static final Duration LIMIT = Duration.ofSeconds(300);
+    private static final String PUSH = "{\"items\": [{\"queue\": \"stopping\", \"payload\": 1}]}";
+
+    private final Path home = Distribution.unpacked();
+    private final int port = FreePorts.next();
+    private final int managementPort = FreePorts.next();
+    private final Http http = Http.to(port);
+    private final List<Process> launchers = new ArrayList<>();
+
+    @AfterEach
+    void end() throws InterruptedException {
+        for (Process launcher : launchers) {
+            launcher.children().forEach(ProcessHandle::destroy);
+            launcher.destroy();
+            assertTrue(launcher.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS));
+        }
+    }
+
+    @Test
+    void runsTheStepOfTheReadmeAndSendsClientsAwayBeforeItStops() throws Exception {
+        Process launcher = start("served", Map.of("LOCKSTEP_STOP_DELAY_S", "600", "LOCKSTEP_STATEMENT_TIMEOUT_MS", "45000"));
+        await().failFast(() -> !launcher.isAlive()).until(() -> Files.exists(home.resolve("standalone/deployments/lockstep.war.deployed")));
+        await().until(() -> http.get("/health").status() == 200);
+        assertEndsWith("Another server runs in", "second", Map.of());
+
+        String output = PageCommands.run(PageCommands.of("../README.md").replace(":6632", ":" + port) + "step\n", home);
+        assertTrue(output.matches("(?s).*\"success\":true.*receipt-order.*\"success\":false.*"), output);
+        Programs.assertSucceeds("env", "LOCKSTEP_PORT=" + port, home.resolve("bin/healthcheck"));
+
+        launcher.destroy();
+        await().until(() -> http.get("/health").status() == 503);
+        assertEquals(503, Http.to(managementPort).get("/health/ready").status());
+        assertEquals(200, Http.to(managementPort).get("/health/live").status());
+        Http.Response served = http.post("/api/v1/push", PUSH);
+        assertEquals(201, served.status());
+        assertEquals("close", served.header("Connection"));
+
+        // instead of waiting for the end of the delay
+        StopNotice.CLOSED.give(home.resolve("standalone"));
+        Http.Response refused = await().until(() -> http.post("/api/v1/push", PUSH), response -> response.status() == 503);
+        assertEquals("retry", refused.json().get("code").textValue());
+
+        end();
+        assertFalse(Files.exists(home.resolve(".lockstep-data/pg/postmaster.pid")));
+    }
+
+    @Test
+    void servesTlsWithSecretsFromFilesAndWritesOnlyToItsWorkFolder(@TempDir Path work) throws Exception {
+        Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
+        Path keys = work.resolve("keys.p12");
+        Path certificate = work.resolve("certificate.pem");
+        Programs.assertSucceeds(keytool, "-genkeypair", "-keyalg", "EC", "-dname", "CN=localhost", "-ext", "san=dns:localhost",
+            "-keystore", keys, "-storepass", "of the keys");
+        Programs.assertSucceeds(keytool, "-exportcert", "-rfc", "-file", certificate, "-keystore", keys, "-storepass", "of the keys");
+        TestDatabase database = TestDatabase.create("distribution");
+        Map<Path, Long> installed = changeTimes();
+
+        Process launcher = start("tls", Map.of("LOCKSTEP_WORK_DIR", work.toString(), "LOCKSTEP_LOG_FORMAT", "json",
+            "LOCKSTEP_TLS_KEY_STORE", keys.toString(), "LOCKSTEP_STOP_DELAY_S", "0",
+            "LOCKSTEP_TLS_PASSWORD_FILE", Files.writeString(work.resolve("tls"), "of the keys\n").toString(),
+            "PG_HOST", hostOf(database), "PG_PORT", Integer.toString(database.port()), "PG_DATABASE", database.name(),
+            "PG_PASSWORD_FILE", Files.writeString(work.resolve("pg"), database.password()).toString()));
+        await().failFast(() -> !launcher.isAlive()).until(() -> Http.to(managementPort).get("/health/ready").status() == 200);
+
+        PageCommands.run("curl --cacert '%s' https://localhost:%d/api/v1/push -d '%s'".formatted(certificate, port, PUSH), work);
+        assertEquals(1, database.number("select count(*) from lockstep.message"));
+        assertThrows(UncheckedIOException.class, () -> http.get("/health"));
+        Programs.assertSucceeds("env", "LOCKSTEP_TLS_KEY_STORE=" + keys, "LOCKSTEP_MANAGEMENT_PORT=" + managementPort,
+            home.resolve("bin/healthcheck"));
+        end();
+
+        String started = Files.readAllLines(home.resolve("tls.log")).stream().filter(line -> line.contains("listens on"))
+            .map(line -> Json.read(line).get("message").textValue()).collect(Collectors.joining());
+        assertTrue(started.startsWith("Lockstep listens on https://"), started);
+        assertEquals(installed, changeTimes());
+    }
+
+    /** Its IPv6 address, on a machine that has one. */
+    private static String hostOf(TestDatabase database) {
+        try {
+            new Socket("::1", database.port()).close();
+            return "::1";
+        } catch (IOException noIpv6) {
+            return "localhost";
+        }
+    }
+
+    @Test
+    void endsWhenTheDatabaseDoesNotComeInTime() throws Exception {
+        assertEndsWith("Lockstep does not start", "late",
+            Map.of("LOCKSTEP_PG_PORT", Integer.toString(FreePorts.next()), "LOCKSTEP_DATABASE_WAIT_S", "1"));
+    }
+
+    private void assertEndsWith(String reason, String name, Map<String, String> settings) throws IOException, InterruptedException {
+        Process launcher = start(name, settings);
+        assertTrue(launcher.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS));
+        String output = Files.readString(home.resolve(name + ".log"));
+        assertEquals(1, launcher.exitValue(), output);
+        assertTrue(output.contains("[ERROR] " + reason), output);
+    }
+
+    private Process start(String name, Map<String, String> settings) throws IOException {
+        ProcessBuilder command = new ProcessBuilder(home.resolve("bin/lockstep").toString()).directory(home.toFile())
+            .redirectErrorStream(true).redirectOutput(home.resolve(name + ".log").toFile());
+        command.environment().clear();
+        command.environment().putAll(Map.of("PATH", System.getenv("PATH"), "JAVA_HOME", System.getProperty("java.home"),
+            "JAVA_OPTS", "-Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC", "LOCKSTEP_PORT", Integer.toString(port),
+            "LOCKSTEP_MANAGEMENT_PORT", Integer.toString(managementPort), "LOCKSTEP_EMBEDDED_PORT", Integer.toString(FreePorts.next())));
+        command.environment().putAll(settings);
+        Process launcher = command.start();
+        launchers.add(launcher);
+        return launcher;
+    }
+
+    private static ConditionFactory await() {
+        return Awaitility.await().atMost(LIMIT).ignoreException(UncheckedIOException.class);
+    }
+
+    private Map<Path, Long> changeTimes() throws IOException {
+        try (Stream<Path> files = Files.walk(home)) {
+            return files.filter(file -> !file.equals(home) && !file.endsWith("tls.log"))
+                .collect(Collectors.toMap(file -> file, file -> file.toFile().lastModified()));
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package dev.lockstep.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.platform.configuration.Setting;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ServerCommandTest {
+    @TempDir
+    private Path home;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LOCKSTEP_PG_PASSWORD", "JWT_SECRET"})
+    void readsASecretFromAFileWithoutItsLastLineBreak(String name) throws IOException {
+        ProcessBuilder server = server(Map.of(name + "_FILE", file("a 'hidden' $word\n")));
+
+        assertEquals("a 'hidden' $word", server.environment().get(name));
+        assertFalse(server.environment().containsKey(name + "_FILE"));
+        assertFalse(server.command().toString().contains("hidden"));
+    }
+
+    @Test
+    void refusesAFileThatGivesNoClearValue() throws IOException {
+        assertRefused("cannot be read", Map.of("PG_PASSWORD_FILE", home.resolve("missing").toString()));
+        assertRefused("an empty file", Map.of("PG_PASSWORD_FILE", file("\n")));
+        assertRefused("NUL", Map.of("PG_PASSWORD_FILE", file("a\0b")));
+        assertRefused("Both LOCKSTEP_PG_PASSWORD and", Map.of("PG_PASSWORD_FILE", file("a"), "LOCKSTEP_PG_PASSWORD", "b"));
+        assertRefused("is not a setting", Map.of("LOCKSTEP_PG_PASWORD_FILE", file("a")));
+    }
+
+    @Test
+    void refusesTlsThatCannotWork() throws Exception {
+        String empty = file("");
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        try (OutputStream out = Files.newOutputStream(Path.of(empty))) {
+            store.store(out, "right".toCharArray());
+        }
+
+        assertRefused("needs both", Map.of("LOCKSTEP_TLS_PASSWORD", "right"));
+        assertRefused("needs both", Map.of("LOCKSTEP_TLS_KEY_STORE", empty));
+        assertRefused("does not open", Map.of("LOCKSTEP_TLS_KEY_STORE", empty + ".missing", "LOCKSTEP_TLS_PASSWORD", "right"));
+        assertRefused("does not open", Map.of("LOCKSTEP_TLS_KEY_STORE", empty, "LOCKSTEP_TLS_PASSWORD", "wrong"));
+        assertRefused("no private key", Map.of("LOCKSTEP_TLS_KEY_STORE", empty, "LOCKSTEP_TLS_PASSWORD", "right"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"::1, [::1]", "[::1], [::1]", "2001:db8::5, [2001:db8::5]", "db, db", "'db1:5432,db2:5432,db3', 'db1:5432,db2:5432,db3'"})
+    void takesAnIpv6AddressWithOrWithoutBrackets(String given, String passed) throws IOException {
+        ProcessBuilder server = server(Map.of("LOCKSTEP_PG_HOST", given));
+
+        assertEquals(passed, server.environment().get("LOCKSTEP_PG_HOST"));
+        assertFalse(server.command().toString().contains("preferIPv4Stack"));
+    }
+
+    @Test
+    void waitsForTheDatabaseAsLongAsAStatementMayRun() throws IOException {
+        assertEquals("47", server(Map.of("QUEEN_STMT_TIMEOUT_MS", "45000")).environment().get("LOCKSTEP_PG_RESPONSE_TIMEOUT_S"));
+    }
+
+    @Test
+    void javaOptionsReplaceTheSizing() throws IOException {
+        List<String> line = server(Map.of("JAVA_OPTS", "-Xmx3g  -Dname=\"a b\"", "JBOSS_JAVA_SIZING", "-Xmx2g")).command();
+
+        assertEquals(List.of("-Xmx3g", "-Dname=a b"), line.stream().filter(word -> word.matches("-Xm.*|-Dname.*")).toList());
+    }
+
+    @Test
+    void seesSettingsThatAreGivenAsProperties() {
+        ServerCommand command = new ServerCommand(Map.of("JAVA_OPTS", "-Dlockstep.pg.host=db"), List.of("-Dlockstep.port=7"));
+
+        assertTrue(command.settings().namesADatabase());
+        assertEquals(7, command.settings().number(Setting.PORT));
+    }
+
+    private String file(String content) throws IOException {
+        return Files.writeString(Files.createTempFile(home, "value", ""), content).toString();
+    }
+
+    private ProcessBuilder server(Map<String, String> environment) throws IOException {
+        Files.writeString(home.resolve("jboss-modules.jar"), "");
+        return new ServerCommand(environment, List.of()).build(home, home);
+    }
+
+    private static void assertRefused(String reason, Map<String, String> environment) {
+        String message = assertThrows(IllegalStateException.class, () -> new ServerCommand(environment, List.of())).getMessage();
+        assertTrue(message.contains(reason), message);
+    }
+}
