@@ -1,0 +1,90 @@
+# Two nodes on a PostgreSQL of your own. Put in your image and your database, then:
+#   kubectl create secret generic lockstep --from-literal=pg-password=... --from-literal=jwt-secret="$(openssl rand -hex 32)"
+#   kubectl apply -f server-config/kubernetes.yaml
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: lockstep}
+spec:
+  replicas: 2
+  strategy:
+    rollingUpdate: {maxUnavailable: 0, maxSurge: 1}
+  selector:
+    matchLabels: {app: lockstep}
+  template:
+    metadata:
+      labels: {app: lockstep}
+      annotations: {prometheus.io/scrape: "true", prometheus.io/port: "6632", prometheus.io/path: /metrics/prometheus}
+    spec:
+      enableServiceLinks: false
+      automountServiceAccountToken: false
+      terminationGracePeriodSeconds: 75
+      securityContext:
+        runAsNonRoot: true
+        seccompProfile: {type: RuntimeDefault}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {app: lockstep}
+      containers:
+        - name: lockstep
+          image: registry.example/lockstep:1.0.0
+          env:
+            - {name: LOCKSTEP_PG_HOST, value: db.example}
+            - {name: LOCKSTEP_PG_DATABASE, value: lockstep}
+            - {name: LOCKSTEP_PG_USER, value: lockstep}
+            - {name: LOCKSTEP_PG_PASSWORD_FILE, value: /secrets/pg-password}
+            - {name: LOCKSTEP_JWT_ENABLED, value: "true"}
+            - {name: LOCKSTEP_JWT_SECRET_FILE, value: /secrets/jwt-secret}
+            # for the probes; the service does not offer this port
+            - {name: LOCKSTEP_MANAGEMENT_BIND_ADDRESS, value: 0.0.0.0}
+            - {name: LOCKSTEP_WORK_DIR, value: /tmp}
+            - {name: LOCKSTEP_LOG_FORMAT, value: json}
+            - {name: LOCKSTEP_STOP_DELAY_S, value: "10"}
+          ports:
+            - {name: http, containerPort: 6632}
+            - {name: management, containerPort: 9990}
+          startupProbe:
+            httpGet: {path: /health/started, port: management}
+            periodSeconds: 5
+            timeoutSeconds: 5
+            failureThreshold: 360
+          livenessProbe:
+            httpGet: {path: /health/live, port: management}
+            timeoutSeconds: 6
+            failureThreshold: 6
+          readinessProbe:
+            httpGet: {path: /health/ready, port: management}
+            periodSeconds: 3
+            timeoutSeconds: 6
+            failureThreshold: 2
+          resources:
+            requests: {cpu: "1", memory: 1536Mi}
+            limits: {memory: 1536Mi}
+          securityContext:
+            readOnlyRootFilesystem: true
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: tmp, mountPath: /tmp}
+            - {name: secrets, mountPath: /secrets, readOnly: true}
+      volumes:
+        - {name: tmp, emptyDir: {}}
+        - {name: secrets, secret: {secretName: lockstep}}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: lockstep}
+spec:
+  selector: {app: lockstep}
+  ports:
+    - {name: http, port: 6632, targetPort: http}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: lockstep}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app: lockstep}

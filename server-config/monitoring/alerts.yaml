@@ -1,0 +1,70 @@
+# Alert rules for a Prometheus that reads /metrics/prometheus of each node of one installation. docs/operations.md says what to do.
+groups:
+  - name: lockstep
+    rules:
+      - alert: LockstepDown
+        expr: absent(lockstep_pops_parked)
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "No node of Lockstep answers Prometheus."
+      - alert: LockstepNodeDown
+        expr: up == 0 and on (job, instance) max_over_time(lockstep_pops_parked[1d])
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not answer. See its log."
+      - alert: LockstepCallsFail
+        expr: sum by (instance) (rate(lockstep_requests_total{status=~"5.."}[5m])) / sum by (instance) (rate(lockstep_requests_total[5m])) > 0.05
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "More than 5 % of the calls to {{ $labels.instance }} fail. See its log and /health/ready."
+      - alert: LockstepStorageFull
+        expr: sum(increase(lockstep_requests_total{status="507"}[5m])) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Writes are refused for lack of storage."
+      - alert: LockstepOverloaded
+        expr: sum by (instance) (rate(lockstep_requests_total{status="429"}[5m])) > 0.1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} refuses calls as too many. See the load of the database."
+      - alert: LockstepBacklogIsOld
+        expr: max by (cell, queue, group) (lockstep_backlog_oldest_seconds) > 900
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Messages of {{ $labels.queue }} have waited for {{ $labels.group }} for more than 15 minutes."
+      - alert: LockstepDeadLetters
+        expr: sum by (cell) (increase(lockstep_messages_dead_lettered_total[15m])) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Messages have become dead letters. The console groups their errors."
+      - alert: LockstepTimersOverdue
+        expr: max by (cell) (lockstep_timers_overdue_seconds) > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Timers do not fire. They are paused, or the database is too slow."
+      - alert: LockstepScheduleFails
+        expr: sum by (cell) (increase(lockstep_schedule_runs_total{outcome="failed"}[15m])) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "A schedule cannot push its message. GET /api/v1/schedules has the error."
+      - alert: LockstepJobFails
+        expr: increase(lockstep_job_failures_total[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A periodic job of {{ $labels.instance }} keeps failing. See its log."
+      - alert: LockstepVacuumBlocked
+        expr: max(lockstep_database_oldest_snapshot_seconds) > 1800
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "An old snapshot stops vacuum. Find its session in pg_stat_activity."

@@ -1,0 +1,22 @@
+# For promtool. All is well for 30 minutes; then everything goes wrong, and after 60 minutes the last node is gone.
+rule_files: [../../../server-config/monitoring/alerts.yaml]
+tests:
+  - interval: 1m
+    input_series:
+      - {series: 'up{instance="b"}', values: 1x30 0x30}
+      - {series: 'up{instance="not-lockstep"}', values: 0x60}
+      - {series: 'lockstep_pops_parked{instance="a"}', values: 0x60}
+      - {series: 'lockstep_pops_parked{instance="b"}', values: 0x30}
+      - {series: 'lockstep_requests_total{instance="a", status="200"}', values: 0+100x60}
+      - {series: 'lockstep_requests_total{instance="a", status="429"}', values: 0x30 0+10x30}
+      - {series: 'lockstep_requests_total{instance="a", status="507"}', values: 0x30 0+10x30}
+      - {series: 'lockstep_backlog_oldest_seconds{queue="q", group="g"}', values: 900x30 901x30}
+      - {series: lockstep_messages_dead_lettered_total, values: 3x30 3+1x30}
+      - {series: lockstep_timers_overdue_seconds, values: 60x30 61x30}
+      - {series: 'lockstep_schedule_runs_total{outcome="failed"}', values: 0x30 0+1x30}
+      - {series: lockstep_job_failures_total, values: 0x30 0+1x30}
+      - {series: lockstep_database_oldest_snapshot_seconds, values: 1800x30 1801x30}
+    promql_expr_test:
+      - {eval_time: 30m, expr: ALERTS, exp_samples: []}
+      - {eval_time: 55m, expr: 'count(ALERTS{alertstate="firing"})', exp_samples: [{value: 10}]}
+      - {eval_time: 75m, expr: 'count(ALERTS{alertstate="firing", alertname="LockstepDown"})', exp_samples: [{value: 1}]}
