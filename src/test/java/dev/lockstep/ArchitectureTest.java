@@ -19,6 +19,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import com.tngtech.archunit.lang.conditions.ArchConditions;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.step.StatementLimit;
@@ -35,6 +36,7 @@ import jakarta.servlet.annotation.WebListener;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.UserTransaction;
+import jakarta.ws.rs.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -163,6 +165,14 @@ class ArchitectureTest {
             .matching("dev.lockstep.(*)..")
             .should().beFreeOfCycles()
             .allowEmptyShould(true);
+
+    @ArchTest
+    static final ArchRule NOTHING_DEPENDS_ON_A_RESOURCE = classes()
+            .should(ArchConditions.onlyHaveDependenciesWhere(describe("the target is no part of another resource", dependency -> {
+                JavaClass target = topLevel(dependency.getTargetClass().getBaseComponentType());
+                return !target.isAnnotatedWith(Path.class) || target.equals(topLevel(dependency.getOriginClass()));
+            })))
+            .because("HTTP is one of several ways in");
 
     private static DescribedPredicate<JavaClass> areOfLockstepOutside(String... packages) {
         return resideInAPackage("dev.lockstep..").and(resideOutsideOfPackages(packages));

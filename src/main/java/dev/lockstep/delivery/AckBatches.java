@@ -1,6 +1,6 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.AckResource.ItemResponse;
+import dev.lockstep.delivery.AckResponses.ItemResponse;
 import dev.lockstep.platform.batch.BatchCommitter;
 import dev.lockstep.platform.idempotency.IdempotencyKey;
 import dev.lockstep.platform.idempotency.IdempotentCalls;

@@ -1,5 +1,6 @@
 package dev.lockstep.delivery;
 
+import dev.lockstep.delivery.AckResponses.ItemResponse;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
 import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.security.AccessLevel;
@@ -21,9 +22,6 @@ import java.util.List;
 @Produces(MediaType.APPLICATION_JSON)
 @RequiredLevel(AccessLevel.READ_WRITE)
 public class AckResource {
-    private static final String INVALID_LEASE_ERROR = "invalid or expired lease";
-    private static final String STALE_ERROR = "transaction is unresolvable, already committed, or acknowledgment is stale";
-
     @Inject
     private AckBatches acks;
     @Inject
@@ -31,44 +29,12 @@ public class AckResource {
     @Inject
     private IdempotentCalls calls;
 
-    /**
-     * The result of one item.
-     *
-     * @param leaseReleased whether the acks of its lease and partition released the lease
-     * @param dlq whether it is a failure, and one of those acks made a dead letter
-     * @param noop whether the message was settled before
-     */
-    public record ItemResponse(int index, String transactionId, boolean success, String error, boolean leaseReleased, boolean dlq,
-                               boolean noop) {
-
-        static ItemResponse of(int index, AckDecision.Result result) {
-            return new ItemResponse(index, result.ack().transactionId(), result.outcome().isSuccess(), error(result),
-                result.leaseReleased(), result.anyDeadLettered() && result.ack().status().isFailure(),
-                result.outcome() == AckDecision.Outcome.NOOP);
-        }
-
-        static ItemResponse withoutPartition(int index, String transactionId) {
-            return new ItemResponse(index, transactionId, false, "partitionId is not a partition id", false, false, false);
-        }
-
-        private static String error(AckDecision.Result result) {
-            long partitionId = result.ack().partitionId();
-            return switch (result.outcome()) {
-                case SETTLED, NOOP, REPEATED -> null;
-                case INVALID_LEASE -> INVALID_LEASE_ERROR;
-                case STALE -> STALE_ERROR;
-                case UNKNOWN_PARTITION -> "no partition " + partitionId;
-                case FOREIGN_PARTITION -> "partition " + partitionId + " not owned by this tenant";
-            };
-        }
-    }
-
     @POST
     public List<ItemResponse> ack(byte[] body) {
         List<Ack> items = AckParser.parse(body);
         List<ItemResponse> results = acks.ack(caller.get(), items, calls.key(body, Response.Status.OK.getStatusCode()));
         if (items.get(0).consumerGroup().equals(Ack.QUEUE_MODE)) {
-            results.stream().filter(result -> INVALID_LEASE_ERROR.equals(result.error()) || STALE_ERROR.equals(result.error()))
+            results.stream().filter(result -> AckResponses.INVALID_LEASE_ERROR.equals(result.error()) || AckResponses.STALE_ERROR.equals(result.error()))
                 .forEach(result -> Warnings.addToResult(result.index(), AckParser.WITHOUT_GROUP));
         }
         return results;

@@ -1,6 +1,6 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.AckResource.ItemResponse;
+import dev.lockstep.delivery.AckResponses.ItemResponse;
 import dev.lockstep.platform.database.Pipeline;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;

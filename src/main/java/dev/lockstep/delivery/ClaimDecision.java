@@ -253,7 +253,7 @@ final class ClaimDecision {
     }
 
     long leaseSeconds(Candidate candidate) {
-        return Math.min(Math.max(1, request.leaseSeconds() > 0 ? request.leaseSeconds() : candidate.leaseSeconds()), LeaseResource.MAX_SECONDS);
+        return Math.min(Math.max(1, request.leaseSeconds() > 0 ? request.leaseSeconds() : candidate.leaseSeconds()), LeaseId.MAX_SECONDS);
     }
 
     /** Reduces the claims to what the limits of their queues allow. */

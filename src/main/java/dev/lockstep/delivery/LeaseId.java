@@ -17,6 +17,9 @@ public record LeaseId(UUID token, List<Long> partitionIds) {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final Pattern FORM = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}(\\.[0-9a-f]{1,15}){0,63}");
 
+    /** A century. A much longer lease would not fit a timestamp. */
+    static final long MAX_SECONDS = 3_155_760_000L;
+
     /** A new lease on these partitions, of which there is at least one. */
     public static LeaseId of(List<Long> partitionIds) {
         long random = RANDOM.nextLong() & ~0xF000L | 0x8000L;

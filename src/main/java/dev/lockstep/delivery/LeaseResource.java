@@ -34,8 +34,6 @@ public class LeaseResource {
     private static final KnownNames FIELDS = KnownNames.of("field of an extension", "seconds")
         .advising("use seconds", "leaseSeconds", "leaseTime");
     private static final long DEFAULT_SECONDS = 60;
-    /** A century. A much longer lease would not fit a timestamp. */
-    static final long MAX_SECONDS = 3_155_760_000L;
 
     @Inject
     private CursorRepository cursors;
@@ -74,6 +72,6 @@ public class LeaseResource {
         if (!root.is(Kind.OBJECT) || seconds != null && !seconds.isLong()) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "seconds must be an integer");
         }
-        return seconds == null ? DEFAULT_SECONDS : Math.min(MAX_SECONDS, Math.max(1, seconds.asLong()));
+        return seconds == null ? DEFAULT_SECONDS : Math.min(LeaseId.MAX_SECONDS, Math.max(1, seconds.asLong()));
     }
 }

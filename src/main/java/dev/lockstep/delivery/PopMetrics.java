@@ -1,6 +1,5 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.PopResource.PopResponse;
 import dev.lockstep.platform.metrics.CallNames;
 import dev.lockstep.platform.metrics.Metrics;
 import dev.lockstep.platform.metrics.Metrics.EnumCounter;

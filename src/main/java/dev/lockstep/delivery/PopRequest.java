@@ -64,7 +64,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
             number(query, "timeout", Math.min(settings.number(Setting.POP_DEFAULT_TIMEOUT_MS), MAX_TIMEOUT_MILLIS), 1, MAX_TIMEOUT_MILLIS),
             group.isEmpty() ? Ack.QUEUE_MODE : group,
             flag(query, "autoAck") || flag(query, "commitOnDelivery"),
-            number(query, "leaseSeconds", 0, 0, LeaseResource.MAX_SECONDS),
+            number(query, "leaseSeconds", 0, 0, LeaseId.MAX_SECONDS),
             subscription(query, settings),
             flag(query, "conflation"));
     }

@@ -1,7 +1,5 @@
 package dev.lockstep.delivery;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
-import dev.lockstep.delivery.UndeliverablePops.WithMessages;
 import dev.lockstep.delivery.WaitingPopFilter.WaitingGet;
 import dev.lockstep.delivery.WaitingPops.WaitingPop;
 import dev.lockstep.platform.Names;
@@ -49,26 +47,6 @@ import java.util.function.UnaryOperator;
 public class PopResource {
     /** In maintenance, a client that wants to wait is held back for so long: it repeats its pop at once. */
     private static final long MAINTENANCE_PAUSE_MILLIS = 1000;
-
-    /**
-     * What a pop delivers.
-     *
-     * @param queue empty for a discovery
-     * @param release releases the messages, to be called if the client cannot be sent the response
-     */
-    public record PopResponse(boolean success, String queue, String partition, String partitionId, String leaseId, String consumerGroup,
-                              List<PoppedMessage> messages, int partitionsClaimed, @JsonIgnore Runnable release) implements WithMessages {
-        /** @param pops releases the messages if the client cannot be sent the response */
-        public static PopResponse of(PopTarget target, PopRequest request, Delivery delivery, Pops pops) {
-            String queue = target.isDiscovery() ? "" : target.queue();
-            if (delivery.isEmpty()) {
-                return new PopResponse(true, queue, null, null, "", request.group(), List.of(), 0, () -> { });
-            }
-            PoppedMessage first = delivery.messages().get(0);
-            return new PopResponse(true, queue, first.partition(), first.partitionId(), delivery.leaseId(), request.group(),
-                delivery.messages(), delivery.claims().size(), () -> pops.release(request, delivery));
-        }
-    }
 
     /** The response to a pop whose parameters contradict each other. */
     public record PopRefusal(boolean success, String error, List<PoppedMessage> messages) {

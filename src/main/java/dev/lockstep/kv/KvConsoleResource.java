@@ -2,11 +2,10 @@ package dev.lockstep.kv;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonRawValue;
+import dev.lockstep.kv.KvPages.PageRequest;
+import dev.lockstep.kv.KvPages.PageRow;
 import dev.lockstep.kv.KvRepository.Namespace;
-import dev.lockstep.kv.KvRepository.PageRow;
 import dev.lockstep.platform.database.Transactions;
-import dev.lockstep.platform.input.KnownNames;
-import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
@@ -28,8 +27,6 @@ import java.util.UUID;
 @Path("/api/v1/resources/kv")
 @RequiredLevel(AccessLevel.READ_ONLY)
 public class KvConsoleResource {
-    private static final KnownNames FIELDS = KnownNames.of("field of this call's body", "namespace", "prefix", "after", "limit", "keysOnly",
-        "includeExpired");
     @Inject
     private KvRepository repository;
     @Inject
@@ -38,32 +35,6 @@ public class KvConsoleResource {
     private CurrentCaller currentCaller;
     @Context
     private HttpServletRequest request;
-
-    /**
-     * Which rows to show.
-     *
-     * @param prefix empty for the whole namespace
-     * @param after the page starts behind this key; empty for the first page
-     */
-    record PageRequest(String namespace, String prefix, String after, int limit, boolean keysOnly, boolean includeExpired) {
-        static PageRequest of(Map<String, JsonValue> body) {
-            FIELDS.check(body);
-            KvParser.Fields fields = new KvParser.Fields("", body);
-            return new PageRequest(KvLimits.requireNamespace("", fields.text("namespace")), fields.keyPart("prefix"), fields.keyPart("after"),
-                fields.pageLimit(), fields.flagOrNull("keysOnly"), fields.flagOrNull("includeExpired"));
-        }
-
-        /** The rows that fit on the page: up to its limit, and up to the limit of what a call reads. */
-        List<PageRow> shown(List<PageRow> rows) {
-            long left = KvReads.MAX_BYTES;
-            int end = 0;
-            while (end < Math.min(rows.size(), limit) && left > 0) {
-                left -= keysOnly ? 0 : rows.get(end).valueLength();
-                end++;
-            }
-            return rows.subList(0, end);
-        }
-    }
 
     /**
      * A page.
@@ -101,11 +72,11 @@ public class KvConsoleResource {
     @Path("list")
     @RequiredLevel(AccessLevel.READ_ONLY)
     public Response list(byte[] body) {
-        return KvResource.respond(() -> {
-            KvResource.requireNoQuery(request.getQueryString());
-            PageRequest page = PageRequest.of(KvResource.object(body));
+        return KvRoutes.respond(() -> {
+            KvRoutes.requireNoQuery(request.getQueryString());
+            PageRequest page = PageRequest.of(KvRoutes.object(body));
             UUID tenant = currentCaller.get().tenant();
-            return KvResource.ok(transactions.call(() -> page(tenant, page)));
+            return KvRoutes.ok(transactions.call(() -> page(tenant, page)));
         });
     }
 
@@ -122,10 +93,10 @@ public class KvConsoleResource {
     @GET
     @Path("namespaces")
     public Response namespaces() {
-        return KvResource.respond(() -> {
-            KvResource.requireNoQuery(request.getQueryString());
+        return KvRoutes.respond(() -> {
+            KvRoutes.requireNoQuery(request.getQueryString());
             UUID tenant = currentCaller.get().tenant();
-            return KvResource.ok(new Namespaces(transactions.call(() -> repository.namespaces(tenant))));
+            return KvRoutes.ok(new Namespaces(transactions.call(() -> repository.namespaces(tenant))));
         });
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.kv;
 
+import dev.lockstep.kv.KvPages.PageRow;
 import dev.lockstep.kv.KvState.Row;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
@@ -303,16 +304,8 @@ public class KvRepository extends PipelineRepository {
             .getResultStream().map(KvEntry::result).findFirst();
     }
 
-    /**
-     * A row of a page before its value is read.
-     *
-     * @param valueLength in characters
-     */
-    public record PageRow(String key, Integer valueLength, Long version, Instant expiresAt, Instant updatedAt, Boolean expired) {
-    }
-
     /** A page of a namespace in byte order, without values, and one row more than the limit if there are more. */
-    List<PageRow> page(UUID tenant, KvConsoleResource.PageRequest page) {
+    List<PageRow> page(UUID tenant, KvPages.PageRequest page) {
         return entities.createQuery("""
                 select e.id.key, length(e.value), e.version, e.expiresAt, e.updatedAt,
                     case when e.expiresAt <= current_timestamp then true else false end

@@ -10,13 +10,10 @@ import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.idempotency.IdempotencyKey;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
 import dev.lockstep.platform.input.Destructive;
-import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.input.ReadsQuery;
-import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.maintenance.Switch;
 import dev.lockstep.platform.maintenance.Switches;
-import dev.lockstep.platform.rest.ErrorResponse;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.CurrentCaller;
@@ -40,7 +37,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** The KV routes (contract section C.1): several operations in a body, or one key in the path. */
@@ -51,8 +47,6 @@ public class KvResource {
     private static final String KEY = "{ns: [^/]+}/{key: .*}";
     private static final String ROUTE = "/api/v1/kv/";
     private static final List<String> FIELDS_OF_PATH = List.of("op", "ns", "namespace", "key");
-    private static final KnownNames FIELDS = KnownNames.of("field of this call's body", "operations");
-    private static final int ENVELOPE_DEPTH = 2;
 
     @Inject
     private KvService service;
@@ -90,27 +84,12 @@ public class KvResource {
         }
     }
 
-    /** A refusal: {@code error} is its kind, {@code reason} the rule, {@code detail} is for people. */
-    record Error(String error, String reason, String detail) {
-        static Error of(Refusal refusal) {
-            return new Error(kind(refusal.code()), refusal.code().wireName(), refusal.getMessage());
-        }
-
-        private static String kind(ErrorCode code) {
-            return switch (code) {
-                case KV_KEY_TOO_LARGE, KV_VALUE_TOO_LARGE -> "payload_too_large";
-                case KV_DISABLED -> code.wireName();
-                default -> ErrorCode.KV_BAD_REQUEST.wireName();
-            };
-        }
-    }
-
     /** Applies several operations, all or none. */
     @POST
     public Response apply(byte[] body) {
-        return respond(() -> {
+        return KvRoutes.respond(() -> {
             IdempotencyKey idempotencyKey = keyOfWrite(body);
-            return apply(idempotencyKey, KvParser.parse(operations(body), KvLimits.ofRoutes(settings)), Results::of);
+            return apply(idempotencyKey, KvParser.parse(KvRoutes.operations(body), KvLimits.ofRoutes(settings)), Results::of);
         });
     }
 
@@ -119,7 +98,7 @@ public class KvResource {
     @Path(KEY)
     @RequiredLevel(AccessLevel.READ_ONLY)
     public Response get() {
-        return respond(() -> {
+        return KvRoutes.respond(() -> {
             switches.require(Switch.KV);
             KvKey key = key();
             Caller caller = currentCaller.get();
@@ -136,10 +115,10 @@ public class KvResource {
     @PUT
     @Path(KEY)
     public Response put(byte[] body) {
-        return respond(() -> {
+        return KvRoutes.respond(() -> {
             IdempotencyKey idempotencyKey = keyOfWrite(body);
             KvKey key = key();
-            Map<String, JsonValue> fields = withoutFieldsOfPath(object(body));
+            Map<String, JsonValue> fields = withoutFieldsOfPath(KvRoutes.object(body));
             KvParser.checkNames(KeyOperation.Type.PUT, fields);
             return applyOne(idempotencyKey, new KvParser("", fields, KvLimits.ofRoutes(settings)).put(key));
         });
@@ -150,10 +129,10 @@ public class KvResource {
     @Destructive
     @Path(KEY)
     public Response delete(byte[] body) {
-        return respond(() -> {
+        return KvRoutes.respond(() -> {
             IdempotencyKey idempotencyKey = keyOfWrite(body);
             KvKey key = key();
-            Map<String, JsonValue> fields = withoutFieldsOfPath(objectOrNothing(body));
+            Map<String, JsonValue> fields = withoutFieldsOfPath(KvRoutes.objectOrNothing(body));
             KvParser.checkNames(KeyOperation.Type.DELETE, fields);
             return applyOne(idempotencyKey, new KvParser("", fields, KvLimits.ofRoutes(settings)).delete(key));
         });
@@ -173,31 +152,18 @@ public class KvResource {
     private Response apply(IdempotencyKey key, List<KeyOperation> operations, Function<List<KvResponse>, Object> form) {
         Caller caller = currentCaller.get();
         try {
-            return ok(calls.commit(key, () -> {
+            return KvRoutes.ok(calls.commit(key, () -> {
                 List<KeyResult> results = service.apply(caller, operations);
                 return form.apply(IntStream.range(0, results.size()).mapToObj(i -> KvResponse.of(operations.get(i), results.get(i))).toList());
             }));
         } catch (StepRefusedException e) {
-            return ok(Failed.of(operations, e.precondition()));
-        }
-    }
-
-    static Response ok(Object body) {
-        return Response.ok(body, MediaType.APPLICATION_JSON_TYPE).build();
-    }
-
-    /** The response of the call. A refusal gets the form that the KV routes have for it. */
-    static Response respond(Supplier<Response> call) {
-        try {
-            return call.get();
-        } catch (Refusal refusal) {
-            return ErrorResponse.response(refusal.code(), Error.of(refusal));
+            return KvRoutes.ok(Failed.of(operations, e.precondition()));
         }
     }
 
     /** Reads the path as it was sent, because curl does not encode it as a valid URI. */
     private KvKey key() {
-        requireNoQuery(request.getQueryString());
+        KvRoutes.requireNoQuery(request.getQueryString());
         return key(request.getRequestURI());
     }
 
@@ -215,45 +181,6 @@ public class KvResource {
         } catch (Refusal malformed) {
             throw new Refusal(onFailure, malformed.getMessage());
         }
-    }
-
-    /** Refuses a query string, because access logs would record the key that it names. */
-    static void requireNoQuery(String rawQuery) {
-        if (rawQuery != null && !rawQuery.isEmpty()) {
-            throw new Refusal(ErrorCode.KV_NO_QUERY_STRING, "this route takes no query parameters; a prefix or a key goes into the body"
-                + " of POST /api/v1/kv");
-        }
-    }
-
-    /** The elements of an array, or of an object's {@code operations}. */
-    static List<JsonValue> operations(byte[] body) {
-        JsonValue value = JsonBody.parse(body, ENVELOPE_DEPTH, ErrorCode.KV_BAD_BODY);
-        FIELDS.check(value);
-        JsonValue operations = value.is(JsonValue.Kind.OBJECT) ? value.field("operations") : value;
-        if (operations == null || !operations.is(JsonValue.Kind.ARRAY)) {
-            throw new Refusal(ErrorCode.KV_BAD_BODY, "the body must be an array of operations, or {\"operations\":[...]}");
-        }
-        return operations.elements();
-    }
-
-    static Map<String, JsonValue> object(byte[] body) {
-        return fields(JsonBody.parse(body, 1, ErrorCode.KV_BAD_BODY));
-    }
-
-    /** The same, for a body that may be missing or null. */
-    static Map<String, JsonValue> objectOrNothing(byte[] body) {
-        if (body == null || body.length == 0) {
-            return Map.of();
-        }
-        JsonValue value = JsonBody.parse(body, 1, ErrorCode.KV_BAD_BODY);
-        return value.is(JsonValue.Kind.NULL) ? Map.of() : fields(value);
-    }
-
-    private static Map<String, JsonValue> fields(JsonValue value) {
-        if (!value.is(JsonValue.Kind.OBJECT)) {
-            throw new Refusal(ErrorCode.KV_BAD_BODY, "the body must be a JSON object");
-        }
-        return value.fields();
     }
 
     static Map<String, JsonValue> withoutFieldsOfPath(Map<String, JsonValue> fields) {

@@ -1,7 +1,9 @@
 package dev.lockstep.kv;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.lockstep.kv.KvParser.Fields;
+import dev.lockstep.kv.LockOperations.Action;
+import dev.lockstep.kv.LockOperations.Operation;
+import dev.lockstep.kv.LockOperations.Result;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.Transactions;
@@ -33,36 +35,6 @@ public class LockResource {
     private static final KnownNames FIELDS = KnownNames.of("field of a lock operation", "op", "name", "ttlSeconds", "owner", "limit",
         "slot", "token");
 
-    /** What an operation does with a lock. */
-    public enum Action { ACQUIRE, RENEW, RELEASE, GET }
-
-    /**
-     * An operation.
-     *
-     * @param owner the name of the holder, null if it has none
-     * @param permits how many may hold the lock at once
-     * @param slot the place of the permit among them
-     * @param token the version of the permit's key
-     */
-    public record Operation(Action action, String name, long ttlSeconds, String owner, int permits, int slot, long token) {
-    }
-
-    /** A holder of a permit. The fields behind {@code owner} are only there in the result of a {@code get}. */
-    public record Holder(int slot, String owner, @JsonInclude(JsonInclude.Include.NON_NULL) Long token,
-                  @JsonInclude(JsonInclude.Include.NON_NULL) String since, @JsonInclude(JsonInclude.Include.NON_NULL) String expiresAt,
-                  @JsonInclude(JsonInclude.Include.NON_NULL) String renewedAt) {
-    }
-
-    /** The KV operation that fails once the permit is lost, for steps that must only commit with the lock. */
-    public record Guard(String op, String ns, String key, long expect, boolean required) {
-    }
-
-    /** The result of an operation: each has the one of {@code acquired}, {@code renewed}, {@code released} and {@code held} that it is about. */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Result(int index, String op, String name, Boolean acquired, Boolean already, Boolean renewed, Boolean released, Boolean held,
-                  String reason, Integer slot, Long token, String owner, Guard guard, List<Holder> holders) {
-    }
-
     record Results(List<Result> results) {
     }
 
@@ -80,16 +52,16 @@ public class LockResource {
     /** Applies operations one after another, each in its own transaction. */
     @POST
     public Response apply(byte[] body) {
-        return KvResource.respond(() -> {
+        return KvRoutes.respond(() -> {
             switches.require(Switch.KV);
-            List<Operation> operations = parse(KvResource.operations(body), KvLimits.ofRoutes(settings));
+            List<Operation> operations = parse(KvRoutes.operations(body), KvLimits.ofRoutes(settings));
             Caller caller = currentCaller.get();
             List<Result> results = new ArrayList<>();
             for (Operation operation : operations) {
                 int index = results.size();
                 results.add(transactions.retry(() -> service.apply(caller, index, operation)));
             }
-            return KvResource.ok(new Results(results));
+            return KvRoutes.ok(new Results(results));
         });
     }
 

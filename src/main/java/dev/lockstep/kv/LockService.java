@@ -1,10 +1,10 @@
 package dev.lockstep.kv;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.kv.LockResource.Guard;
-import dev.lockstep.kv.LockResource.Holder;
-import dev.lockstep.kv.LockResource.Operation;
-import dev.lockstep.kv.LockResource.Result;
+import dev.lockstep.kv.LockOperations.Guard;
+import dev.lockstep.kv.LockOperations.Holder;
+import dev.lockstep.kv.LockOperations.Operation;
+import dev.lockstep.kv.LockOperations.Result;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.step.Expiry;

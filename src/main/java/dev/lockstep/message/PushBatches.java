@@ -1,6 +1,6 @@
 package dev.lockstep.message;
 
-import dev.lockstep.message.PushResource.ItemResponse;
+import dev.lockstep.message.PushResponses.ItemResponse;
 import dev.lockstep.platform.batch.BatchCommitter;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;

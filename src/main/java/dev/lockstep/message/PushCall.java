@@ -1,7 +1,7 @@
 package dev.lockstep.message;
 
 import dev.lockstep.message.PushDecision.Result;
-import dev.lockstep.message.PushResource.ItemResponse;
+import dev.lockstep.message.PushResponses.ItemResponse;
 import dev.lockstep.platform.idempotency.IdempotencyKey;
 import dev.lockstep.platform.idempotency.KeyedCall;
 import dev.lockstep.platform.security.Caller;

@@ -1,8 +1,6 @@
 package dev.lockstep.message;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.lockstep.message.PushDecision.Result;
+import dev.lockstep.message.PushResponses.ItemResponse;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
@@ -26,7 +24,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 
 /** {@code POST /api/v1/push} (contract section B.1). */
 @ApplicationScoped
@@ -47,41 +44,6 @@ public class PushResource {
     private IdempotentCalls calls;
     @Context
     private HttpHeaders headers;
-
-    /**
-     * The result of one item.
-     *
-     * @param messageId the stored message's id: that of the original if the status is {@code duplicate}
-     * @param offset absent if the status is {@code error} or {@code buffered}
-     * @param error why the item was not stored, otherwise absent
-     */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record ItemResponse(int index, @JsonProperty("message_id") UUID messageId, @JsonProperty("transaction_id") String transactionId,
-                               String queueName, String status, Long offset, String error) {
-
-        /** @param index the place of the message in its call */
-        public static ItemResponse of(int index, Result result) {
-            return switch (result.status()) {
-                case QUEUED -> stored(index, result, "queued");
-                case DUPLICATE, REPEAT -> stored(index, result, "duplicate");
-                case BUFFERED -> notStored(index, result.message(), "buffered", null);
-            };
-        }
-
-        private static ItemResponse stored(int index, Result result, String status) {
-            return new ItemResponse(index, result.original().messageId(), result.transactionId(), result.message().queue(), status,
-                result.original().offset(), null);
-        }
-
-        static ItemResponse tooLarge(int index, NewMessage message) {
-            return notStored(index, message.identified(), "error",
-                "too_large: the items of this partition are more than one call may store");
-        }
-
-        private static ItemResponse notStored(int index, NewMessage message, String status, String error) {
-            return new ItemResponse(index, message.messageId(), message.transactionId(), message.queue(), status, null, error);
-        }
-    }
 
     @POST
     public Response push(byte[] body) {

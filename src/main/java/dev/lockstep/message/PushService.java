@@ -2,7 +2,7 @@ package dev.lockstep.message;
 
 import dev.lockstep.message.PushDecision.Result;
 import dev.lockstep.message.PushDecision.Status;
-import dev.lockstep.message.PushResource.ItemResponse;
+import dev.lockstep.message.PushResponses.ItemResponse;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.Pipeline;

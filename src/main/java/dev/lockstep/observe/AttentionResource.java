@@ -1,21 +1,8 @@
 package dev.lockstep.observe;
 
-import dev.lockstep.admin.Page;
-import dev.lockstep.admin.Parameters;
-import dev.lockstep.observe.Attention.Item;
-import dev.lockstep.observe.Attention.Kind;
 import dev.lockstep.observe.LatestFigures.FromFigures;
-import dev.lockstep.platform.job.PeriodicJobs;
-import dev.lockstep.platform.json.WireTime;
-import dev.lockstep.platform.maintenance.Switch;
-import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.platform.security.AccessLevel;
-import dev.lockstep.platform.security.Caller;
-import dev.lockstep.platform.security.CurrentCaller;
-import dev.lockstep.platform.security.PayloadCipher;
 import dev.lockstep.platform.security.RequiredLevel;
-import dev.lockstep.platform.upgrade.OlderNodes;
-import dev.lockstep.platform.upgrade.UnopenedData;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -23,11 +10,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
 
 /** {@code /api/v1/attention}: what needs a person. A page, a probe and a script get the same verdict. */
 @Path("/api/v1/attention")
@@ -36,101 +18,11 @@ import java.util.Locale;
 @RequiredLevel(AccessLevel.READ_ONLY)
 @FromFigures
 public class AttentionResource {
-    private static final int MAX_ITEMS = 200;
-
     @Inject
-    private LatestFigures latest;
-    @Inject
-    private Switches switches;
-    @Inject
-    private PeriodicJobs jobs;
-    @Inject
-    private PayloadCipher cipher;
-    @Inject
-    private OlderNodes olderNodes;
-    @Inject
-    private UnopenedData unopened;
-    @Inject
-    private CurrentCaller caller;
-
-    /**
-     * What needs a person.
-     *
-     * @param verdict {@code attention} if one of the items is urgent, otherwise {@code ok}
-     * @param total of all items; the response has {@value #MAX_ITEMS} at most
-     * @param urgent how many of all items are urgent
-     * @param items the most urgent first
-     */
-    public record Verdict(String capturedAt, String verdict, int total, long urgent, List<AttentionItem> items) {
-    }
-
-    /**
-     * One thing that needs a person. What does not apply is null.
-     *
-     * @param severity {@code urgent} if work stands still or is lost until somebody acts, otherwise {@code notice}
-     * @param since when it began
-     * @param waiting messages, dead letters or timers, by the kind
-     * @param oldestAt when the first of them was created
-     * @param secondsToCatchUp how long a group that is behind needs at its present speed; null if it does not catch up
-     * @param message all of it as a sentence
-     */
-    public record AttentionItem(String kind, String severity, String queue, String consumerGroup, String partition, String partitionId,
-                                String since, Long waiting, String oldestAt, Long secondsToCatchUp, String error, String message) {
-        private static AttentionItem of(Item item) {
-            return new AttentionItem(item.kind().name().toLowerCase(Locale.ROOT), item.isUrgent() ? "urgent" : "notice", item.queue(),
-                item.consumerGroup(), item.place() == null ? null : item.place().partition(),
-                item.place() == null ? null : Long.toString(item.place().partitionId()), WireTime.millis(item.since()), item.waiting(),
-                WireTime.millis(item.oldestAt()), item.secondsToCatchUp(), item.error(), item.message());
-        }
-    }
+    private Verdicts verdicts;
 
     @GET
-    public Verdict attention(@QueryParam("queue") String queue, @QueryParam("limit") String limit) {
-        String ofQueue = Parameters.name(queue);
-        Page page = Page.of(limit, null, MAX_ITEMS, MAX_ITEMS);
-        Figures figures = latest.get();
-        List<Item> items = new ArrayList<>(Attention.items(figures.of(caller.get().tenant()), figures.capturedAt()));
-        items.addAll(ofServer(figures.capturedAt()));
-        cipher.unreadable(caller.get().tenant()).forEach((name, text) -> items.add(Item.ofQueue(Kind.UNREADABLE_PAYLOAD, name, text)));
-        if (ofQueue != null) {
-            items.removeIf(item -> !ofQueue.equals(item.queue()));
-        }
-        long urgent = items.stream().filter(Item::isUrgent).count();
-        return new Verdict(WireTime.millis(figures.capturedAt()), urgent > 0 ? "attention" : "ok", items.size(), urgent,
-            Attention.inOrder(items).stream().limit(page.limit()).map(AttentionItem::of).toList());
-    }
-
-    /** What concerns the whole server. Only the default tenant learns about its jobs and its database. */
-    private List<Item> ofServer(Instant now) {
-        List<Item> items = new ArrayList<>();
-        if (latest.isOld()) {
-            items.add(Item.ofServer(Kind.STATISTICS_OLD, now, "The figures are old: the database has not answered for a minute"));
-        }
-        maintenance(items, Switch.PUSH_MAINTENANCE, true, "Pushes are buffered: push maintenance is on");
-        maintenance(items, Switch.POP_MAINTENANCE, true, "Nothing is delivered: pop maintenance is on");
-        maintenance(items, Switch.KV, false, "KV is paused");
-        maintenance(items, Switch.TIMERS_SCHEDULE, false, "No timers can be scheduled: this is paused");
-        maintenance(items, Switch.TIMERS_FIRE, false, "Timers do not fire: this is paused");
-        if (caller.get().tenant().equals(Caller.DEFAULT_TENANT)) {
-            unopened.advice().ifPresent(advice -> items.add(Item.ofServer(Kind.UNOPENED_DATA, null, advice)));
-            if (olderNodes.mayBeRunning()) {
-                items.add(Item.ofServer(Kind.OLDER_NODES, null, "Nodes of the previous release may still be running. What they would "
-                    + "get wrong is refused until the upgrade is finished (docs/upgrading.md)"));
-            }
-            jobs.failing().forEach(job -> items.add(Item.ofServer(Kind.JOB_FAILED, null,
-                "The periodic job " + job + " fails; the log says why")));
-            Duration snapshot = Duration.ofSeconds((long) latest.oldestSnapshotSeconds());
-            if (snapshot.compareTo(Attention.OLD_SNAPSHOT) > 0) {
-                items.add(Item.ofServer(Kind.OLD_SNAPSHOT, now.minus(snapshot), "A database session has held its snapshot for "
-                    + Attention.span(now.minus(snapshot), now) + ", so vacuum removes nothing"));
-            }
-        }
-        return items;
-    }
-
-    private void maintenance(List<Item> items, Switch which, boolean unusual, String message) {
-        if (switches.isOn(which) == unusual) {
-            items.add(Item.ofServer(Kind.MAINTENANCE, null, message));
-        }
+    public Verdicts.Verdict attention(@QueryParam("queue") String queue, @QueryParam("limit") String limit) {
+        return verdicts.attention(queue, limit);
     }
 }

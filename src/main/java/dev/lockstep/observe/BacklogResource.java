@@ -1,8 +1,5 @@
 package dev.lockstep.observe;
 
-import dev.lockstep.admin.Page;
-import dev.lockstep.admin.Parameters;
-import dev.lockstep.observe.AttentionResource.Verdict;
 import dev.lockstep.observe.Figures.Group;
 import dev.lockstep.observe.Figures.Queue;
 import dev.lockstep.observe.Figures.Tenant;
@@ -10,7 +7,10 @@ import dev.lockstep.observe.LatestFigures.FromFigures;
 import dev.lockstep.observe.StatisticsRepository.GroupRow;
 import dev.lockstep.observe.StatisticsRepository.Place;
 import dev.lockstep.observe.StatisticsRepository.TimerRow;
+import dev.lockstep.observe.Verdicts.Verdict;
 import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.platform.rest.Page;
+import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.RequiredLevel;
@@ -47,7 +47,7 @@ public class BacklogResource {
     @Inject
     private LatestFigures latest;
     @Inject
-    private AttentionResource attention;
+    private Verdicts attention;
     @Inject
     private CurrentCaller caller;
 

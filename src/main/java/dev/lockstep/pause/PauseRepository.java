@@ -1,12 +1,12 @@
 package dev.lockstep.pause;
 
-import dev.lockstep.pause.PauseResource.PauseView;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.json.WireTime;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.validation.constraints.NotNull;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -82,8 +82,30 @@ public class PauseRepository extends PipelineRepository {
         }
     }
 
+    /**
+     * What to pause.
+     *
+     * @param consumerGroup null for all groups
+     * @param partition null for all partitions
+     * @param until null until the pause is removed
+     * @param reason for others who look at it; may be null
+     */
+    record Request(@NotNull(message = "queue (string) is required") String queue, String consumerGroup, String partition, String until,
+                   String reason) {
+        /** @throws Refusal bad_request if the text is not an instant */
+        Instant end() {
+            return until == null ? null : WireTime.inMicroseconds(WireTime.read("until", until));
+        }
+    }
+
+    /** @param author the subject of the token; null without one */
+    public record PauseView(String id, String queue, String consumerGroup, String partition, String partitionId, String until,
+            String reason,
+                            String author, String createdAt) {
+    }
+
     /** Empty if there is no such queue. */
-    Optional<Target> target(UUID tenant, PauseResource.Request pause) {
+    Optional<Target> target(UUID tenant, Request pause) {
         String group = pause.consumerGroup();
         Pipeline pipeline = Pipeline.ofSearches();
         Rows<Target> target = pipeline.query(TARGET, row -> new Target(row.getLong("queue_id"), Columns.longOrNull(row, "partition_id"),
@@ -94,7 +116,7 @@ public class PauseRepository extends PipelineRepository {
     }
 
     /** Adds a pause, or changes the one with the same target. Returns its id. */
-    long add(Target target, PauseResource.Request pause, String author) {
+    long add(Target target, Request pause, String author) {
         Pipeline pipeline = new Pipeline();
         Long partitionId = pause.partition() == null ? null : target.partitionId();
         pipeline.update(REMOVE_ENDED);

@@ -1,5 +1,7 @@
 package dev.lockstep.pause;
 
+import dev.lockstep.pause.PauseRepository.PauseView;
+import dev.lockstep.pause.PauseRepository.Request;
 import dev.lockstep.pause.PauseRepository.Target;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
@@ -8,14 +10,12 @@ import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Destructive;
 import dev.lockstep.platform.job.PollJob;
 import dev.lockstep.platform.json.RequestReader;
-import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.RequiredLevel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -24,7 +24,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.time.Instant;
 import java.util.List;
 
 /** {@code /api/v1/pauses}: stops the deliveries of a queue, of a group, of a partition, or of a handler by its queue and group. */
@@ -46,27 +45,6 @@ public class PauseResource {
     private CurrentCaller caller;
     @Inject
     private Transactions transactions;
-
-    /**
-     * What to pause.
-     *
-     * @param consumerGroup null for all groups
-     * @param partition null for all partitions
-     * @param until null until the pause is removed
-     * @param reason for others who look at it; may be null
-     */
-    record Request(@NotNull(message = "queue (string) is required") String queue, String consumerGroup, String partition, String until,
-                   String reason) {
-        /** @throws Refusal bad_request if the text is not an instant */
-        Instant end() {
-            return until == null ? null : WireTime.inMicroseconds(WireTime.read("until", until));
-        }
-    }
-
-    /** @param author the subject of the token; null without one */
-    public record PauseView(String id, String queue, String consumerGroup, String partition, String partitionId, String until, String reason,
-                            String author, String createdAt) {
-    }
 
     /** The pauses that have not ended, the oldest first. */
     public record PauseList(List<PauseView> pauses) {

@@ -1,7 +1,8 @@
 package dev.lockstep.schedule;
 
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.WireTime;
-import dev.lockstep.schedule.ScheduleResource.ScheduleView;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
 import jakarta.persistence.Entity;
@@ -221,5 +222,9 @@ public class Schedule {
         public int hashCode() {
             return Objects.hash(tenant, name);
         }
+    }
+
+    static Refusal notFound() {
+        return new Refusal(ErrorCode.NOT_FOUND, "Schedule not found");
     }
 }

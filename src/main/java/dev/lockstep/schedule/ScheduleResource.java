@@ -1,15 +1,12 @@
 package dev.lockstep.schedule;
 
-import com.fasterxml.jackson.annotation.JsonRawValue;
-import dev.lockstep.admin.Parameters;
-import dev.lockstep.message.PushResource.ItemResponse;
+import dev.lockstep.message.PushResponses.ItemResponse;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
-import dev.lockstep.platform.error.ErrorCode;
-import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Booleans;
 import dev.lockstep.platform.input.Destructive;
+import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.RequiredLevel;
@@ -46,24 +43,6 @@ public class ScheduleResource {
     private Transactions transactions;
 
     /**
-     * A schedule.
-     *
-     * @param timeZone null for an interval
-     * @param nextRuns the next ten; none while it is paused, or after the last one
-     * @param lastTransactionId of the message of the last run
-     * @param attempts how often the next run has failed
-     * @param lastError why, or null
-     * @param declaredBy the deployment whose code declares the schedule; null if nobody's does
-     * @param description when it runs, in words
-     * @param leftOutSince the first of the latest runs that pushed nothing; null if the last run pushed
-     */
-    public record ScheduleView(String name, String cron, Long everySeconds, String timeZone, String queue, String partition,
-                               @JsonRawValue String payload, String from, String until, boolean overlap, String consumerGroup, int missed,
-                               boolean paused, List<String> nextRuns, String lastRunAt, String lastTransactionId, int attempts, String lastError,
-                               String declaredBy, String createdAt, String updatedAt, String description, String leftOutSince) {
-    }
-
-    /**
      * A page of schedules, in byte order of their names.
      *
      * @param next what the next page sends as {@code after}; null if none follow
@@ -85,7 +64,8 @@ public class ScheduleResource {
     @GET
     @Path("{name: [^/]+}")
     public ScheduleView get(@Encoded @PathParam("name") String name) {
-        return transactions.call(() -> repository.find(caller.get().tenant(), Names.ofSegment(name))).orElseThrow(ScheduleResource::notFound).view();
+        return transactions.call(() -> repository.find(caller.get().tenant(),
+                Names.ofSegment(name))).orElseThrow(Schedule::notFound).view();
     }
 
     /** Creates a schedule or, unless {@code replace} is false, replaces it. */
@@ -107,7 +87,7 @@ public class ScheduleResource {
     public Deleted delete(@Encoded @PathParam("name") String name) {
         String decoded = Names.ofSegment(name);
         if (!transactions.call(() -> repository.delete(caller.get().tenant(), decoded))) {
-            throw notFound();
+            throw Schedule.notFound();
         }
         return new Deleted(true, decoded);
     }
@@ -138,9 +118,5 @@ public class ScheduleResource {
     @RequiredLevel(AccessLevel.READ_WRITE)
     public ItemResponse run(@Encoded @PathParam("name") String name) {
         return transactions.retry(() -> service.runNow(caller.get(), Names.ofSegment(name)));
-    }
-
-    static Refusal notFound() {
-        return new Refusal(ErrorCode.NOT_FOUND, "Schedule not found");
     }
 }

@@ -2,7 +2,7 @@ package dev.lockstep.schedule;
 
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.message.PushCall;
-import dev.lockstep.message.PushResource.ItemResponse;
+import dev.lockstep.message.PushResponses.ItemResponse;
 import dev.lockstep.message.PushService;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
@@ -126,7 +126,7 @@ public class ScheduleService {
 
     /** Stops the runs of a schedule, or starts them again. @throws Refusal not_found */
     public Schedule pause(Caller caller, String name, boolean pauses) {
-        Schedule schedule = schedules.lock(caller.tenant(), name).orElseThrow(ScheduleResource::notFound);
+        Schedule schedule = schedules.lock(caller.tenant(), name).orElseThrow(Schedule::notFound);
         schedule.pause(pauses, schedules.now());
         afterCommit.run(job::runNow);
         return schedule;
@@ -134,7 +134,7 @@ public class ScheduleService {
 
     /** Pushes the message of a schedule, and leaves its next run as it is. @throws Refusal not_found */
     public ItemResponse runNow(Caller caller, String name) {
-        Schedule schedule = schedules.lock(caller.tenant(), name).orElseThrow(ScheduleResource::notFound);
+        Schedule schedule = schedules.lock(caller.tenant(), name).orElseThrow(Schedule::notFound);
         return push(caller.tenant(), List.of(NewMessage.of(schedule.runNow(schedules.now()), caller.producerSub(), null))).get(0);
     }
 

@@ -1,9 +1,8 @@
 package dev.lockstep.stream;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonRawValue;
-import dev.lockstep.message.PushResource.ItemResponse;
+import dev.lockstep.message.PushResponses.ItemResponse;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
@@ -14,6 +13,7 @@ import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.platform.trace.TraceContext;
+import dev.lockstep.stream.CycleResponses.AckResponse;
 import dev.lockstep.stream.StreamParser.Cycle;
 import dev.lockstep.stream.StreamParser.Registration;
 import dev.lockstep.stream.StreamParser.StateRead;
@@ -65,34 +65,6 @@ public class StreamResource {
             static Row of(StateRow row) {
                 return new Row(row.key(), row.value(), WireTime.micros(row.updatedAt()));
             }
-        }
-    }
-
-    /**
-     * The result of a cycle's ack.
-     *
-     * @param count how many messages this cycle has settled
-     * @param dlq whether the acked message is now a dead letter
-     */
-    public record AckResponse(boolean success, long count, @JsonProperty("lease_released") boolean leaseReleased, boolean dlq) {
-    }
-
-    /**
-     * The result of a cycle that was applied, or of a flush that had nothing to do.
-     *
-     * @param noop true if nothing was applied, otherwise absent
-     * @param ack null if the cycle has none
-     */
-    public record CycleResponse(boolean success, @JsonInclude(JsonInclude.Include.NON_NULL) Boolean noop, @JsonProperty("query_id") UUID queryId,
-                                @JsonProperty("partition_id") String partitionId, String queueName,
-                                @JsonProperty("state_ops_applied") int stateOperations,
-                                @JsonProperty("push_results") List<ItemResponse> pushes, @JsonProperty("ack_result") AckResponse ack) {
-        static CycleResponse applied(Cycle cycle, String queue, List<ItemResponse> pushes, AckResponse ack) {
-            return new CycleResponse(true, null, cycle.queryId(), Long.toString(cycle.partitionId()), queue, cycle.state().size(), pushes, ack);
-        }
-
-        static CycleResponse passedBy(Cycle cycle, String queue) {
-            return new CycleResponse(true, true, cycle.queryId(), Long.toString(cycle.partitionId()), queue, 0, List.of(), null);
         }
     }
 

@@ -13,7 +13,6 @@ import dev.lockstep.step.StepResult.TimerStatus;
 import dev.lockstep.step.Timer;
 import dev.lockstep.step.Timer.Schedule;
 import dev.lockstep.timer.TimerFilter.Place;
-import dev.lockstep.timer.TimerResource.Upcoming;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
@@ -110,6 +109,14 @@ public class TimerRepository extends PipelineRepository {
 
     /** A payload as it is stored, and the id of its message, to which encryption binds it. */
     private record Payload(UUID messageId, byte[] bytes, boolean isEncrypted) {
+    }
+
+    /**
+     * A page of the tenant's timers, the next one first.
+     *
+     * @param next what the next page sends as {@code after}; null if none follow
+     */
+    public record Upcoming(List<TimerRow> rows, String next) {
     }
 
     /**

@@ -24,6 +24,7 @@ import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.Payload;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.step.Timer;
+import dev.lockstep.timer.TimerRepository.Upcoming;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.NotNull;
@@ -95,14 +96,6 @@ public class TimerResource {
         static Page of(List<TimerRow> rows, int limit) {
             return rows.size() <= limit ? new Page(rows, false, null) : new Page(rows.subList(0, limit), true, rows.get(limit - 1).timerKey());
         }
-    }
-
-    /**
-     * A page of the tenant's timers, the next one first.
-     *
-     * @param next what the next page sends as {@code after}; null if none follow
-     */
-    public record Upcoming(List<TimerRow> rows, String next) {
     }
 
     /** When a timer fires instead. */

@@ -3,7 +3,7 @@ package dev.lockstep.transaction;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import dev.lockstep.delivery.AckParser;
 import dev.lockstep.delivery.Delivery;
-import dev.lockstep.delivery.PopResource.PopResponse;
+import dev.lockstep.delivery.PopResponse;
 import dev.lockstep.delivery.Pops;
 import dev.lockstep.delivery.StepPop;
 import dev.lockstep.delivery.UndeliverablePops;

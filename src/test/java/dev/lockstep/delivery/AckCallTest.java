@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.delivery.AckResource.ItemResponse;
+import dev.lockstep.delivery.AckResponses.ItemResponse;
 import dev.lockstep.platform.batch.Batches;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.step.Ack;

@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.lockstep.delivery.AckDecision.Outcome;
-import dev.lockstep.delivery.AckResource.ItemResponse;
+import dev.lockstep.delivery.AckResponses.ItemResponse;
 import dev.lockstep.delivery.DeliverySamples.Acked;
 import dev.lockstep.delivery.DeliverySamples.Decided;
 import dev.lockstep.step.Ack;

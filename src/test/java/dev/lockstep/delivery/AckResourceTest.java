@@ -13,7 +13,7 @@ import static dev.lockstep.delivery.DeliverySamples.leased;
 import static dev.lockstep.delivery.DeliverySamples.withRetries;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.lockstep.delivery.AckResource.ItemResponse;
+import dev.lockstep.delivery.AckResponses.ItemResponse;
 import dev.lockstep.delivery.AckState.RetryPolicy;
 import dev.lockstep.delivery.DeliverySamples.Acked;
 import dev.lockstep.delivery.DeliverySamples.Decided;

@@ -1,13 +1,13 @@
 package dev.lockstep.delivery;
 
+import static dev.lockstep.delivery.ClaimDecision.BYTES_PER_MESSAGE;
+import static dev.lockstep.delivery.ClaimDecision.MAX_BYTES;
 import static dev.lockstep.delivery.DeliverySamples.NOW;
 import static dev.lockstep.delivery.DeliverySamples.autoAcking;
 import static dev.lockstep.delivery.DeliverySamples.candidates;
 import static dev.lockstep.delivery.DeliverySamples.decide;
 import static dev.lockstep.delivery.DeliverySamples.leasing;
 import static dev.lockstep.delivery.DeliverySamples.request;
-import static dev.lockstep.delivery.ClaimDecision.BYTES_PER_MESSAGE;
-import static dev.lockstep.delivery.ClaimDecision.MAX_BYTES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -297,14 +297,14 @@ class ClaimDecisionTest {
         assertEquals(60, only(decide(request(5, 1), new Partition(7, 0, 3))).leaseSeconds());
         assertEquals(1, only(decide(leasing(request(5, 1), 1), new Partition(7, 0, 3))).leaseSeconds());
         assertEquals(3600, only(decide(leasing(request(5, 1), 3600), new Partition(7, 0, 3))).leaseSeconds());
-        assertEquals(LeaseResource.MAX_SECONDS, only(decide(leasing(request(5, 1), Long.MAX_VALUE),
+        assertEquals(LeaseId.MAX_SECONDS, only(decide(leasing(request(5, 1), Long.MAX_VALUE),
             new Partition(7, 0, 3))).leaseSeconds());
     }
 
     @Test
     void leasesForASecondAtLeastAndACenturyAtMost() {
         assertEquals(1, only(decide(request(5, 1), new Partition(7, 0, 3).leaseTime(0))).leaseSeconds());
-        assertEquals(LeaseResource.MAX_SECONDS, only(decide(request(5, 1),
+        assertEquals(LeaseId.MAX_SECONDS, only(decide(request(5, 1),
             new Partition(7, 0, 3).leaseTime(Long.MAX_VALUE))).leaseSeconds());
     }
 }

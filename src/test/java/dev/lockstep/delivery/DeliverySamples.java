@@ -1,6 +1,6 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.AckResource.ItemResponse;
+import dev.lockstep.delivery.AckResponses.ItemResponse;
 import dev.lockstep.delivery.AckState.AckedPartition;
 import dev.lockstep.delivery.AckState.FoundMessage;
 import dev.lockstep.delivery.AckState.MessageKey;

@@ -9,7 +9,7 @@ import dev.lockstep.delivery.AckParser;
 import dev.lockstep.delivery.StepPop;
 import dev.lockstep.kv.KvLimits;
 import dev.lockstep.kv.KvParser;
-import dev.lockstep.kv.KvResource;
+import dev.lockstep.kv.KvRoutes;
 import dev.lockstep.kv.LockResource;
 import dev.lockstep.message.ConfigureRequest;
 import dev.lockstep.message.PushResource;
@@ -119,7 +119,7 @@ public enum ParserTarget {
             case PUSH -> call(PushResource.class, "parse", body);
             case ACK -> AckParser.parse(body);
             case CONFIGURE -> call(ConfigureRequest.class, "parse", body);
-            case KV, LOCKS -> call(this == KV ? KvParser.class : LockResource.class, "parse", call(KvResource.class, "operations", body),
+            case KV, LOCKS -> call(this == KV ? KvParser.class : LockResource.class, "parse", call(KvRoutes.class, "operations", body),
                 call(KvLimits.class, "ofRoutes", SETTINGS));
             case TIMERS -> call(TimerParser.class, "parse", call(TimerResource.class, "elements", body), timerLimits());
             case STREAM_QUERY -> call(StreamParser.class, "registration", body);

@@ -3,7 +3,7 @@ package dev.lockstep.kv;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.lockstep.kv.KvConsoleResource.PageRequest;
+import dev.lockstep.kv.KvPages.PageRequest;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.JsonValue;
@@ -23,7 +23,7 @@ class KvResourceTest {
     }
 
     private static Map<String, JsonValue> ofPath(String text) {
-        return KvResource.withoutFieldsOfPath(KvResource.object(body(text)));
+        return KvResource.withoutFieldsOfPath(KvRoutes.object(body(text)));
     }
 
     private static void refused(ErrorCode code, Executable call) {
@@ -32,15 +32,15 @@ class KvResourceTest {
 
     @Test
     void readsOperationsFromAnArrayOrAnObject() {
-        assertEquals(2, KvResource.operations(body("[{},{}]")).size());
-        assertEquals(1, KvResource.operations(body("{'operations':[5],'other':1}")).size());
-        assertEquals(0, KvResource.operations(body("[]")).size());
+        assertEquals(2, KvRoutes.operations(body("[{},{}]")).size());
+        assertEquals(1, KvRoutes.operations(body("{'operations':[5],'other':1}")).size());
+        assertEquals(0, KvRoutes.operations(body("[]")).size());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "not json", "5", "null", "{}", "{'operations':{}}", "{'operations':null}", "[]]"})
     void refusesBodyWithoutOperations(String text) {
-        refused(ErrorCode.KV_BAD_BODY, () -> KvResource.operations(body(text)));
+        refused(ErrorCode.KV_BAD_BODY, () -> KvRoutes.operations(body(text)));
     }
 
     @ParameterizedTest
@@ -57,14 +57,14 @@ class KvResourceTest {
 
     @Test
     void onlyADeleteMayHaveNoBody() {
-        assertEquals(Map.of(), KvResource.objectOrNothing(new byte[0]));
-        assertEquals(Map.of(), KvResource.objectOrNothing(null));
-        assertEquals(Map.of(), KvResource.objectOrNothing(body(" null ")));
-        assertEquals(Set.of("expect"), KvResource.objectOrNothing(body("{'expect':1}")).keySet());
-        refused(ErrorCode.KV_BAD_BODY, () -> KvResource.objectOrNothing(body("[]")));
-        refused(ErrorCode.KV_BAD_BODY, () -> KvResource.objectOrNothing(body(" ")));
-        refused(ErrorCode.KV_BAD_BODY, () -> KvResource.object(new byte[0]));
-        refused(ErrorCode.KV_BAD_BODY, () -> KvResource.object(body("null")));
+        assertEquals(Map.of(), KvRoutes.objectOrNothing(new byte[0]));
+        assertEquals(Map.of(), KvRoutes.objectOrNothing(null));
+        assertEquals(Map.of(), KvRoutes.objectOrNothing(body(" null ")));
+        assertEquals(Set.of("expect"), KvRoutes.objectOrNothing(body("{'expect':1}")).keySet());
+        refused(ErrorCode.KV_BAD_BODY, () -> KvRoutes.objectOrNothing(body("[]")));
+        refused(ErrorCode.KV_BAD_BODY, () -> KvRoutes.objectOrNothing(body(" ")));
+        refused(ErrorCode.KV_BAD_BODY, () -> KvRoutes.object(new byte[0]));
+        refused(ErrorCode.KV_BAD_BODY, () -> KvRoutes.object(body("null")));
     }
 
     @ParameterizedTest
@@ -88,13 +88,13 @@ class KvResourceTest {
 
     @Test
     void refusesQueryString() {
-        refused(ErrorCode.KV_NO_QUERY_STRING, () -> KvResource.requireNoQuery("prefix=a"));
-        KvResource.requireNoQuery(null);
-        KvResource.requireNoQuery("");
+        refused(ErrorCode.KV_NO_QUERY_STRING, () -> KvRoutes.requireNoQuery("prefix=a"));
+        KvRoutes.requireNoQuery(null);
+        KvRoutes.requireNoQuery("");
     }
 
     private static PageRequest page(String text) {
-        return PageRequest.of(KvResource.object(body(text)));
+        return PageRequest.of(KvRoutes.object(body(text)));
     }
 
     @Test

@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.lockstep.kv.KvConsoleResource.PageRequest;
-import dev.lockstep.kv.KvRepository.PageRow;
+import dev.lockstep.kv.KvPages.PageRequest;
+import dev.lockstep.kv.KvPages.PageRow;
 import dev.lockstep.kv.KvState.Row;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
@@ -95,10 +95,11 @@ class KvResponseTest {
 
     @Test
     void refusalHasAKindAReasonAndADetail() throws JsonProcessingException {
-        isJson("{'error':'kv_bad_request','reason':'kv_bad_ttl','detail':'d'}", KvResource.Error.of(new Refusal(ErrorCode.KV_BAD_TTL, "d")));
+        isJson("{'error':'kv_bad_request','reason':'kv_bad_ttl','detail':'d'}", KvRoutes.Error.of(new Refusal(ErrorCode.KV_BAD_TTL, "d")));
         isJson("{'error':'payload_too_large','reason':'kv_key_too_large','detail':'d'}",
-            KvResource.Error.of(new Refusal(ErrorCode.KV_KEY_TOO_LARGE, "d")));
-        isJson("{'error':'kv_bad_request','reason':'kv_bad_body','detail':'d'}", KvResource.Error.of(new Refusal(ErrorCode.KV_BAD_BODY, "d")));
+            KvRoutes.Error.of(new Refusal(ErrorCode.KV_KEY_TOO_LARGE, "d")));
+        isJson("{'error':'kv_bad_request','reason':'kv_bad_body','detail':'d'}", KvRoutes.Error.of(new Refusal(ErrorCode.KV_BAD_BODY,
+                "d")));
     }
 
     @Test

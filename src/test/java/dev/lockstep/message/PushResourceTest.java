@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.lockstep.message.MessageSamples.State;
 import dev.lockstep.message.PushDecision.Result;
 import dev.lockstep.message.PushDecision.Status;
-import dev.lockstep.message.PushResource.ItemResponse;
+import dev.lockstep.message.PushResponses.ItemResponse;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.LimitRefusal;
 import dev.lockstep.platform.error.Refusal;

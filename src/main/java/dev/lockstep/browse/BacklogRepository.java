@@ -1,0 +1,204 @@
+package dev.lockstep.browse;
+
+import dev.lockstep.browse.PartitionViews.PartitionBacklog;
+import dev.lockstep.browse.QueueViews.Depth;
+import dev.lockstep.browse.QueueViews.PartitionDepth;
+import dev.lockstep.group.Backlog;
+import dev.lockstep.message.Queue;
+import dev.lockstep.message.QueueFilter;
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Conditions;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.RowReader;
+import dev.lockstep.platform.database.Rows;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * Reads how much groups still have to settle. A queue or partition as a whole is as far behind as its slowest group; queue mode counts only
+ * where no named group reads.
+ */
+@ApplicationScoped
+public class BacklogRepository extends PipelineRepository {
+    /** Partitions that the depth of a queue names at most. */
+    private static final int MAX_PARTITIONS = 10_000;
+    private static final int MAX_LAGS = 10_000;
+
+    /** Follows {@link Backlog}: the largest backlog of a group on each queue. */
+    static final String SLOWEST_OF_QUEUE = """
+        , slowest as (
+            select distinct on (queue_id) queue_id, consumer_group, unsettled, leased
+            from (select queue_id, consumer_group, sum(unsettled)::bigint as unsettled, sum(leased)::bigint as leased
+                  from backlog
+                  group by queue_id, consumer_group) s
+            order by queue_id, consumer_group = '__QUEUE_MODE__', unsettled desc
+        )""";
+
+    /** Follows {@link Backlog}: the largest backlog of a group on each partition. */
+    static final String SLOWEST_OF_PARTITION = """
+        , slowest as (
+            select distinct on (partition_id) partition_id, next_read, unsettled, leased
+            from backlog
+            order by partition_id, consumer_group = '__QUEUE_MODE__', unsettled desc
+        )""";
+
+    // the sums are over all partitions, also those beyond the limit; a queue without groups has everything before it
+    private static final String DEPTH = """
+        , depth as (
+            select p.name, coalesce(b.unsettled, p.next_offset - p.log_start) as pending, coalesce(b.leased, 0) as processing
+            from part p
+            left join chosen c on true
+            left join backlog b on b.partition_id = p.id and b.consumer_group = c.name
+        )
+        select d.name, d.pending, d.processing, sum(d.pending) over ()::bigint as all_pending,
+               sum(d.processing) over ()::bigint as all_processing,
+               count(*) filter (where d.pending > 0) over () as partitions_pending,
+               count(*) filter (where d.pending > d.processing) over () as partitions_ready,
+               coalesce((select g.conflation from lockstep.consumer_group g join chosen c on c.name = g.name
+                         where g.queue_id = (select queue_id from part limit 1)), false) as conflation
+        from depth d
+        order by d.name
+        limit ?""";
+    private static final String DEPTH_OF_GROUP = Backlog.ofGroup(Backlog.OF_QUEUE) + """
+        , chosen as (select distinct name from queue_group)""" + DEPTH;
+    private static final String DEPTH_OF_SLOWEST = Backlog.of(Backlog.OF_QUEUE) + SLOWEST_OF_QUEUE + """
+        , chosen as (select consumer_group as name from slowest)""" + DEPTH;
+
+    private static final String LARGEST = SLOWEST_OF_PARTITION + """
+        , largest as (
+            select p.id, p.queue_id, p.name, coalesce(s.next_read, p.log_start) as next_read, p.next_offset,
+                   coalesce(s.unsettled, p.next_offset - p.log_start) as unsettled, coalesce(s.leased, 0) as leased
+            from part p
+            left join slowest s on s.partition_id = p.id
+            order by unsettled desc, p.id
+            limit ?
+        )
+        select l.id, q.name as queue, l.name as partition, l.unsettled, l.leased,
+               round(extract(epoch from clock_timestamp() - m.created_at))::bigint as lag
+        from largest l
+        join lockstep.queue q on q.id = l.queue_id
+        left join lockstep.message m on m.partition_id = l.id and m.message_offset = l.next_read and l.next_read < l.next_offset
+        order by l.unsettled desc, l.id""";
+
+    private static final String SPREAD = Backlog.of(Backlog.OF_TENANT) + """
+        , lag as (
+            select queue_id, max(messages) as messages, extract(epoch from clock_timestamp() - min(oldest)) as age
+            from (select b.queue_id, sum(b.unsettled) as messages, min(""" + Backlog.OLDEST + """
+                      ) as oldest
+                  from backlog b
+                  where b.unsettled > 0
+                  group by b.queue_id, b.consumer_group) g
+            group by queue_id
+        )
+        select coalesce(round(avg(age)), 0)::bigint as age_avg,
+               coalesce(round(percentile_cont(0.5) within group (order by age)), 0)::bigint as age_median,
+               coalesce(round(min(age)), 0)::bigint as age_min, coalesce(round(max(age)), 0)::bigint as age_max,
+               coalesce(round(avg(messages)), 0)::bigint as messages_avg,
+               coalesce(round(percentile_cont(0.5) within group (order by messages)), 0)::bigint as messages_median,
+               coalesce(min(messages), 0)::bigint as messages_min, coalesce(max(messages), 0)::bigint as messages_max
+        from lag""";
+
+    private static final String LAGS = """
+        , lagging as (
+            select b.queue_id, b.consumer_group, b.unsettled, extract(epoch from clock_timestamp() - (""" + Backlog.OLDEST + """
+                )) * 1000 as age_ms
+            from backlog b
+            where b.unsettled > 0)
+        select q.name as queue, q.namespace, q.task, l.consumer_group, count(*) as partitions, sum(l.unsettled)::bigint as messages,
+               round(avg(l.age_ms))::bigint as avg_ms, round(max(l.age_ms))::bigint as max_ms
+        from lagging l
+        join lockstep.queue q on q.id = l.queue_id
+        group by q.name, q.namespace, q.task, l.consumer_group
+        order by max_ms desc nulls last, q.name, l.consumer_group
+        limit ?""";
+
+    /**
+     * How far a group lags on a queue.
+     *
+     * @param partitions on which it lags
+     * @param offsetLag messages that it still has to settle
+     * @param avgLagMs mean age of the first unsettled message of these partitions
+     * @param maxLagMs the greatest of these ages
+     */
+    public record QueueLag(String queueName, String namespace, String task, String consumerGroup, long partitions, long offsetLag,
+                           long avgLagMs, long maxLagMs) {
+    }
+
+    /**
+     * How far queues are behind, over those that are.
+     *
+     * @param time seconds that the oldest unsettled message has waited
+     * @param offset messages
+     */
+    public record Lag(Spread time, Spread offset) {
+    }
+
+    /** How a number is distributed over queues. */
+    public record Spread(long avg, long median, long min, long max) {
+    }
+
+    /** @param group null = the slowest one */
+    Depth depth(Queue queue, String group) {
+        List<PartitionDepth> partitions = new ArrayList<>();
+        RowReader<Depth> reader = row -> {
+            long pending = row.getLong("pending");
+            long processing = row.getLong("processing");
+            partitions.add(new PartitionDepth(row.getString("name"), pending, processing, pending - processing));
+            return Depth.of(queue.name(), group, row.getLong("all_pending"), row.getLong("all_processing"),
+                row.getLong("partitions_pending"), row.getLong("partitions_ready"), row.getBoolean("conflation"), partitions);
+        };
+        Pipeline pipeline = Pipeline.ofSearches();
+        Rows<Depth> rows = group == null ? pipeline.query(DEPTH_OF_SLOWEST, reader, queue.id(), MAX_PARTITIONS)
+            : pipeline.query(DEPTH_OF_GROUP, reader, queue.id(), group, MAX_PARTITIONS);
+        run(pipeline);
+        return rows.first().orElseGet(() -> Depth.of(queue.name(), group, 0, 0, 0, 0, false, partitions));
+    }
+
+    /**
+     * The partitions with the largest backlogs.
+     *
+     * @param queue null = all queues of the tenant
+     * @param partition null = all partitions
+     * @param search a part of the partition's name, in any case; null = all partitions
+     */
+    List<PartitionBacklog> largest(UUID tenant, String queue, String partition, String search, long limit) {
+        Conditions asked = new Conditions().and("q.name = ?", queue);
+        Conditions named = new Conditions().and("p.name = ?", partition).and("p.name ~ ?", NameSearch.pattern(search));
+        return list(Backlog.of(partitions(asked) + named.sql()) + LARGEST, row -> new PartitionBacklog(row.getString("queue"),
+            row.getString("partition"), row.getString("id"), row.getLong("unsettled") - row.getLong("leased"), row.getLong("leased"),
+            Columns.longOrNull(row, "lag")), asked.between(List.of(tenant), named.between(List.of(), limit)));
+    }
+
+    /** How far the tenant's queues are behind, over those that are. */
+    public Lag lag(UUID tenant) {
+        return list(SPREAD, row -> new Lag(spread(row, "age"), spread(row, "messages")), tenant).get(0);
+    }
+
+    private static Spread spread(ResultSet row, String of) throws SQLException {
+        return new Spread(row.getLong(of + "_avg"), row.getLong(of + "_median"), row.getLong(of + "_min"), row.getLong(of + "_max"));
+    }
+
+    /** Each group that lags on a queue, the one with the oldest message first. */
+    public List<QueueLag> lags(UUID tenant, QueueFilter filter) {
+        Conditions asked = filter.conditions();
+        return list(Backlog.of(partitions(asked)) + LAGS, row -> new QueueLag(row.getString("queue"), row.getString("namespace"),
+            row.getString("task"), row.getString("consumer_group"), row.getLong("partitions"), row.getLong("messages"),
+            row.getLong("avg_ms"), row.getLong("max_ms")), asked.between(List.of(tenant), MAX_LAGS));
+    }
+
+    private static String partitions(Conditions ofQueue) {
+        return "p.queue_id in (select q.id from lockstep.queue q where q.tenant = ?" + ofQueue.sql() + ")";
+    }
+
+    private <T> List<T> list(String sql, RowReader<T> reader, Object... parameters) {
+        Pipeline pipeline = Pipeline.ofSearches();
+        Rows<T> rows = pipeline.query(sql, reader, parameters);
+        run(pipeline);
+        return rows.list();
+    }
+}

@@ -1,0 +1,140 @@
+package dev.lockstep.browse;
+
+import dev.lockstep.browse.PartitionViews.BlockingMessage;
+import dev.lockstep.browse.PartitionViews.GroupView;
+import dev.lockstep.browse.PartitionViews.LastError;
+import dev.lockstep.browse.PartitionViews.LeaseView;
+import dev.lockstep.browse.PartitionViews.PartitionView;
+import dev.lockstep.browse.PartitionViews.State;
+import dev.lockstep.group.Backlog;
+import dev.lockstep.message.PartitionName;
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.json.WireTime;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Reads one partition and what its groups do with it. Nothing is locked. */
+@ApplicationScoped
+public class PartitionBrowseRepository extends PipelineRepository {
+    private static final String PARTITION = """
+        select p.id, q.name as queue, p.name as partition, p.log_start, p.next_offset, nullif(p.last_created_at, 'epoch') as pushed_at
+        from lockstep.partition p join lockstep.queue q on q.id = p.queue_id
+        where p.id = ? and q.tenant = ?""";
+
+    /** The delay of a failed message, delayed processing and the window buffer all hold back the next message. */
+    private static final String GROUPS = Backlog.of("p.id = ?") + """
+        select b.consumer_group, b.next_read, b.unsettled, b.lease_id, greatest(c.lease_start, b.next_read) as lease_from, c.lease_end,
+               c.lease_acquired_at, c.lease_until, coalesce(c.retries_used, 0) as retries_used, q.retry_limit + 1 as attempts,
+               case when c.attempt_offset = b.next_read then c.attempt_count else 0 end as deliveries,
+               case when c.attempt_offset = b.next_read and c.expired_offset = b.next_read then c.expired_count else 0 end as expired,
+               q.max_deliveries, b.last_consumed_at,
+               case when h.until > clock_timestamp() then h.until end as next_attempt_at,
+               m.transaction_id, m.message_id, m.created_at, f.error, f.message_offset as failed_offset, f.attempt as failed_attempt,
+               f.failed_at, f.detail,
+               exists (select from lockstep.pause z where z.queue_id = b.queue_id and coalesce(z.partition_id = b.partition_id, true)
+                       and coalesce(z.consumer_group = b.consumer_group, true) and coalesce(z.until > clock_timestamp(), true)) as is_paused,
+               l.leased >= q.max_leased and q.max_leased > 0
+                   or q.rate_limit > 0 and l.full_at > clock_timestamp() + make_interval(secs => q.rate_interval * (1 - 1.0 / q.rate_limit))
+                   as is_limited,
+               (select count(*) from lockstep.dead_letter d where d.partition_id = b.partition_id and d.message_offset >= 0
+                                                     and d.consumer_group = b.consumer_group) as dead_letters,
+               array(select d.message_offset from lockstep.dead_letter d
+                     where d.partition_id = b.partition_id and d.message_offset >= 0 and d.consumer_group = b.consumer_group
+                     order by d.message_offset desc limit 200) as dead_letter_offsets
+        from backlog b
+        join part p on p.id = b.partition_id
+        join lockstep.queue q on q.id = b.queue_id
+        left join lockstep.cursor c on c.partition_id = b.partition_id and c.consumer_group = b.consumer_group
+        left join lockstep.message m on m.partition_id = b.partition_id and m.message_offset = b.next_read and b.unsettled > 0
+        left join lockstep.failed_attempt f on f.partition_id = b.partition_id and f.consumer_group = b.consumer_group
+            and (f.message_offset = b.next_read or f.message_offset > b.next_read and c.retries_used > 0)
+        cross join lateral (
+            select greatest(c.not_before,
+                case when q.delayed_processing > 0 then m.created_at + make_interval(secs => least(q.delayed_processing, 3155760000)) end,
+                case when q.window_buffer > 0 then p.last_created_at + make_interval(secs => least(q.window_buffer, 3155760000)) end)
+                as until) h
+        left join lateral (
+            select d.full_at,
+                (select sum(case when (select g.conflation from lockstep.consumer_group g
+                                       where g.queue_id = b.queue_id and g.name = k.consumer_group)
+                                 then 1 else k.lease_end - greatest(k.committed, k.lease_start - 1) end)
+                 from unnest(d.partition_ids, d.groups) as u (partition_id, consumer_group)
+                 join lockstep.cursor k on k.partition_id = u.partition_id and k.consumer_group = u.consumer_group
+                 where k.lease_end > k.committed and k.lease_until > clock_timestamp()
+                   and (q.limit_key not like '/%' or not exists (
+                       select from lockstep.message o where o.partition_id = k.partition_id and o.message_offset = k.lease_start
+                       and o.limit_key is distinct from m.limit_key))) as leased
+            from lockstep.delivery_limit d
+            where d.queue_id = b.queue_id and d.consumer_group = case when q.shared_limits then '' else b.consumer_group end
+              and d.limit_key = case q.limit_key when 'queue' then '' when 'partition' then p.name
+                  when 'prefix' then coalesce(substring(p.name from '^[^/]*/'), p.name) else '=' || coalesce(m.limit_key::text, '') end) l
+            on q.max_leased + q.rate_limit > 0
+        order by b.unsettled desc, b.consumer_group
+        limit 1000""";
+
+    /** Empty if the tenant has no such partition. */
+    Optional<PartitionView> find(UUID tenant, long partitionId) {
+        Pipeline pipeline = Pipeline.ofSearches();
+        Rows<GroupView> groups = pipeline.query(GROUPS, PartitionBrowseRepository::group, partitionId);
+        Rows<PartitionView> partition = pipeline.query(PARTITION, row -> new PartitionView(row.getString("id"), row.getString("queue"),
+            row.getString("partition"), row.getLong("log_start"), row.getLong("next_offset"),
+            WireTime.micros(Columns.instant(row, "pushed_at")), groups.list()), partitionId, tenant);
+        run(pipeline);
+        return partition.first();
+    }
+
+    /** The names of a partition and its queue; empty if it does not exist. */
+    Optional<PartitionName> name(long partitionId) {
+        return entities.createQuery("select q.name, p.name from Partition p join Queue q on q.id = p.queueId where p.id = :id", PartitionName.class)
+            .setParameter("id", partitionId).getResultStream().findFirst();
+    }
+
+    private static GroupView group(ResultSet row) throws SQLException {
+        long waiting = row.getLong("unsettled");
+        boolean leased = row.getString("lease_id") != null;
+        boolean hasFailed = row.getLong("retries_used") > 0 || row.getObject("failed_offset") != null;
+        Instant nextAttemptAt = waiting == 0 || leased ? null : Columns.instant(row, "next_attempt_at");
+        LeaseView lease = leased ? new LeaseView(row.getString("lease_id"), row.getLong("lease_from"), row.getLong("lease_end"),
+            micros(row, "lease_acquired_at"), micros(row, "lease_until")) : null;
+        BlockingMessage next = waiting == 0 ? null : new BlockingMessage(row.getLong("next_read"), row.getString("transaction_id"),
+            Columns.uuid(row, "message_id"), micros(row, "created_at"));
+        State state = state(waiting, leased, row.getBoolean("is_paused"), hasFailed, nextAttemptAt, row.getBoolean("is_limited"));
+        return new GroupView(row.getString("consumer_group"), state.wireName(), row.getLong("next_read"), waiting,
+            row.getLong("dead_letters"), Columns.longs(row, "dead_letter_offsets"), lease, row.getLong("deliveries"),
+            waiting == 0 ? 0 : row.getLong("retries_used") + (leased ? 1 : 0), row.getLong("attempts"), row.getLong("expired"),
+            row.getLong("max_deliveries"), WireTime.micros(nextAttemptAt), micros(row, "last_consumed_at"), next, lastError(row));
+    }
+
+    static State state(long waiting, boolean leased, boolean paused, boolean hasFailed, Instant nextAttemptAt, boolean limited) {
+        if (waiting == 0) {
+            return State.IDLE;
+        }
+        if (leased) {
+            return State.LEASED;
+        }
+        if (paused) {
+            return State.PAUSED;
+        }
+        if (limited && nextAttemptAt == null) {
+            return State.LIMITED;
+        }
+        return hasFailed ? State.RETRYING : nextAttemptAt != null ? State.DELAYED : State.READY;
+    }
+
+    /** Null if the row of {@code failed_attempt} that was joined is null. */
+    static LastError lastError(ResultSet row) throws SQLException {
+        return LastError.of(row.getString("error"), row.getLong("failed_offset"), row.getLong("failed_attempt"), micros(row, "failed_at"),
+            row.getString("detail"));
+    }
+
+    private static String micros(ResultSet row, String column) throws SQLException {
+        return WireTime.micros(Columns.instant(row, column));
+    }
+}

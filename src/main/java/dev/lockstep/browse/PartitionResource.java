@@ -1,0 +1,154 @@
+package dev.lockstep.browse;
+
+import dev.lockstep.browse.PartitionViews.PartitionBacklog;
+import dev.lockstep.browse.PartitionViews.PartitionView;
+import dev.lockstep.delivery.PartitionControlService;
+import dev.lockstep.message.PartitionName;
+import dev.lockstep.platform.audit.Audited;
+import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Destructive;
+import dev.lockstep.platform.json.RequestReader;
+import dev.lockstep.platform.rest.Parameters;
+import dev.lockstep.platform.security.AccessLevel;
+import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.step.Ack;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.validation.constraints.NotNull;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+
+/** {@code /api/v1/resources/partitions}: what blocks a group on a partition, and what an operator can do about it. */
+@Path("/api/v1/resources/partitions")
+@ApplicationScoped
+@Produces(MediaType.APPLICATION_JSON)
+@RequiredLevel(AccessLevel.READ_ONLY)
+public class PartitionResource {
+    private static final int PARTITIONS = 610;
+    private static final int MAX_PARTITIONS = 5000;
+
+    @Inject
+    private BacklogRepository backlogs;
+    @Inject
+    private PartitionBrowseRepository partitions;
+    @Inject
+    private PartitionControlService controls;
+    @Inject
+    private RequestReader requests;
+    @Inject
+    private CurrentCaller caller;
+    @Inject
+    private Transactions transactions;
+
+    /** The partitions with the largest backlogs. */
+    public record Partitions(List<PartitionBacklog> partitions) {
+    }
+
+    /** @param consumerGroup null for queue mode */
+    record ControlRequest(String consumerGroup) {
+    }
+
+    /** @param consumerGroup null for queue mode */
+    record SkipRequest(String consumerGroup, @NotNull(message = "transactionId (string) is required") String transactionId, String reason) {
+    }
+
+    /** @param released how many messages are delivered again */
+    public record Released(boolean success, String queue, String partition, String partitionId, String consumerGroup, long released) {
+    }
+
+    /** @param wasDelayed false if the message could be delivered before */
+    public record Retried(boolean success, String queue, String partition, String partitionId, String consumerGroup, boolean wasDelayed) {
+    }
+
+    /** @param skipped the transactionId of the new dead letter */
+    public record Skipped(boolean success, String queue, String partition, String partitionId, String consumerGroup, String skipped) {
+    }
+
+    @GET
+    public Partitions list(@QueryParam("queue") String queue, @QueryParam("partition") String partition, @QueryParam("search") String search,
+                           @QueryParam("limit") String limit) {
+        String ofQueue = Parameters.name(queue);
+        String named = Parameters.name(partition);
+        String sought = Parameters.name(search);
+        long atMost = Parameters.limit(limit, PARTITIONS, MAX_PARTITIONS);
+        return new Partitions(transactions.call(() -> backlogs.largest(caller.get().tenant(), ofQueue, named, sought, atMost)));
+    }
+
+    @GET
+    @Path("{partitionId}")
+    public PartitionView detail(@PathParam("partitionId") String partitionId) {
+        long id = id(partitionId);
+        return transactions.call(() -> partitions.find(caller.get().tenant(), id)).orElseThrow(PartitionResource::notFound);
+    }
+
+    /** Ends the lease of a group, so that its messages are delivered again. */
+    @POST
+    @Audited
+    @Destructive
+    @Path("{partitionId}/release")
+    @RequiredLevel(AccessLevel.READ_WRITE)
+    public Released release(@PathParam("partitionId") String partitionId, byte[] body) {
+        long id = id(partitionId);
+        String group = group(requests.read(body, ControlRequest.class).consumerGroup());
+        PartitionName name = name(id);
+        long released = transactions.retry(() -> controls.release(caller.get(), id, group));
+        return new Released(true, name.queue(), name.partition(), partitionId, group, released);
+    }
+
+    /** Lets the next attempt begin now. */
+    @POST
+    @Audited
+    @Destructive
+    @Path("{partitionId}/retry")
+    @RequiredLevel(AccessLevel.READ_WRITE)
+    public Retried retry(@PathParam("partitionId") String partitionId, byte[] body) {
+        long id = id(partitionId);
+        String group = group(requests.read(body, ControlRequest.class).consumerGroup());
+        PartitionName name = name(id);
+        boolean wasDelayed = transactions.retry(() -> controls.retry(caller.get(), id, group));
+        return new Retried(true, name.queue(), name.partition(), partitionId, group, wasDelayed);
+    }
+
+    /** Makes the next message of a group a dead letter. */
+    @POST
+    @Audited
+    @Destructive
+    @Path("{partitionId}/skip")
+    @RequiredLevel(AccessLevel.READ_WRITE)
+    public Skipped skip(@PathParam("partitionId") String partitionId, byte[] body) {
+        long id = id(partitionId);
+        SkipRequest request = requests.read(body, SkipRequest.class);
+        String group = group(request.consumerGroup());
+        PartitionName name = name(id);
+        transactions.retry(() -> {
+            controls.skip(caller.get(), id, group, request.transactionId(), request.reason());
+            return null;
+        });
+        return new Skipped(true, name.queue(), name.partition(), partitionId, group, request.transactionId());
+    }
+
+    private PartitionName name(long id) {
+        return transactions.call(() -> partitions.name(id)).orElseThrow(PartitionResource::notFound);
+    }
+
+    private static String group(String name) {
+        return name == null || name.isEmpty() ? Ack.QUEUE_MODE : name;
+    }
+
+    private static long id(String text) {
+        return Parameters.partitionId(text).orElseThrow(PartitionResource::notFound);
+    }
+
+    private static Refusal notFound() {
+        return new Refusal(ErrorCode.NOT_FOUND, "Partition not found");
+    }
+}

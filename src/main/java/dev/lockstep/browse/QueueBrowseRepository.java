@@ -1,0 +1,190 @@
+package dev.lockstep.browse;
+
+import dev.lockstep.browse.QueueViews.Consumed;
+import dev.lockstep.browse.QueueViews.Lane;
+import dev.lockstep.browse.QueueViews.PartitionDetail;
+import dev.lockstep.browse.QueueViews.QueueDetail;
+import dev.lockstep.browse.QueueViews.Sizes;
+import dev.lockstep.browse.QueueViews.Usage;
+import dev.lockstep.group.Backlog;
+import dev.lockstep.message.Queue;
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.platform.rest.Page;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Reads queues and what they hold. Nothing is locked, and no message is counted: offsets are dense, so a number of messages is the
+ * difference of two offsets, and bytes are the number of messages times the mean size of a few.
+ */
+@ApplicationScoped
+public class QueueBrowseRepository extends PipelineRepository {
+    /** Queues that one response lists at most. */
+    public static final int MAX_QUEUES = 10_000;
+    private static final int MAX_SIZES = 10_000;
+
+    /** Bytes of a stored message: its long columns as stored (compressed), and 130 for header, other columns and two index entries. */
+    private static final String BYTES = "pg_column_size(payload) + pg_column_size(transaction_id) + 130";
+
+    // a message's mean size is that of the newest four of each of eight partitions
+    private static final String SUMMARIES = Backlog.of("p.queue_id = any (?)") + BacklogRepository.SLOWEST_OF_QUEUE + """
+        select q.id, coalesce(t.partitions, 0) as partitions, coalesce(t.non_empty, 0) as non_empty, coalesce(t.total, 0) as total,
+               coalesce(s.unsettled, t.total, 0) as unsettled, coalesce(s.leased, 0) as leased, coalesce(z.bytes, 0) as bytes,
+               (select count(*) from lockstep.dead_letter d where d.queue_id = q.id) as dead_letters
+        from unnest(?) with ordinality as q (id, place)
+        left join (select queue_id, count(*) as partitions, count(*) filter (where next_offset > log_start) as non_empty,
+                          sum(next_offset - log_start)::bigint as total
+                   from part group by queue_id) t on t.queue_id = q.id
+        left join slowest s on s.queue_id = q.id
+        cross join lateral (
+            select avg(m.bytes)::bigint as bytes
+            from (select p.id, p.log_start from lockstep.partition p where p.queue_id = q.id and p.next_offset > p.log_start limit 8) p
+            cross join lateral (
+                select %s as bytes from lockstep.message
+                where partition_id = p.id and message_offset >= p.log_start
+                order by message_offset desc
+                limit 4) m) z
+        order by q.place""".formatted(BYTES);
+
+    /** Joins the first and the last message of partition {@code p}, with their sizes. */
+    private static final String FIRST_AND_LAST = """
+        left join lateral (
+            select created_at, %1$s as bytes
+            from lockstep.message where partition_id = p.id and message_offset = p.log_start and p.log_start < p.next_offset) first on true
+        left join lateral (
+            select created_at, %1$s as bytes
+            from lockstep.message where partition_id = p.id and message_offset = p.next_offset - 1 and p.log_start < p.next_offset) last on true
+        """.formatted(BYTES);
+
+    private static final String PARTITIONS = Backlog.of("""
+        p.id in (select i.id from lockstep.partition i where i.queue_id = ? order by i.name limit ? offset ?)""")
+        + BacklogRepository.SLOWEST_OF_PARTITION + """
+        select p.id, p.name, p.created_at, p.next_offset - p.log_start as total,
+               coalesce(b.unsettled, p.next_offset - p.log_start) as unsettled, coalesce(b.leased, 0) as leased, l.dead_letters,
+               coalesce(c.consumed, 0) as consumed, c.consumed_at, first.created_at as oldest, last.created_at as newest,
+               greatest(p.created_at, p.last_created_at, c.consumed_at, c.leased_at) as last_activity,
+               coalesce((p.next_offset - p.log_start) * (first.bytes + last.bytes) / 2, 0) as bytes
+        from part p
+        left join slowest b on b.partition_id = p.id
+        cross join lateral (select count(*) as dead_letters from lockstep.dead_letter d where d.partition_id + 0 = p.id) l
+        cross join lateral (
+            select sum(total_consumed)::bigint as consumed, max(last_consumed_at) as consumed_at, max(lease_acquired_at) as leased_at
+            from lockstep.cursor where partition_id = p.id) c
+        """ + FIRST_AND_LAST + "order by p.name";
+
+    private static final String LANES = """
+        select q.public_id, q.name, q.created_at, (select count(*) from lockstep.partition p where p.queue_id = q.id) as partitions
+        from lockstep.queue q
+        where q.tenant = ?
+        order by q.name
+        limit ? offset ?""";
+
+    private static final String SIZES = """
+        select p.name, coalesce((p.next_offset - p.log_start) * (first.bytes + last.bytes) / 2, 0) as bytes
+        from (select id, name, log_start, next_offset from lockstep.partition where queue_id = ? order by name limit ?) p
+        """ + FIRST_AND_LAST + "order by p.name";
+
+    private static final String KV_USAGE = """
+        select (select count(*) from lockstep.kv where tenant = ?) as rows, avg(s.bytes) as bytes
+        from (select octet_length(key) + octet_length(value) as bytes from lockstep.kv where tenant = ? limit 10000) s""";
+
+    private static final String TIMER_USAGE = """
+        select (select count(*) from lockstep.timer where tenant = ?) as rows, avg(s.bytes) as bytes
+        from (select octet_length(timer_key) + octet_length(payload) as bytes from lockstep.timer where tenant = ? limit 10000) s""";
+
+    Optional<Queue> find(UUID tenant, String name) {
+        return entities.createQuery("select q from Queue q where q.tenant = :tenant and q.name = :name", Queue.class)
+            .setParameter("tenant", tenant).setParameter("name", name).getResultStream().findFirst();
+    }
+
+    /** All queues of the tenant, up to {@value #MAX_QUEUES}, in name order. */
+    public List<QueueSummary> summaries(UUID tenant) {
+        return summaries(tenant, new Page(MAX_QUEUES, 0));
+    }
+
+    /** A page of the tenant's queues, in name order. */
+    public List<QueueSummary> summaries(UUID tenant, Page page) {
+        return summaries(entities.createQuery("select q from Queue q where q.tenant = :tenant order by q.name", Queue.class)
+            .setParameter("tenant", tenant)
+            .setFirstResult((int) Math.min(page.offset(), Integer.MAX_VALUE)).setMaxResults((int) page.limit()).getResultList());
+    }
+
+    private List<QueueSummary> summaries(List<Queue> queues) {
+        Map<Long, Queue> byId = queues.stream().collect(Collectors.toMap(Queue::id, Function.identity()));
+        SqlArray ids = SqlArray.bigints(queues, Queue::id);
+        Pipeline pipeline = Pipeline.ofSearches();
+        Rows<QueueSummary> rows = pipeline.query(SUMMARIES, row -> QueueSummary.of(byId.get(row.getLong("id")), row.getLong("partitions"),
+            row.getLong("non_empty"), counts(row), row.getLong("bytes")), ids, ids);
+        run(pipeline);
+        return rows.list();
+    }
+
+    private static QueueCounts counts(ResultSet row) throws SQLException {
+        return QueueCounts.of(row.getLong("total"), row.getLong("unsettled"), row.getLong("leased"), row.getLong("dead_letters"));
+    }
+
+    /** Empty when there is no such queue. The page is that of its partitions. */
+    public Optional<QueueDetail> detail(UUID tenant, String name, Page page) {
+        return find(tenant, name).map(queue -> {
+            Pipeline pipeline = Pipeline.ofSearches();
+            Rows<PartitionDetail> partitions = pipeline.query(PARTITIONS, row -> new PartitionDetail(row.getString("id"),
+                row.getString("name"), micros(row, "created_at"), counts(row),
+                new Consumed(row.getLong("consumed"), micros(row, "consumed_at")), micros(row, "last_activity"), micros(row, "oldest"),
+                micros(row, "newest"), row.getLong("bytes")), queue.id(), page.limit(), page.offset());
+            run(pipeline);
+            return QueueDetail.of(summaries(List.of(queue)).get(0), partitions.list());
+        });
+    }
+
+    private static String micros(ResultSet row, String column) throws SQLException {
+        return WireTime.micros(Columns.instant(row, column));
+    }
+
+    /** A page of the tenant's queues, with nothing but the numbers of their partitions. */
+    List<Lane> lanes(UUID tenant, Page page) {
+        Pipeline pipeline = Pipeline.ofSearches();
+        Rows<Lane> rows = pipeline.query(LANES, row -> new Lane(Columns.uuid(row, "public_id"), row.getString("name"),
+            row.getString("name"), row.getLong("partitions"), micros(row, "created_at")), tenant, page.limit(), page.offset());
+        run(pipeline);
+        return rows.list();
+    }
+
+    Sizes sizes(Queue queue) {
+        Map<String, Long> sizes = new LinkedHashMap<>();
+        Pipeline pipeline = Pipeline.ofSearches();
+        pipeline.query(SIZES, row -> sizes.put(row.getString("name"), row.getLong("bytes")), queue.id(), MAX_SIZES + 1);
+        run(pipeline);
+        boolean truncated = sizes.size() > MAX_SIZES;
+        sizes.keySet().stream().skip(MAX_SIZES).findFirst().ifPresent(sizes::remove);
+        return new Sizes(queue.name(), sizes, truncated ? Boolean.TRUE : null);
+    }
+
+    private record RowUsage(long rows, long bytes) {
+        static RowUsage of(ResultSet row) throws SQLException {
+            return new RowUsage(row.getLong("rows"), Math.round(row.getLong("rows") * row.getDouble("bytes")));
+        }
+    }
+
+    Usage usage(UUID tenant) {
+        Pipeline pipeline = Pipeline.ofSearches();
+        Rows<RowUsage> kv = pipeline.query(KV_USAGE, RowUsage::of, tenant, tenant);
+        Rows<RowUsage> timers = pipeline.query(TIMER_USAGE, RowUsage::of, tenant, tenant);
+        run(pipeline);
+        RowUsage ofKv = kv.first().orElseThrow();
+        RowUsage ofTimers = timers.first().orElseThrow();
+        return new Usage(ofKv.rows(), ofKv.bytes(), ofTimers.rows(), ofTimers.bytes());
+    }
+}

@@ -1,0 +1,116 @@
+package dev.lockstep.browse;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.lockstep.browse.QueueViews.Depth;
+import dev.lockstep.browse.QueueViews.Lane;
+import dev.lockstep.browse.QueueViews.QueueDetail;
+import dev.lockstep.browse.QueueViews.Sizes;
+import dev.lockstep.browse.QueueViews.Usage;
+import dev.lockstep.platform.Names;
+import dev.lockstep.platform.audit.Audited;
+import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Destructive;
+import dev.lockstep.platform.rest.Page;
+import dev.lockstep.platform.rest.Parameters;
+import dev.lockstep.platform.security.AccessLevel;
+import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.retention.QueueDeletionService;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.Encoded;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+
+/** {@code /api/v1/resources/queues}: what queues hold, and their deletion (contract section F.3). */
+@Path("/api/v1/resources/queues")
+@ApplicationScoped
+@Produces(MediaType.APPLICATION_JSON)
+@RequiredLevel(AccessLevel.READ_ONLY)
+public class QueueResource {
+    private static final String LANES = "lanes";
+
+    @Inject
+    private QueueBrowseRepository queues;
+    @Inject
+    private BacklogRepository backlogs;
+    @Inject
+    private QueueDeletionService deletions;
+    @Inject
+    private CurrentCaller caller;
+    @Inject
+    private Transactions transactions;
+
+    /** A tenant's queues, and what else it stores. */
+    public record QueueList(List<QueueSummary> queues, @JsonUnwrapped Usage usage) {
+    }
+
+    /** The queues without their statistics, for clients that only ask which queues there are. */
+    public record Lanes(List<Lane> queues, String stats) {
+    }
+
+    /** What a deletion found. A missing queue is not an error. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Deletion(boolean deleted, boolean existed, String queue, String message) {
+        static Deletion of(String queue, boolean existed) {
+            return new Deletion(existed, existed, queue, existed ? null : "Queue not found, nothing was deleted");
+        }
+    }
+
+    /** A {@link QueueList}, or {@link Lanes} with {@code stats=lanes}. */
+    @GET
+    public Object list(@QueryParam("stats") String stats, @QueryParam("limit") String limit, @QueryParam("offset") String offset) {
+        UUID tenant = caller.get().tenant();
+        Page page = Page.of(limit, offset, QueueBrowseRepository.MAX_QUEUES, QueueBrowseRepository.MAX_QUEUES);
+        return transactions.call(() -> LANES.equals(stats) ? new Lanes(queues.lanes(tenant, page), LANES)
+            : new QueueList(queues.summaries(tenant, page), queues.usage(tenant)));
+    }
+
+    @GET
+    @Path("{queue}")
+    public QueueDetail detail(@Encoded @PathParam("queue") String queue, @QueryParam("limit") String limit,
+                              @QueryParam("offset") String offset) {
+        Page page = Page.of(limit, offset, QueueViews.PARTITIONS, QueueViews.MAX_PARTITIONS);
+        return ofQueue(queue, name -> queues.detail(caller.get().tenant(), name, page));
+    }
+
+    @GET
+    @Path("{queue}/depth")
+    public Depth depth(@Encoded @PathParam("queue") String queue, @QueryParam("group") String group) {
+        String ofGroup = Parameters.name(group);
+        return ofQueue(queue, name -> queues.find(caller.get().tenant(), name).map(found -> backlogs.depth(found, ofGroup)));
+    }
+
+    @GET
+    @Path("{queue}/sizes")
+    public Sizes sizes(@Encoded @PathParam("queue") String queue) {
+        return ofQueue(queue, name -> queues.find(caller.get().tenant(), name).map(queues::sizes));
+    }
+
+    private <T> T ofQueue(String segment, Function<String, Optional<T>> query) {
+        String name = Names.ofSegment(segment);
+        return transactions.call(() -> query.apply(name)).orElseThrow(() -> new Refusal(ErrorCode.NOT_FOUND, "Queue not found"));
+    }
+
+    @DELETE
+    @Audited
+    @Destructive
+    @Path("{queue}")
+    @RequiredLevel(AccessLevel.ADMIN)
+    public Deletion delete(@Encoded @PathParam("queue") String queue) {
+        String name = Names.ofSegment(queue);
+        return Deletion.of(name, transactions.retry(() -> deletions.delete(caller.get().tenant(), name)));
+    }
+}

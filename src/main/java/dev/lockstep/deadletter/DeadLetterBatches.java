@@ -1,0 +1,150 @@
+package dev.lockstep.deadletter;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.lockstep.deadletter.DeadLetterRepository.Filter;
+import dev.lockstep.deadletter.DeadLetterRepository.Place;
+import dev.lockstep.deadletter.ReplayService.Target;
+import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.json.RequestReader;
+import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.platform.maintenance.Switch;
+import dev.lockstep.platform.maintenance.Switches;
+import dev.lockstep.platform.security.Caller;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * Replays or deletes the dead letters of a filter, a limited number in each call. Clients repeat the call until nothing remains, so the
+ * server keeps no state between calls, and a client that stops leaves nothing behind. Each call says where the next one goes on, behind
+ * those that could not be replayed.
+ */
+@ApplicationScoped
+public class DeadLetterBatches {
+    private static final int MAX_LIMIT = 1000;
+    private static final String IDS = "ids must be an array of 1 to " + MAX_LIMIT + " ids";
+    private static final String LIMITS = "limit must be from 1 to " + MAX_LIMIT;
+
+    @Inject
+    private DeadLetterRepository deadLetters;
+    @Inject
+    private ReplayService replays;
+    @Inject
+    private RequestReader requests;
+    @Inject
+    private Switches switches;
+    @Inject
+    private Transactions transactions;
+
+    /**
+     * The body. An empty text is not an absent one: a script whose variable is empty must not change the dead letters of all queues.
+     *
+     * @param ids null = all that the other fields leave
+     * @param after the {@code next} of the call before
+     * @param onlyFailedGroup whether each message is replayed for the group alone whose dead letter it is
+     * @param limit null = the maximum
+     * @param dryRun whether to count only
+     */
+    record Request(String queue, String consumerGroup, String partition, String reason, String from, String to,
+                   @Size(min = 1, max = MAX_LIMIT, message = IDS) List<@NotNull(message = IDS) UUID> ids, String after, boolean onlyFailedGroup,
+                   @Min(value = 1, message = LIMITS) @Max(value = MAX_LIMIT, message = LIMITS) Long limit, boolean dryRun) {
+        /** @throws Refusal bad_request without any filter, or when an instant is not one */
+        Filter filter() {
+            if (Stream.of(queue, consumerGroup, partition, reason, from, to, ids).allMatch(Objects::isNull)) {
+                throw new Refusal(ErrorCode.BAD_REQUEST, "at least one of queue, consumerGroup, partition, reason, from, to and ids is required");
+            }
+            return new Filter(queue, consumerGroup, partition, reason, instant("from", from), instant("to", to), ids,
+                after == null ? null : Place.of(after));
+        }
+
+        private static Instant instant(String field, String text) {
+            return text == null ? null : WireTime.read(field, text);
+        }
+
+        int most() {
+            return limit == null ? MAX_LIMIT : limit.intValue();
+        }
+    }
+
+    /**
+     * What a call did. A dry run has {@code dryRun} and {@code matched} only.
+     *
+     * @param dryRun true for a dry run, otherwise absent
+     * @param matched dead letters that the filter had before the call, behind its {@code after}
+     * @param done those that the call replayed or deleted
+     * @param failed those that it could not replay; they stay
+     * @param failures why, the most frequent reason first
+     * @param remaining those that the call did not get to
+     * @param next what the next call sends as {@code after}; absent if nothing remains
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Batch(Boolean dryRun, long matched, Long done, Long failed, List<Failure> failures, Long remaining, String next) {
+        static Batch counted(long matched) {
+            return new Batch(true, matched, null, null, null, null, null);
+        }
+    }
+
+    /** @param count of the dead letters that could not be replayed for this reason */
+    public record Failure(String error, long count) {
+    }
+
+    /** @throws Refusal bad_request when the body is not valid; retry while pushes are in maintenance */
+    Batch replay(Caller caller, byte[] body) {
+        Request request = requests.readKnown(body, Request.class);
+        Filter filter = request.filter();
+        long matched = transactions.call(() -> deadLetters.count(caller.tenant(), filter));
+        if (request.dryRun()) {
+            return Batch.counted(matched);
+        }
+        if (switches.isOn(Switch.PUSH_MAINTENANCE)) {
+            throw new Refusal(ErrorCode.RETRY, "Maintenance mode is enabled; replay is paused");
+        }
+        Target target = Target.origin(request.onlyFailedGroup());
+        List<Place> oldest = transactions.call(() -> deadLetters.oldest(caller.tenant(), filter, request.most()));
+        Map<String, Long> failures = new LinkedHashMap<>();
+        long done = 0;
+        for (Place place : oldest) {
+            try {
+                if (transactions.retry(() -> replays.replay(caller, place.id(), target)).dlqRowRemoved()) {
+                    done++;
+                } else {
+                    failures.merge("the partition has the replayed message already", 1L, Long::sum);
+                }
+            } catch (Refusal refusal) {
+                // a concurrent call may have replayed or deleted it
+                if (refusal.code() != ErrorCode.NOT_FOUND) {
+                    failures.merge(refusal.getMessage(), 1L, Long::sum);
+                }
+            }
+        }
+        long remaining = Math.max(0, matched - oldest.size());
+        return new Batch(null, matched, done, failures.values().stream().mapToLong(Long::longValue).sum(), failures.entrySet().stream()
+            .map(entry -> new Failure(entry.getKey(), entry.getValue())).sorted(Comparator.comparingLong(Failure::count).reversed()).toList(),
+            remaining, remaining == 0 || oldest.isEmpty() ? null : oldest.get(oldest.size() - 1).text());
+    }
+
+    /** @throws Refusal bad_request when the body is not valid */
+    Batch delete(Caller caller, byte[] body) {
+        Request request = requests.readKnown(body, Request.class);
+        Filter filter = request.filter();
+        long matched = transactions.call(() -> deadLetters.count(caller.tenant(), filter));
+        if (request.dryRun()) {
+            return Batch.counted(matched);
+        }
+        long deleted = transactions.call(() -> deadLetters.deleteSome(caller.tenant(), filter, request.most()));
+        return new Batch(null, matched, deleted, 0L, List.of(), Math.max(0, matched - deleted), null);
+    }
+}

@@ -1,0 +1,289 @@
+package dev.lockstep.deadletter;
+
+import dev.lockstep.deadletter.DeadLetterViews.DeadLetterList;
+import dev.lockstep.deadletter.DeadLetterViews.DeadLetterView;
+import dev.lockstep.deadletter.DeadLetterViews.DeadLetters;
+import dev.lockstep.deadletter.DeadLetterViews.TopError;
+import dev.lockstep.deadletter.Signatures.Failure;
+import dev.lockstep.message.QueueFilter;
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Conditions;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.platform.rest.Page;
+import dev.lockstep.platform.rest.Parameters;
+import dev.lockstep.platform.rest.Window;
+import dev.lockstep.step.Ack;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Reads and deletes dead letters. Their rows are locked last, after partitions. */
+@ApplicationScoped
+public class DeadLetterRepository extends PipelineRepository {
+    // a partition may be gone before its dead letters
+    private static final String ASKED = """
+        from lockstep.dead_letter d
+        join lockstep.queue q on q.id = d.queue_id
+        left join lockstep.partition p on p.id = d.partition_id
+        where q.tenant = ?""";
+
+    private static final String COUNT = "select count(*) as total\n" + ASKED;
+
+    /** A page ends early when its payloads have more bytes than the last parameter; the dead letter that crosses the limit is included. */
+    private static final String PAGE = """
+        select *
+        from (select page.*, sum(octet_length(payload)) over (order by failed_at desc, id desc) - octet_length(payload) as before
+              from (
+                  select d.id, q.name as queue, p.name as partition, d.partition_id, d.message_created_at, d.consumer_group,
+                         d.message_offset, d.message_id, d.transaction_id, d.payload, d.error, d.skip_reason, d.retry_count,
+                         d.failed_at
+        """ + ASKED + """
+            %s
+                  order by d.failed_at desc, d.id desc
+                  limit ? offset ?) page) summed
+        where before < ?
+        order by failed_at desc, id desc""";
+
+    /** The oldest ones first; those that another transaction is writing or deleting are skipped. */
+    private static final String DELETE_SOME = """
+        delete from lockstep.dead_letter
+        where id in (
+            select d.id
+        """ + ASKED + """
+            %s
+            order by d.failed_at, d.id
+            limit ?
+            for update of d skip locked)""";
+
+    private static final String NEWEST = """
+        select d.reason, left(d.error, 1000) as error, d.consumer_group, d.retry_count, d.failed_at, pg_column_size(d.payload) as bytes
+        from lockstep.dead_letter d
+        join lockstep.queue q on q.id = d.queue_id
+        where q.tenant = ?%s
+        order by d.failed_at desc, d.id desc
+        limit ?""";
+
+    private static final String COUNT_BY_QUEUE = """
+        select q.name, count(*) as dead_letters
+        from lockstep.queue q
+        join lockstep.dead_letter d on d.queue_id = q.id and d.failed_at > ? and d.failed_at <= ?
+        where q.tenant = ?%s
+        group by q.name""";
+
+    // the hash is what the index of transactionIds is made of
+    private static final String OF_MESSAGE = """
+         d.partitionId + 0 = :partition and d.transactionId = :txn
+         and function('hashtextextended', d.transactionId, 0) = function('hashtextextended', :txn, 0)
+        """;
+
+    /**
+     * Which dead letters are asked for; null = all. {@code from} is inclusive and {@code to} exclusive, both by the time of failure.
+     *
+     * @param reason as {@link DeadLetterReasons} has it
+     * @param after only those that come later in the order of their failures
+     */
+    record Filter(String queue, String group, String partition, String reason, Instant from, Instant to, List<UUID> ids, Place after) {
+        Filter(String queue, String group, String partition, String reason, Instant from, Instant to) {
+            this(queue, group, partition, reason, from, to, null, null);
+        }
+
+        Conditions conditions() {
+            Conditions conditions = new Conditions().and("d.id = any (?)", ids == null ? null : SqlArray.uuids(ids, id -> id));
+            if (after != null) {
+                conditions.and("(d.failed_at, d.id) > (?, ?)", after.failedAt(), after.id());
+            }
+            if (reason != null) {
+                ReasonCode.filter(conditions, reason);
+            }
+            return conditions.and("q.name = ?", queue).and("d.consumer_group = ?", group).and("p.name = ?", partition)
+                .and("d.failed_at >= ?", from).and("d.failed_at < ?", to);
+        }
+    }
+
+    /** The place of a dead letter in the order of their failures. */
+    record Place(Instant failedAt, UUID id) {
+        /** @throws Refusal bad_request if the text is not one of {@link #text} */
+        static Place of(String text) {
+            int end = text.indexOf('/');
+            Optional<Instant> at = end < 0 ? Optional.empty() : WireTime.parse(text.substring(0, end));
+            return at.flatMap(instant -> Parameters.uuid(text.substring(end + 1)).map(id -> new Place(instant, id)))
+                .orElseThrow(() -> new Refusal(ErrorCode.BAD_REQUEST, "after must be the next of an earlier response"));
+        }
+
+        String text() {
+            return WireTime.micros(failedAt) + "/" + id;
+        }
+    }
+
+    /**
+     * What a replay needs of a dead letter.
+     *
+     * @param partition null when the partition does not exist any more
+     */
+    public record Stored(UUID id, String queue, String partition, String group, String transactionId, UUID traceId, String producerSub,
+                         String payload) {
+    }
+
+    DeadLetterList list(UUID tenant, Filter filter, Page page) {
+        Conditions asked = filter.conditions();
+        Pipeline pipeline = Pipeline.ofSearches();
+        Rows<Long> total = pipeline.query(COUNT + asked.sql(), row -> row.getLong("total"),
+            asked.between(List.of(tenant)));
+        Rows<DeadLetterView> views = pipeline.query(PAGE.formatted(asked.sql()), DeadLetterRepository::view,
+            asked.between(List.of(tenant), page.limit(), page.offset(), Page.PAYLOAD_BYTES));
+        run(pipeline);
+        return new DeadLetterList(views.list(), total.first().orElse(0L), page);
+    }
+
+    private static DeadLetterView view(ResultSet row) throws SQLException {
+        return new DeadLetterView(Columns.uuid(row, "id"), row.getString("queue"), row.getString("partition"),
+            row.getString("partition_id"), WireTime.micros(Columns.instant(row, "message_created_at")), row.getString("consumer_group"),
+            row.getLong("message_offset"), Columns.uuid(row, "message_id"), row.getString("transaction_id"), row.getString("payload"),
+            row.getString("error"), row.getString("skip_reason"), row.getLong("retry_count"), WireTime.micros(Columns.instant(row, "failed_at")));
+    }
+
+    public long count(UUID tenant, String queue) {
+        return entities.createQuery("select count(d) from DeadLetter d join Queue q on q.id = d.queueId "
+                + "where q.tenant = :tenant and q.name = :queue", Long.class)
+            .setParameter("tenant", tenant).setParameter("queue", queue).getSingleResult();
+    }
+
+    /** The tenant's dead letters and their partitions, counted. */
+    public DeadLetters count(UUID tenant, List<TopError> errors) {
+        Object[] counts = entities.createQuery("select count(d), count(distinct d.partitionId) from DeadLetter d "
+            + "join Queue q on q.id = d.queueId where q.tenant = :tenant", Object[].class).setParameter("tenant", tenant).getSingleResult();
+        return new DeadLetters((Long) counts[0], (Long) counts[1], errors);
+    }
+
+    /** How many dead letters of each queue were written in a window. Queues without any are absent. */
+    public Map<String, Long> countByQueue(UUID tenant, QueueFilter filter, Window window) {
+        Conditions asked = filter.conditions();
+        Map<String, Long> counts = new HashMap<>();
+        Pipeline pipeline = Pipeline.ofSearches();
+        pipeline.query(COUNT_BY_QUEUE.formatted(asked.sql()), row -> counts.put(row.getString("name"), row.getLong("dead_letters")),
+            asked.between(List.of(window.from(), window.to(), tenant)));
+        run(pipeline);
+        return counts;
+    }
+
+    /** The newest dead letters without their messages. */
+    public List<Failure> newestFailures(UUID tenant, QueueFilter filter, long limit) {
+        Conditions asked = filter.conditions();
+        Pipeline pipeline = Pipeline.ofSearches();
+        Rows<Failure> failures = pipeline.query(withCodes(NEWEST.formatted(asked.sql())), row -> new Failure(reason(row),
+            row.getString("consumer_group"), row.getLong("retry_count"), Columns.instant(row, "failed_at"), row.getLong("bytes")),
+            asked.between(List.of(tenant), limit));
+        run(pipeline);
+        return failures.list();
+    }
+
+    /** Why the filter's dead letters failed. @param sample how many of the newest ones to read; @param limit of the reasons */
+    DeadLetterReasons reasons(UUID tenant, Filter filter, int sample, long limit) {
+        Conditions asked = filter.conditions();
+        Pipeline pipeline = Pipeline.ofSearches();
+        Rows<Long> total = pipeline.query(COUNT + asked.sql(), row -> row.getLong("total"),
+            asked.between(List.of(tenant)));
+        Rows<DeadLetterReasons.Failure> failures = pipeline.query(
+            withCodes("select q.name, d.consumer_group, d.reason, left(d.error, 1000) as error, d.failed_at\n" + ASKED + asked.sql()
+                + " order by d.failed_at desc, d.id desc limit ?"), row -> new DeadLetterReasons.Failure(row.getString("name"),
+                row.getString("consumer_group"), reason(row), row.getString("error"), Columns.instant(row, "failed_at")),
+            asked.between(List.of(tenant), sample));
+        run(pipeline);
+        return DeadLetterReasons.of(total.first().orElse(0L), failures.list(), limit);
+    }
+
+    /** Looks for codes only in the rows that the limit of the query leaves. */
+    private static String withCodes(String newestFirst) {
+        return "select d.*, " + ReasonCode.SQL + " as code from (" + newestFirst + ") d order by d.failed_at desc";
+    }
+
+    private static String reason(ResultSet row) throws SQLException {
+        return ReasonCode.put(row.getString("reason"), row.getString("code"));
+    }
+
+    /** How many dead letters the filter has. */
+    public long count(UUID tenant, Filter filter) {
+        Conditions asked = filter.conditions();
+        Pipeline pipeline = Pipeline.ofSearches();
+        Rows<Long> total = pipeline.query(COUNT + asked.sql(), row -> row.getLong("total"), asked.between(List.of(tenant)));
+        run(pipeline);
+        return total.first().orElse(0L);
+    }
+
+    /** The filter's dead letters that failed first. */
+    List<Place> oldest(UUID tenant, Filter filter, int limit) {
+        Conditions asked = filter.conditions();
+        Pipeline pipeline = Pipeline.ofSearches();
+        Rows<Place> places = pipeline.query("select d.failed_at, d.id\n" + ASKED + asked.sql() + " order by d.failed_at, d.id limit ?",
+            row -> new Place(Columns.instant(row, "failed_at"), Columns.uuid(row, "id")), asked.between(List.of(tenant), limit));
+        run(pipeline);
+        return places.list();
+    }
+
+    Optional<Stored> find(UUID tenant, UUID id) {
+        return entities.createQuery(stored("d.id = :id"), Stored.class).setParameter("tenant", tenant).setParameter("id", id)
+            .getResultStream().findFirst();
+    }
+
+    /** The newest dead letter of a message. */
+    Optional<Stored> find(UUID tenant, long partitionId, String transactionId) {
+        return entities.createQuery(stored(OF_MESSAGE) + " order by d.failedAt desc, d.id desc", Stored.class)
+            .setParameter("tenant", tenant).setParameter("partition", partitionId).setParameter("txn", transactionId)
+            .setMaxResults(1).getResultStream().findFirst();
+    }
+
+    private static String stored(String condition) {
+        return """
+            select d.id, q.name, p.name, d.consumerGroup, d.transactionId, d.traceId, d.producerSub, d.payload
+            from DeadLetter d join Queue q on q.id = d.queueId left join Partition p on p.id = d.partitionId
+            where q.tenant = :tenant and\s""" + condition;
+    }
+
+    /** Whether the group of a dead letter still reads its queue, or the dead letter's partition. */
+    boolean isRead(UUID id) {
+        return entities.createQuery("""
+            select count(d) from DeadLetter d
+            where d.id = :id and (d.consumerGroup = :queueMode
+                or exists (select 1 from ConsumerGroup g where g.key.queueId = d.queueId and g.key.name = d.consumerGroup)
+                or exists (select 1 from CursorKey k where k.partitionId = d.partitionId and k.consumerGroup = d.consumerGroup))""", Long.class)
+            .setParameter("id", id).setParameter("queueMode", Ack.QUEUE_MODE).getSingleResult() > 0;
+    }
+
+    boolean exists(UUID id) {
+        return entities.createQuery("select count(d) from DeadLetter d where d.id = :id", Long.class).setParameter("id", id)
+            .getSingleResult() > 0;
+    }
+
+    /** Whether there was such a dead letter. */
+    public boolean delete(UUID id) {
+        return entities.createQuery("delete from DeadLetter d where d.id = :id").setParameter("id", id).executeUpdate() > 0;
+    }
+
+    /** Deletes the dead letters of a message, of all groups; returns how many. */
+    public int delete(UUID tenant, long partitionId, String transactionId) {
+        return entities.createQuery("delete from DeadLetter d where d.queueId in (select q.id from Queue q where q.tenant = :tenant) and"
+                + OF_MESSAGE)
+            .setParameter("tenant", tenant).setParameter("partition", partitionId).setParameter("txn", transactionId).executeUpdate();
+    }
+
+    /** Deletes at most so many of the filter's dead letters; returns how many. */
+    int deleteSome(UUID tenant, Filter filter, int limit) {
+        Conditions asked = filter.conditions();
+        Pipeline pipeline = new Pipeline();
+        Rows<Void> deleted = pipeline.update(DELETE_SOME.formatted(asked.sql()), asked.between(List.of(tenant), limit));
+        run(pipeline);
+        return deleted.count();
+    }
+}

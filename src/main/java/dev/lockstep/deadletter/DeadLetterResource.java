@@ -1,0 +1,142 @@
+package dev.lockstep.deadletter;
+
+import dev.lockstep.deadletter.DeadLetterBatches.Batch;
+import dev.lockstep.deadletter.DeadLetterRepository.Filter;
+import dev.lockstep.deadletter.DeadLetterViews.DeadLetterList;
+import dev.lockstep.platform.audit.Audited;
+import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.input.Destructive;
+import dev.lockstep.platform.rest.ErrorResponse;
+import dev.lockstep.platform.rest.Page;
+import dev.lockstep.platform.rest.Parameters;
+import dev.lockstep.platform.security.AccessLevel;
+import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.RequiredLevel;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Optional;
+import java.util.UUID;
+
+/** {@code /api/v1/dlq} (contract section F.1). */
+@Path("/api/v1/dlq")
+@ApplicationScoped
+@Produces(MediaType.APPLICATION_JSON)
+@RequiredLevel(AccessLevel.READ_ONLY)
+public class DeadLetterResource {
+    private static final int LIMIT = 100;
+    private static final int MAX_LIMIT = 1000;
+    private static final int REASONS = 50;
+    private static final int MAX_REASONS = 200;
+    /** Dead letters whose errors are grouped. */
+    private static final int SAMPLE = 10_000;
+    /** Dead letters that one transaction deletes, so that each ends soon. */
+    private static final int DELETED_AT_ONCE = 10_000;
+
+    @Inject
+    private DeadLetterRepository deadLetters;
+    @Inject
+    private ReplayService replays;
+    @Inject
+    private ReplayResponses replayResponses;
+    @Inject
+    private DeadLetterBatches batches;
+    @Inject
+    private CurrentCaller caller;
+    @Inject
+    private Transactions transactions;
+
+    /** @param consumerGroup null = of all groups */
+    public record Purged(boolean success, String queue, String consumerGroup, long deleted) {
+    }
+
+    public record NotPurged(boolean success, String error, String message) {
+    }
+
+    @GET
+    public DeadLetterList list(@QueryParam("queue") String queue, @QueryParam("consumerGroup") String group,
+                               @QueryParam("partition") String partition, @QueryParam("reason") String reason,
+                               @QueryParam("from") String from, @QueryParam("to") String to, @QueryParam("limit") String limit,
+                               @QueryParam("offset") String offset) {
+        Filter filter = filter(queue, group, partition, reason, from, to);
+        Page page = Page.of(limit, offset, LIMIT, MAX_LIMIT);
+        return transactions.call(() -> deadLetters.list(caller.get().tenant(), filter, page));
+    }
+
+    /** Why messages are dead letters: the newest ones, grouped by their errors. */
+    @GET
+    @Path("reasons")
+    public DeadLetterReasons reasons(@QueryParam("queue") String queue, @QueryParam("consumerGroup") String group,
+                                     @QueryParam("from") String from, @QueryParam("to") String to, @QueryParam("limit") String limit) {
+        Filter filter = filter(queue, group, null, null, from, to);
+        long reasons = Parameters.limit(limit, REASONS, MAX_REASONS);
+        return transactions.call(() -> deadLetters.reasons(caller.get().tenant(), filter, SAMPLE, reasons));
+    }
+
+    /** Deletes the dead letters of a queue that the list has for the same filters, in as many transactions as it takes. */
+    @DELETE
+    @Audited
+    @Destructive(narrowedBy = "reason")
+    @RequiredLevel(AccessLevel.ADMIN)
+    public Response purge(@QueryParam("queue") String queue, @QueryParam("consumerGroup") String group,
+                          @QueryParam("partition") String partition, @QueryParam("reason") String reason,
+                          @QueryParam("from") String from, @QueryParam("to") String to) {
+        Filter filter = filter(queue, group, partition, reason, from, to);
+        if (filter.queue() == null) {
+            return ErrorResponse.response(ErrorCode.BAD_REQUEST,
+                new NotPurged(false, "queue is required", "a purge of dead letters names the queue exactly"));
+        }
+        long deleted = 0;
+        int last = DELETED_AT_ONCE;
+        while (last == DELETED_AT_ONCE) {
+            last = transactions.call(() -> deadLetters.deleteSome(caller.get().tenant(), filter, DELETED_AT_ONCE));
+            deleted += last;
+        }
+        return Response.ok(new Purged(true, filter.queue(), filter.group(), deleted)).build();
+    }
+
+    /** Replays the oldest dead letters of a filter. */
+    @POST
+    @Path("replay")
+    @RequiredLevel(AccessLevel.READ_WRITE)
+    @Audited
+    @Destructive(narrowedBy = "reason")
+    public Batch replay(byte[] body) {
+        return batches.replay(caller.get(), body);
+    }
+
+    /** Deletes the oldest dead letters of a filter. */
+    @POST
+    @Path("delete")
+    @RequiredLevel(AccessLevel.ADMIN)
+    @Audited
+    @Destructive(narrowedBy = "reason")
+    public Batch delete(byte[] body) {
+        return batches.delete(caller.get(), body);
+    }
+
+    @POST
+    @Audited
+    @Destructive
+    @Path("{id}/replay")
+    @RequiredLevel(AccessLevel.READ_WRITE)
+    public Response replay(@PathParam("id") String id, byte[] body) {
+        Optional<UUID> deadLetter = Parameters.uuid(id);
+        return deadLetter.isEmpty() ? ReplayResponses.gone()
+            : replayResponses.of(body, target -> replays.replay(caller.get(), deadLetter.get(), target));
+    }
+
+    private static Filter filter(String queue, String group, String partition, String reason, String from, String to) {
+        return new Filter(Parameters.name(queue), Parameters.name(group), Parameters.name(partition), Parameters.name(reason),
+            Parameters.instant("from", from), Parameters.instant("to", to));
+    }
+}

@@ -1,0 +1,150 @@
+package dev.lockstep.deadletter;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.lockstep.deadletter.DeadLetterRepository.Stored;
+import dev.lockstep.delivery.CursorRepository;
+import dev.lockstep.message.MessageRepository;
+import dev.lockstep.message.NewMessage;
+import dev.lockstep.message.NewMessage.Encryption;
+import dev.lockstep.message.PushDecision;
+import dev.lockstep.message.PushDecision.Status;
+import dev.lockstep.message.PushNotifier;
+import dev.lockstep.message.PushState;
+import dev.lockstep.platform.Names;
+import dev.lockstep.platform.configuration.Setting;
+import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.LimitRefusal;
+import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.security.Caller;
+import dev.lockstep.step.Push;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/**
+ * Replays dead letters (contract section F.1): pushes the message again, and deletes the dead letter, in one transaction.
+ *
+ * <p>For all groups the message is a new one, whose transactionId names the dead letter. For the failed group alone it keeps its
+ * transactionId, by which workers know what they have done already; the cursors of the other groups pass it.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.REQUIRED)
+public class ReplayService {
+    private static final String TRANSACTION_ID_PREFIX = "dlq:";
+    /** The group of messages whose timers could not fire. */
+    private static final String TIMER = "__timer__";
+
+    @Inject
+    private DeadLetterRepository deadLetters;
+    @Inject
+    private MessageRepository messages;
+    @Inject
+    private CursorRepository cursors;
+    @Inject
+    private PushNotifier notifier;
+    @Inject
+    private Settings settings;
+
+    /**
+     * Where the message goes; a null queue or partition is the one that it came from.
+     *
+     * @param onlyFailedGroup whether only the group gets it whose dead letter it is. A timer's message, which no group has had yet, is for all
+     * @param payload JSON text that the message has instead of its own, or null
+     */
+    public record Target(String queue, String partition, boolean onlyFailedGroup, String payload) {
+        static Target origin(boolean onlyFailedGroup) {
+            return new Target(null, null, onlyFailedGroup, null);
+        }
+    }
+
+    /**
+     * What a replay did.
+     *
+     * @param result {@code moved}, or {@code duplicate} when the partition has the message already; then the dead letter stays
+     * @param consumerGroup the group of the dead letter
+     */
+    public record Replay(boolean success, String result, String queue, String partition, String consumerGroup, UUID dlqId,
+                         String originalTransactionId, Pushed replayedAs, boolean dlqRowRemoved) {
+        static Replay of(Stored deadLetter, PushDecision.Result pushed) {
+            boolean moved = pushed.status() == Status.QUEUED;
+            NewMessage message = pushed.message();
+            return new Replay(true, moved ? "moved" : "duplicate", message.queue(), message.partition(), deadLetter.group(),
+                deadLetter.id(), deadLetter.transactionId(), new Pushed(0, pushed.original().messageId(), message.transactionId(),
+                message.queue(), moved ? "queued" : "duplicate", pushed.original().offset()), moved);
+        }
+    }
+
+    /** The new message as a push returns it; for a duplicate, the message that is there. */
+    public record Pushed(int index, @JsonProperty("message_id") UUID messageId, @JsonProperty("transaction_id") String transactionId,
+                         String queueName, String status, long offset) {
+    }
+
+    /** @throws Refusal not_found when there is no such dead letter; a {@link LimitRefusal} when its message cannot be stored */
+    public Replay replay(Caller caller, UUID id, Target target) {
+        return replay(caller, deadLetters.find(caller.tenant(), id), target);
+    }
+
+    /** Replays the newest dead letter of a message. Throws as {@link #replay(Caller, UUID, Target)}. */
+    public Replay replay(Caller caller, long partitionId, String transactionId, Target target) {
+        return replay(caller, deadLetters.find(caller.tenant(), partitionId, transactionId), target);
+    }
+
+    private Replay replay(Caller caller, Optional<Stored> found, Target target) {
+        Stored deadLetter = found.orElseThrow(ReplayService::gone);
+        String onlyGroup = target.onlyFailedGroup() && !deadLetter.group().equals(TIMER) ? deadLetter.group() : null;
+        if (onlyGroup != null && !deadLetters.isRead(deadLetter.id())) {
+            throw new Refusal(ErrorCode.CONFLICT, "the group " + onlyGroup + " does not exist any more: replay the message for all groups");
+        }
+        NewMessage message = message(deadLetter, target, onlyGroup != null);
+        requireStorable(message);
+        Pipeline loading = new Pipeline();
+        Supplier<PushState> state = messages.lockAndLoad(loading, caller.tenant(), List.of(message));
+        messages.run(loading);
+        // the first message with the transactionId may still be there
+        PushState loaded = onlyGroup == null ? state.get() : new PushState(state.get().partitions(), Map.of());
+        PushDecision decision = PushDecision.of(List.of(message), loaded);
+        PushDecision.Result pushed = decision.results().get(0);
+        // a concurrent replay may have been faster: then this one rolls back, or found the other's message and must not call it a duplicate
+        if (pushed.status() == Status.QUEUED ? !deadLetters.delete(deadLetter.id()) : !deadLetters.exists(deadLetter.id())) {
+            throw gone();
+        }
+        if (pushed.status() == Status.QUEUED) {
+            Pipeline writing = new Pipeline();
+            messages.write(writing, caller.tenant(), decision, onlyGroup);
+            if (onlyGroup != null) {
+                cursors.pass(writing, loaded.partitions().get(message.target()).id(), pushed.original().offset(), onlyGroup);
+            }
+            messages.run(writing);
+            notifier.notifyAfterCommit(caller.tenant(), decision);
+        }
+        return Replay.of(deadLetter, pushed);
+    }
+
+    /** For all groups, the transactionId names the dead letter, so that a second replay is a duplicate. */
+    static NewMessage message(Stored deadLetter, Target target, boolean keepsTransactionId) {
+        String origin = deadLetter.partition() == null ? Push.DEFAULT_PARTITION : deadLetter.partition();
+        return new NewMessage(null, target.queue() == null ? deadLetter.queue() : target.queue(),
+            target.partition() == null ? origin : target.partition(),
+            keepsTransactionId ? deadLetter.transactionId() : TRANSACTION_ID_PREFIX + deadLetter.id(), deadLetter.traceId(),
+            deadLetter.producerSub(), target.payload() == null ? deadLetter.payload() : target.payload(), null, Encryption.AS_QUEUE);
+    }
+
+    private void requireStorable(NewMessage message) {
+        Names.requireFit(message.queue(), message.partition());
+        if (!NewMessage.partitionsOver(settings.number(Setting.ENTRY_MAX_BYTES), List.of(message)).isEmpty()) {
+            throw new LimitRefusal(ErrorCode.TOO_LARGE, "the message is more than one call may store");
+        }
+    }
+
+    private static Refusal gone() {
+        return new Refusal(ErrorCode.NOT_FOUND, "Message not found");
+    }
+}

@@ -1,0 +1,28 @@
+package dev.lockstep.delivery;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.lockstep.delivery.UndeliverablePops.WithMessages;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a pop delivers.
+ *
+ * @param queue empty for a discovery
+ * @param release releases the messages, to be called if the client cannot be sent the response
+ */
+@NullMarked
+public record PopResponse(boolean success, String queue, @Nullable String partition, @Nullable String partitionId, String leaseId,
+        String consumerGroup, List<PoppedMessage> messages, int partitionsClaimed, @JsonIgnore Runnable release) implements WithMessages {
+    /** @param pops releases the messages if the client cannot be sent the response */
+    public static PopResponse of(PopTarget target, PopRequest request, Delivery delivery, Pops pops) {
+        String queue = target.isDiscovery() ? "" : target.queue();
+        if (delivery.isEmpty()) {
+            return new PopResponse(true, queue, null, null, "", request.group(), List.of(), 0, () -> { });
+        }
+        PoppedMessage first = delivery.messages().get(0);
+        return new PopResponse(true, queue, first.partition(), first.partitionId(), delivery.leaseId(), request.group(),
+            delivery.messages(), delivery.claims().size(), () -> pops.release(request, delivery));
+    }
+}

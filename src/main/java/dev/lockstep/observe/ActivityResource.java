@@ -1,0 +1,224 @@
+package dev.lockstep.observe;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.lockstep.browse.QueueBrowseRepository;
+import dev.lockstep.browse.QueueCounts;
+import dev.lockstep.browse.QueueSummary;
+import dev.lockstep.deadletter.DeadLetterRepository;
+import dev.lockstep.message.QueueFilter;
+import dev.lockstep.observe.SampleRepository.Bucket;
+import dev.lockstep.observe.SampleRepository.Growth;
+import dev.lockstep.observe.SampleRepository.QueueGrowth;
+import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.platform.rest.Window;
+import dev.lockstep.platform.rest.Window.TimeRange;
+import dev.lockstep.platform.security.AccessLevel;
+import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.RequiredLevel;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** The part of {@code /api/v1/analytics} that shows what happened to messages over time (contract section F.4). */
+@Path("/api/v1/analytics")
+@ApplicationScoped
+@Produces(MediaType.APPLICATION_JSON)
+@RequiredLevel(AccessLevel.READ_ONLY)
+public class ActivityResource {
+    /** Queues that {@code queue-ops} names at most. */
+    private static final int QUEUES = 1000;
+
+    @Inject
+    private SampleRepository samples;
+    @Inject
+    private QueueBrowseRepository queues;
+    @Inject
+    private LoadRepository load;
+    @Inject
+    private DeadLetterRepository deadLetters;
+    @Inject
+    private CurrentCaller caller;
+    @Inject
+    private Transactions transactions;
+
+    /**
+     * What happened to the messages of queues.
+     *
+     * @param series over all queues asked for; buckets in which nothing happened are left out
+     * @param queues each over the whole window, the busiest first
+     */
+    public record QueueOps(TimeRange timeRange, int bucketMinutes, List<OpsPoint> series, List<OpsRow> queues, Growth totals) {
+    }
+
+    public record OpsPoint(String bucket, long pushMessages, long popMessages, long removedMessages) {
+        static OpsPoint of(Bucket bucket) {
+            Growth growth = bucket.growth();
+            return new OpsPoint(WireTime.millis(bucket.start()), growth.pushed(), growth.consumed(), growth.removed());
+        }
+    }
+
+    /**
+     * A queue.
+     *
+     * @param popMessages settled, by each group that settled them
+     * @param deadLettered dead letters that were written in the window
+     */
+    public record OpsRow(String queueName, String namespace, String task, long pushMessages, long popMessages, long removedMessages,
+                         long deadLettered) {
+        static OpsRow of(QueueGrowth queue, long deadLettered) {
+            Growth growth = queue.growth();
+            return new OpsRow(queue.queue(), queue.namespace(), queue.task(), growth.pushed(), growth.consumed(), growth.removed(),
+                deadLettered);
+        }
+    }
+
+    /**
+     * What each namespace, task or queue did, and what it holds now.
+     *
+     * @param rows the busiest first
+     */
+    public record Workload(TimeRange timeRange, int bucketMinutes, String groupBy, List<WorkloadRow> rows) {
+    }
+
+    /** @param key the namespace, task or queue */
+    public record WorkloadRow(String key, long queues, Growth window, Held now) {
+    }
+
+    /** @param groups named groups that read; {@code retainedBytes} is estimated */
+    public record Held(long pending, long processing, long deadLetter, long retainedBytes, long partitions, long groups) {
+        static Held of(List<QueueSummary> queues, Map<String, Long> groups) {
+            QueueCounts messages = QueueSummary.sum(queues);
+            return new Held(messages.pending(), messages.processing(), messages.deadLetter(),
+                queues.stream().mapToLong(QueueSummary::retainedBytes).sum(), queues.stream().mapToLong(QueueSummary::partitions).sum(),
+                queues.stream().mapToLong(queue -> groups.getOrDefault(queue.name(), 0L)).sum());
+        }
+    }
+
+    /**
+     * Messages that retention removed.
+     *
+     * @param series buckets in which none was removed are left out
+     * @param rows by namespace, task or queue when that was asked for, otherwise absent
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Retention(TimeRange timeRange, int bucketMinutes, List<RemovedPoint> series, Removed totals, List<RemovedRow> rows) {
+    }
+
+    public record RemovedPoint(String bucket, long totalMsgs) {
+    }
+
+    public record Removed(long totalMsgs) {
+    }
+
+    /** @param key the namespace, task or queue */
+    public record RemovedRow(String key, Removed totals) {
+    }
+
+    /** What the statistics of queues are summed up by. */
+    enum GroupBy {
+        NAMESPACE, TASK, QUEUE;
+
+        /** @throws Refusal bad_request when the text is neither of them nor absent */
+        static GroupBy of(String text, GroupBy absent) {
+            return text == null || text.isEmpty() ? absent : Arrays.stream(values()).filter(by -> by.wireName().equals(text)).findFirst()
+                .orElseThrow(() -> new Refusal(ErrorCode.BAD_REQUEST, "groupBy must be namespace, task or queue"));
+        }
+
+        String wireName() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        String key(String queue, String namespace, String task) {
+            return switch (this) {
+                case NAMESPACE -> namespace;
+                case TASK -> task;
+                case QUEUE -> queue;
+            };
+        }
+
+        Map<String, Growth> sum(List<QueueGrowth> queues) {
+            return queues.stream().collect(Collectors.toMap(queue -> key(queue.queue(), queue.namespace(), queue.task()),
+                QueueGrowth::growth, Growth::plus, TreeMap::new));
+        }
+    }
+
+    @GET
+    @Path("queue-ops")
+    public QueueOps queueOps(@QueryParam("queue") String queue, @QueryParam("namespace") String namespace, @QueryParam("task") String task,
+                             @QueryParam("from") String from, @QueryParam("to") String to) {
+        QueueFilter filter = QueueFilter.of(queue, namespace, task, from, to);
+        UUID tenant = caller.get().tenant();
+        return transactions.call(() -> {
+            Window window = samples.window(filter);
+            List<Bucket> series = samples.series(tenant, filter, window);
+            Map<String, Long> dead = deadLetters.countByQueue(tenant, filter, window);
+            List<OpsRow> rows = samples.byQueue(tenant, filter, window, QUEUES).stream()
+                .map(row -> OpsRow.of(row, dead.getOrDefault(row.queue(), 0L))).toList();
+            return new QueueOps(window.range(), window.bucketMinutes(), series.stream().map(OpsPoint::of).toList(), rows,
+                Growth.sum(series));
+        });
+    }
+
+    @GET
+    @Path("workload")
+    public Workload workload(@QueryParam("groupBy") String groupBy, @QueryParam("queue") String queue,
+                             @QueryParam("namespace") String namespace, @QueryParam("task") String task, @QueryParam("from") String from,
+                             @QueryParam("to") String to) {
+        QueueFilter filter = QueueFilter.of(queue, namespace, task, from, to);
+        GroupBy by = GroupBy.of(groupBy, GroupBy.NAMESPACE);
+        UUID tenant = caller.get().tenant();
+        return transactions.call(() -> {
+            Window window = samples.window(filter);
+            List<QueueSummary> summaries = queues.summaries(tenant).stream().filter(one -> one.isIn(filter)).toList();
+            List<QueueGrowth> growths = samples.byQueue(tenant, filter, window, QueueBrowseRepository.MAX_QUEUES);
+            return new Workload(window.range(), window.bucketMinutes(), by.wireName(),
+                workload(by, summaries, growths, load.groupsByQueue(tenant)));
+        });
+    }
+
+    static List<WorkloadRow> workload(GroupBy by, List<QueueSummary> queues, List<QueueGrowth> growths, Map<String, Long> groups) {
+        Map<String, Growth> grown = by.sum(growths);
+        return queues.stream().collect(Collectors.groupingBy(queue -> by.key(queue.name(), queue.namespace(), queue.task())))
+            .entrySet().stream()
+            .map(part -> new WorkloadRow(part.getKey(), part.getValue().size(), grown.getOrDefault(part.getKey(), Growth.NONE),
+                Held.of(part.getValue(), groups)))
+            .sorted(Comparator.comparingLong((WorkloadRow row) -> row.window().pushed() + row.window().consumed()).reversed()
+                .thenComparing(WorkloadRow::key))
+            .toList();
+    }
+
+    @GET
+    @Path("retention")
+    public Retention retention(@QueryParam("groupBy") String groupBy, @QueryParam("queue") String queue,
+                               @QueryParam("namespace") String namespace, @QueryParam("task") String task, @QueryParam("from") String from,
+                               @QueryParam("to") String to) {
+        QueueFilter filter = QueueFilter.of(queue, namespace, task, from, to);
+        GroupBy by = GroupBy.of(groupBy, null);
+        UUID tenant = caller.get().tenant();
+        return transactions.call(() -> {
+            Window window = samples.window(filter);
+            List<Bucket> series = samples.series(tenant, filter, window);
+            List<RemovedRow> rows = by == null ? null
+                : by.sum(samples.byQueue(tenant, filter, window, QueueBrowseRepository.MAX_QUEUES)).entrySet().stream()
+                    .map(sum -> new RemovedRow(sum.getKey(), new Removed(sum.getValue().removed()))).toList();
+            return new Retention(window.range(), window.bucketMinutes(), series.stream().filter(bucket -> bucket.growth().removed() > 0)
+                .map(bucket -> new RemovedPoint(WireTime.millis(bucket.start()), bucket.growth().removed())).toList(),
+                new Removed(Growth.sum(series).removed()), rows);
+        });
+    }
+}

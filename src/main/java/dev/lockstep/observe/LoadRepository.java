@@ -1,0 +1,124 @@
+package dev.lockstep.observe;
+
+import dev.lockstep.message.QueueFilter;
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Conditions;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.RowReader;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.json.WireTime;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** Reads who uses queues now: leases, groups, partitions that are written. Nothing is locked. */
+@ApplicationScoped
+public class LoadRepository extends PipelineRepository {
+    private static final int MAX_WORKERS = 10_000;
+
+    private static final String LEASES = """
+        select q.name as queue, c.consumer_group, count(*) as partitions, count(distinct c.lease_id) as leases,
+               sum(greatest(c.lease_end - c.committed, 0))::bigint as messages,
+               round(extract(epoch from clock_timestamp() - min(c.lease_acquired_at)))::bigint as held_seconds,
+               min(c.lease_until) as next_expiry, max(c.attempt_count) as attempts, sum(c.total_consumed)::bigint as consumed,
+               max(c.last_consumed_at) as consumed_at
+        from lockstep.queue q
+        join lockstep.partition p on p.queue_id = q.id
+        join lockstep.cursor c on c.partition_id = p.id and c.lease_until > clock_timestamp()
+        where q.tenant = ?%s
+        group by q.name, c.consumer_group
+        order by messages desc, q.name, c.consumer_group
+        limit ?""";
+
+    private static final String PARTITION_USE = """
+        select q.name, q.namespace, q.task, count(p.id) as partitions,
+               count(*) filter (where p.last_created_at > n.now - interval '1 hour') as live1h,
+               count(*) filter (where p.last_created_at > n.now - interval '1 day') as live24h,
+               count(*) filter (where p.last_created_at > n.now - interval '7 days') as live7d,
+               count(*) filter (where p.created_at > n.now - interval '1 day') as created24h,
+               min(p.last_created_at) filter (where p.next_offset > 0) as oldest,
+               max(p.last_created_at) filter (where p.next_offset > 0) as newest,
+               coalesce(sum(p.next_offset - p.log_start), 0)::bigint as retained
+        from lockstep.queue q
+        cross join (select clock_timestamp() as now) n
+        left join lockstep.partition p on p.queue_id = q.id
+        where q.tenant = ?%s
+        group by q.id, q.name, q.namespace, q.task
+        order by partitions desc, q.name
+        limit ?""";
+
+    private static final String GROUPS = """
+        select q.name, count(*) as groups
+        from lockstep.queue q
+        join (select p.queue_id, c.consumer_group as name from lockstep.partition p join lockstep.cursor c on c.partition_id = p.id
+              union
+              select queue_id, name from lockstep.consumer_group) g on g.queue_id = q.id
+        where q.tenant = ? and g.name <> '__QUEUE_MODE__'
+        group by q.name""";
+
+    /**
+     * A group on a queue.
+     *
+     * @param leases live ones, each of one pop
+     * @param messages under them and not settled yet
+     * @param heldSeconds since the oldest of them was taken
+     * @param deliveryAttempts of the batch that was delivered most often
+     * @param totalConsumed on the leased partitions, ever
+     */
+    public record Worker(String queue, String consumerGroup, long leases, long partitions, long messages, long heldSeconds,
+                         String nextExpiry, long deliveryAttempts, long totalConsumed, String lastConsumedAt) {
+    }
+
+    /**
+     * A queue.
+     *
+     * @param live1h partitions written in the last hour
+     * @param created24h partitions created in the last day
+     * @param oldestWriteAt the last write of the partition that has not been written for the longest time
+     * @param retained messages
+     */
+    public record PartitionUse(String queue, String namespace, String task, long partitions, long live1h, long live24h, long live7d,
+                               long created24h, String oldestWriteAt, String newestWriteAt, long retained) {
+    }
+
+    /** The live leases of each group on each queue, those with the most messages first. */
+    List<Worker> leases(UUID tenant, QueueFilter filter) {
+        Conditions asked = filter.conditions();
+        return list(LEASES.formatted(asked.sql()), row -> new Worker(row.getString("queue"), row.getString("consumer_group"),
+            row.getLong("leases"), row.getLong("partitions"), row.getLong("messages"), row.getLong("held_seconds"),
+            millis(row, "next_expiry"), row.getLong("attempts"), row.getLong("consumed"), millis(row, "consumed_at")),
+            asked.between(List.of(tenant), MAX_WORKERS));
+    }
+
+    /** How many partitions of each queue are written, the queues with the most partitions first. */
+    List<PartitionUse> partitionUse(UUID tenant, QueueFilter filter, long limit) {
+        Conditions asked = filter.conditions();
+        return list(PARTITION_USE.formatted(asked.sql()), row -> new PartitionUse(row.getString("name"), row.getString("namespace"),
+            row.getString("task"), row.getLong("partitions"), row.getLong("live1h"), row.getLong("live24h"), row.getLong("live7d"),
+            row.getLong("created24h"), millis(row, "oldest"), millis(row, "newest"), row.getLong("retained")),
+            asked.between(List.of(tenant), limit));
+    }
+
+    /** How many named groups read each queue. Queues without any are absent. */
+    Map<String, Long> groupsByQueue(UUID tenant) {
+        Map<String, Long> groups = new HashMap<>();
+        list(GROUPS, row -> groups.put(row.getString("name"), row.getLong("groups")), tenant);
+        return groups;
+    }
+
+    private <T> List<T> list(String sql, RowReader<T> reader, Object... parameters) {
+        Pipeline pipeline = Pipeline.ofSearches();
+        Rows<T> rows = pipeline.query(sql, reader, parameters);
+        run(pipeline);
+        return rows.list();
+    }
+
+    private static String millis(ResultSet row, String column) throws SQLException {
+        return WireTime.millis(Columns.instant(row, column));
+    }
+}

@@ -1,0 +1,42 @@
+package dev.lockstep.observe;
+
+import dev.lockstep.platform.configuration.Setting;
+import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.job.PeriodicJob;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+
+/** Samples the counters of all queues at each full minute of the database's clock, and deletes old samples. */
+@ApplicationScoped
+public class SampleJob implements PeriodicJob {
+    @Inject
+    private SampleRepository samples;
+    @Inject
+    private Settings settings;
+    @Inject
+    private Transactions transactions;
+    private volatile Duration untilNextMinute = Duration.ZERO;
+
+    @Override
+    public String name() {
+        return "queue-samples";
+    }
+
+    @Override
+    public Duration pause() {
+        return untilNextMinute;
+    }
+
+    @Override
+    public void run(Run run) {
+        untilNextMinute = Duration.ofMinutes(1);
+        untilNextMinute = transactions.call(samples::sample);
+        Duration retention = Duration.ofDays(settings.number(Setting.METRICS_RETENTION_DAYS));
+        boolean more = true;
+        while (more && run.continues()) {
+            more = transactions.call(() -> samples.deleteOld(samples.now().minus(retention)));
+        }
+    }
+}

@@ -1,0 +1,200 @@
+package dev.lockstep.observe;
+
+import dev.lockstep.message.QueueFilter;
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Conditions;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.RowReader;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.rest.Window;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * Takes and reads samples of the queues' counters, minute by minute. What happened over time is the difference of two samples. The counters
+ * are sums of offsets, so a sample costs a look at each partition and cursor, however many messages there are. Nothing is locked.
+ */
+@ApplicationScoped
+public class SampleRepository extends PipelineRepository {
+    /** The counters of queues {@code a} as they are now. */
+    private static final String LIVE = """
+        select a.id as queue_id, coalesce(p.pushed, 0) as pushed, coalesce(c.consumed, 0) as consumed, coalesce(p.removed, 0) as removed
+        from %1$s a
+        left join (
+            select queue_id, sum(next_offset)::bigint as pushed, sum(log_start)::bigint as removed
+            from lockstep.partition where queue_id in (select id from %1$s)
+            group by queue_id) p on p.queue_id = a.id
+        left join (
+            select p.queue_id, sum(c.total_consumed)::bigint as consumed
+            from lockstep.partition p join lockstep.cursor c on c.partition_id = p.id
+            where p.queue_id in (select id from %1$s)
+            group by p.queue_id) c on c.queue_id = a.id""";
+
+    // only of queues whose counters have changed; another node may have taken the sample of this minute
+    private static final String SAMPLE = """
+        insert into lockstep.queue_sample (queue_id, sampled_at, pushed, consumed, removed)
+        select n.queue_id, date_trunc('minute', clock_timestamp()), n.pushed, n.consumed, n.removed
+        from (""" + LIVE.formatted("lockstep.queue") + """
+            ) n
+        left join lateral (
+            select s.pushed, s.consumed, s.removed from lockstep.queue_sample s
+            where s.queue_id = n.queue_id
+            order by s.sampled_at desc
+            limit 1) l on true
+        where (n.pushed, n.consumed, n.removed) is distinct from (l.pushed, l.consumed, l.removed)
+        order by n.queue_id
+        on conflict (queue_id, sampled_at) do nothing""";
+
+    /**
+     * By how much each counter grew from one sample to the next. The last sample before the window is the start and the counters of now are
+     * the end; a queue that was created in the window started at zero. Counters fall when a partition or a group is deleted: that is not
+     * growth. Parameters are the tenant, those of the conditions, and from, to, from, to, from, from, from.
+     */
+    private static final String STEPS = """
+        with asked as materialized (
+            select q.id, q.name, q.namespace, q.task, q.created_at from lockstep.queue q where q.tenant = ?%s
+        ), point as (
+            select s.queue_id, s.sampled_at, s.pushed, s.consumed, s.removed
+            from asked a join lockstep.queue_sample s on s.queue_id = a.id and s.sampled_at > ? and s.sampled_at <= ?
+            union all
+            select a.id, b.sampled_at, b.pushed, b.consumed, b.removed
+            from asked a
+            cross join lateral (
+                select s.sampled_at, s.pushed, s.consumed, s.removed from lockstep.queue_sample s
+                where s.queue_id = a.id and s.sampled_at <= ?
+                order by s.sampled_at desc
+                limit 1) b
+            union all
+            select n.queue_id, clock_timestamp(), n.pushed, n.consumed, n.removed
+            from (""" + LIVE.formatted("asked") + """
+                ) n
+            where clock_timestamp() <= ?::timestamptz + interval '1 minute'
+        ), step as (
+            select a.name, a.namespace, a.task, p.sampled_at,
+                   greatest(p.pushed - coalesce(lag(p.pushed) over w, b.pushed), 0) as pushed,
+                   greatest(p.consumed - coalesce(lag(p.consumed) over w, b.consumed), 0) as consumed,
+                   greatest(p.removed - coalesce(lag(p.removed) over w, b.removed), 0) as removed
+            from point p
+            join asked a on a.id = p.queue_id
+            cross join lateral (
+                select case when a.created_at > ? then 0 else p.pushed end as pushed,
+                       case when a.created_at > ? then 0 else p.consumed end as consumed,
+                       case when a.created_at > ? then 0 else p.removed end as removed) b
+            window w as (partition by p.queue_id order by p.sampled_at)
+        )
+        """;
+
+    private static final String SERIES = STEPS + """
+        select date_bin(make_interval(mins => ?), sampled_at - interval '1 microsecond', timestamptz '2000-01-01 00:00:00+00') as bucket,
+               sum(pushed)::bigint as pushed, sum(consumed)::bigint as consumed, sum(removed)::bigint as removed
+        from step
+        where sampled_at > ? and pushed + consumed + removed > 0
+        group by bucket
+        order by bucket""";
+
+    private static final String BY_QUEUE = STEPS + """
+        select name, namespace, task, sum(pushed)::bigint as pushed, sum(consumed)::bigint as consumed,
+               sum(removed)::bigint as removed
+        from step
+        where sampled_at > ?
+        group by name, namespace, task
+        order by sum(pushed) + sum(consumed) + sum(removed) desc, name
+        limit ?""";
+
+    /** How many messages were pushed, settled (by each group that settled them) and removed by retention. */
+    public record Growth(long pushed, long consumed, long removed) {
+        static final Growth NONE = new Growth(0, 0, 0);
+
+        private static Growth of(ResultSet row) throws SQLException {
+            return new Growth(row.getLong("pushed"), row.getLong("consumed"), row.getLong("removed"));
+        }
+
+        static Growth sum(Collection<Bucket> buckets) {
+            return buckets.stream().map(Bucket::growth).reduce(NONE, Growth::plus);
+        }
+
+        Growth plus(Growth other) {
+            return new Growth(pushed + other.pushed, consumed + other.consumed, removed + other.removed);
+        }
+    }
+
+    /** The growth of all queues in a bucket of the window. */
+    record Bucket(Instant start, Growth growth) {
+    }
+
+    /** The growth of a queue in the window. */
+    record QueueGrowth(String queue, String namespace, String task, Growth growth) {
+    }
+
+    /** Takes a sample of each queue whose counters have changed since the last one. Returns the time until the next full minute. */
+    Duration sample() {
+        Pipeline pipeline = Pipeline.ofSearches();
+        pipeline.update(SAMPLE);
+        Rows<Long> millis = pipeline.query("select ceil(60000 - extract(milliseconds from clock_timestamp()))::bigint as millis",
+            row -> row.getLong("millis"));
+        run(pipeline);
+        return Duration.ofMillis(millis.first().orElseThrow());
+    }
+
+    /**
+     * Deletes samples that are older than an instant, those of one hour at a time.
+     *
+     * @return whether there may be more
+     */
+    boolean deleteOld(Instant before) {
+        Instant oldest = entities.createQuery("select min(s.sampledAt) from QueueSample s", Instant.class).getSingleResult();
+        if (oldest == null || !oldest.isBefore(before)) {
+            return false;
+        }
+        Instant hourLater = oldest.plus(Duration.ofHours(1));
+        entities.createQuery("delete from QueueSample s where s.sampledAt < :end")
+            .setParameter("end", hourLater.isBefore(before) ? hourLater : before).executeUpdate();
+        return true;
+    }
+
+    /** The database's clock. */
+    Instant now() {
+        return list("select clock_timestamp() as now", row -> Columns.instant(row, "now")).get(0);
+    }
+
+    Window window(QueueFilter filter) {
+        return Window.of(filter.from(), filter.to(), now());
+    }
+
+    /** Buckets in which nothing happened are left out. */
+    List<Bucket> series(UUID tenant, QueueFilter filter, Window window) {
+        Conditions asked = filter.conditions();
+        return list(SERIES.formatted(asked.sql()), row -> new Bucket(Columns.instant(row, "bucket"), Growth.of(row)),
+            asked.between(List.of(tenant), bounds(window, window.bucketMinutes(), window.from())));
+    }
+
+    /** The queues with the largest growth, in this order. */
+    List<QueueGrowth> byQueue(UUID tenant, QueueFilter filter, Window window, int limit) {
+        Conditions asked = filter.conditions();
+        return list(BY_QUEUE.formatted(asked.sql()), row -> new QueueGrowth(row.getString("name"), row.getString("namespace"),
+            row.getString("task"), Growth.of(row)), asked.between(List.of(tenant), bounds(window, window.from(), limit)));
+    }
+
+    private static Object[] bounds(Window window, Object... more) {
+        List<Object> values = new ArrayList<>(List.of(window.from(), window.to(), window.from(), window.to(), window.from(),
+            window.from(), window.from()));
+        values.addAll(Arrays.asList(more));
+        return values.toArray();
+    }
+
+    private <T> List<T> list(String sql, RowReader<T> reader, Object... parameters) {
+        Pipeline pipeline = Pipeline.ofSearches();
+        Rows<T> rows = pipeline.query(sql, reader, parameters);
+        run(pipeline);
+        return rows.list();
+    }
+}

@@ -1,0 +1,137 @@
+package dev.lockstep.retention;
+
+import dev.lockstep.message.BufferedMessageRepository;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.LockModeType;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Deletes queues, and later the messages of their partitions, which no statement can reach by then. */
+@ApplicationScoped
+public class QueueDeletionRepository extends PipelineRepository {
+    private static final int MESSAGES_PER_PARTITION = 10;
+    private static final String LOCK_TIMEOUT = "jakarta.persistence.lock.timeout";
+    /** Hibernate's value of the hint for {@code skip locked}. */
+    private static final int SKIP_LOCKED = -2;
+
+    // in the order that all writers share, so that calls that hold a lease finish first
+    private static final String LOCK_CURSORS = """
+        select c.partition_id, c.consumer_group
+        from lockstep.queue q join lockstep.partition p on p.queue_id = q.id join lockstep.cursor c on c.partition_id = p.id
+        where q.tenant = ? and q.name = ?
+        order by c.partition_id, c.consumer_group
+        for update of c""";
+
+    // keeps new partitions and registrations out; after the cursors, because a step that holds one may be about to add a partition
+    private static final String LOCK_QUEUE = "select id from lockstep.queue where tenant = ? and name = ? for update";
+
+    // last: once they are locked, no push is under way
+    private static final String LOCK_PARTITIONS = """
+        select p.id
+        from lockstep.queue q join lockstep.partition p on p.queue_id = q.id
+        where q.tenant = ? and q.name = ?
+        order by p.id
+        for update of p""";
+
+    private static final String DROP_PARTITIONS = "insert into lockstep.dropped_partition (partition_id) select unnest(?)";
+
+    // only the locked ones: a cursor that was created since must not be waited for while partitions are locked
+    private static final String DELETE_CURSORS = """
+        delete from lockstep.cursor c
+        using unnest(?, ?) as a (partition_id, consumer_group)
+        where c.partition_id = a.partition_id and c.consumer_group = a.consumer_group""";
+
+    private static final String DELETE_PARTITIONS = "delete from lockstep.partition where queue_id = ?";
+    private static final String DELETE_DEAD_LETTERS = "delete from lockstep.dead_letter where queue_id = ?";
+    private static final String DELETE_LIMITS = "delete from lockstep.delivery_limit where queue_id = ?";
+    private static final String DELETE_GROUPLESS = "delete from lockstep.groupless_queue where queue_id = ?";
+    private static final String DELETE_QUEUE = "delete from lockstep.queue where id = ?"; // and its registrations, by their foreign key
+
+    private static final String DELETE_MESSAGES = """
+        delete from lockstep.message m
+        using (select partition_id, message_offset from lockstep.message where partition_id = any (?) limit ?) gone
+        where m.partition_id = gone.partition_id and m.message_offset = gone.message_offset""";
+
+    private static final String DELETE_REMOVED_MESSAGES = DELETE_MESSAGES.replace("lockstep.message", "lockstep.removed_message");
+
+    // one may have been created after the deletion had locked the others; none is created after it
+    private static final String DELETE_LATE_CURSORS = "delete from lockstep.cursor where partition_id = any (?)";
+    private static final String DELETE_STREAM_STATE = "delete from lockstep.stream_state where partition_id + 0 = any (?)";
+
+    @Inject
+    private BufferedMessageRepository buffered;
+
+    /** A queue to which no other transaction can write. */
+    record LockedQueue(long id, List<LockedCursor> cursors, List<Long> partitionIds) {
+    }
+
+    record LockedCursor(long partitionId, String group) {
+    }
+
+    Optional<LockedQueue> lock(UUID tenant, String name) {
+        Pipeline pipeline = new Pipeline();
+        Rows<LockedCursor> cursors = pipeline.query(LOCK_CURSORS,
+            row -> new LockedCursor(row.getLong("partition_id"), row.getString("consumer_group")), tenant, name);
+        Rows<Long> queue = pipeline.query(LOCK_QUEUE, row -> row.getLong("id"), tenant, name);
+        Rows<Long> partitions = pipeline.query(LOCK_PARTITIONS, row -> row.getLong("id"), tenant, name);
+        run(pipeline);
+        return queue.first().map(id -> new LockedQueue(id, cursors.list(), partitions.list()));
+    }
+
+    void delete(LockedQueue queue) {
+        Pipeline pipeline = new Pipeline();
+        pipeline.update(DROP_PARTITIONS, SqlArray.bigints(queue.partitionIds()));
+        pipeline.update(DELETE_CURSORS, SqlArray.bigints(queue.cursors(), LockedCursor::partitionId),
+            SqlArray.texts(queue.cursors(), LockedCursor::group));
+        pipeline.update(DELETE_PARTITIONS, queue.id());
+        pipeline.update(DELETE_DEAD_LETTERS, queue.id());
+        pipeline.update(DELETE_LIMITS, queue.id());
+        pipeline.update(DELETE_GROUPLESS, queue.id());
+        pipeline.update(DELETE_QUEUE, queue.id());
+        run(pipeline);
+    }
+
+    /** Deletes what was pushed in maintenance mode and is not stored yet; the queue itself may not exist. */
+    void deleteBuffered(UUID tenant, String queue) {
+        Pipeline pipeline = new Pipeline();
+        buffered.deleteOfQueue(pipeline, tenant, queue);
+        run(pipeline);
+    }
+
+    /**
+     * Deletes some messages of dropped partitions. Partitions that another node works on are skipped.
+     *
+     * @param bad how many partitions to skip at the front
+     * @param size how many partitions to take after them
+     * @return whether there were any
+     */
+    boolean clearDropped(int bad, int size) {
+        List<DroppedPartition> dropped = entities
+            .createQuery("select d from DroppedPartition d order by d.partitionId", DroppedPartition.class)
+            .setFirstResult(bad).setMaxResults(size).setLockMode(LockModeType.PESSIMISTIC_WRITE).setHint(LOCK_TIMEOUT, SKIP_LOCKED)
+            .getResultList();
+        if (dropped.isEmpty()) {
+            return false;
+        }
+        SqlArray ids = SqlArray.bigints(dropped, DroppedPartition::partitionId);
+        int most = size * MESSAGES_PER_PARTITION;
+        Pipeline pipeline = new Pipeline();
+        Rows<Void> deleted = pipeline.update(DELETE_MESSAGES, ids, most);
+        Rows<Void> removed = pipeline.update(DELETE_REMOVED_MESSAGES, ids, most);
+        run(pipeline);
+        if (deleted.count() < most && removed.count() < most) {
+            Pipeline rest = new Pipeline();
+            rest.update(DELETE_LATE_CURSORS, ids);
+            rest.update(DELETE_STREAM_STATE, ids);
+            run(rest);
+            dropped.forEach(entities::remove);
+        }
+        return true;
+    }
+}

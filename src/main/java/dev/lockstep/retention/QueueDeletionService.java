@@ -1,0 +1,37 @@
+package dev.lockstep.retention;
+
+import dev.lockstep.platform.wake.AfterCommit;
+import dev.lockstep.platform.wake.GroupDeleted;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Deletes a queue and everything that names it, in one transaction (contract section F.3). Its pending timers stay, and create the queue
+ * again when they fire.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.REQUIRED)
+public class QueueDeletionService {
+    @Inject
+    private QueueDeletionRepository repository;
+    @Inject
+    private AfterCommit afterCommit;
+
+    /** Whether there was such a queue. */
+    public boolean delete(UUID tenant, String queue) {
+        Optional<QueueDeletionRepository.LockedQueue> locked = repository.lock(tenant, queue);
+        locked.ifPresent(found -> {
+            repository.delete(found);
+            // all messages of a queue with the same name will be new
+            afterCommit.fire(List.of(new GroupDeleted(tenant, queue, null, Instant.EPOCH)));
+        });
+        repository.deleteBuffered(tenant, queue);
+        return locked.isPresent();
+    }
+}

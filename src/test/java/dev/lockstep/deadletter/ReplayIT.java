@@ -1,0 +1,164 @@
+package dev.lockstep.deadletter;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.Http.Response;
+import dev.lockstep.testing.LockstepArchive;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Test;
+
+/** Replays for the failed group alone, and replays of many. */
+@ArquillianTest
+@RunAsClient
+class ReplayIT {
+    private static final Map<String, Object> ONLY_FAILED = Map.of("onlyFailedGroup", true);
+
+    private final Broker broker = Broker.ofTestServer();
+    private final String queue = Broker.unique("replayed");
+
+    @Deployment(testable = false)
+    static WebArchive war() {
+        return LockstepArchive.with();
+    }
+
+    /** What a group gets now. It settles all of it. */
+    private List<String> read(String group) {
+        return Broker.messages(broker.pop(queue, "subscriptionMode=all&autoAck=true&batch=100&consumerGroup=" + group)).stream()
+            .map(message -> message.get("transactionId").textValue()).toList();
+    }
+
+    /** Makes the group's next message a dead letter. */
+    private JsonNode bury(String group) {
+        JsonNode message = Broker.messages(broker.pop(queue, "subscriptionMode=all&batch=1&consumerGroup=" + group)).get(0);
+        assertEquals(true, broker.ack(message, "dlq").json().at("/0/dlq").booleanValue());
+        return message;
+    }
+
+    private JsonNode letters() {
+        return broker.http().get("/api/v1/dlq?queue=" + queue).json().get("messages");
+    }
+
+    private Response replayFirst(Object body) {
+        return broker.http().post("/api/v1/dlq/" + letters().at("/0/id").textValue() + "/replay", body);
+    }
+
+    @Test
+    void givesAMessageToTheFailedGroupAlone() {
+        broker.push(queue, "p", "a", 1);
+        broker.push(queue, "p", "b", 2);
+        bury("billing");
+        assertEquals(List.of("b"), read("billing"));
+        assertEquals(List.of("a", "b"), read("reports"));
+
+        assertEquals("moved", replayFirst(ONLY_FAILED).json().get("result").textValue());
+
+        assertEquals(3, broker.position("reports", queue, "p"), "the group has nothing to wait for");
+        assertEquals(List.of("a"), read("billing"));
+        assertEquals(List.of(), read("reports"));
+        assertEquals(List.of("a", "b"), read("late"));
+        broker.push(queue, "p", "c", 3);
+        for (String group : List.of("billing", "reports", "late")) {
+            assertEquals(List.of("c"), read(group), group);
+            assertEquals(4, broker.position(group, queue, "p"), group);
+        }
+    }
+
+    /** A group that is behind meets the message later. It passes it, and its position reaches the end. */
+    @Test
+    void letsAGroupThatIsBehindPass() {
+        broker.push(queue, "p", "a", 1);
+        broker.push(queue, "p", "b", 2);
+        bury("billing");
+        JsonNode leased = Broker.messages(broker.pop(queue, "subscriptionMode=all&batch=1&consumerGroup=reports")).get(0);
+        replayFirst(ONLY_FAILED);
+
+        broker.ack(leased, "completed");
+        assertEquals(List.of("b"), read("reports"));
+        assertEquals(List.of(), read("reports"));
+        assertEquals(3, broker.position("reports", queue, "p"));
+        assertEquals(List.of("b", "a"), read("billing"));
+    }
+
+    /** The message may fail again, and its second replay is no duplicate. Pushes of the transactionId are those of the first message. */
+    @Test
+    void replaysAgainAndAgain() {
+        broker.push(queue, "p", "a", 1);
+        for (int i = 0; i < 3; i++) {
+            assertEquals("a", bury("billing").get("transactionId").textValue());
+            assertEquals("moved", replayFirst(ONLY_FAILED).json().get("result").textValue());
+        }
+        assertEquals("duplicate", broker.push(queue, "p", "a", 1).json().at("/0/status").textValue());
+        assertEquals(List.of("a"), read("billing"));
+        assertEquals(0, letters().size());
+    }
+
+    @Test
+    void correctsAPayload() {
+        broker.push(queue, "p", "a", Map.of("street", ""));
+        bury("billing");
+        bury("reports");
+
+        assertEquals("moved", replayFirst(Map.of("onlyFailedGroup", true, "payload", Map.of("street", "Long Street 1"))).json().get("result").textValue());
+        assertEquals("{\"street\":\"Long Street 1\"}", Broker.messages(broker.pop(queue, "consumerGroup=reports")).get(0).get("data").toString());
+        assertEquals("{\"street\":\"\"}", letters().at("/0/data").toString());
+    }
+
+    @Test
+    void keepsAMessageWhoseGroupWasDeleted() {
+        broker.push(queue, "p", "a", 1);
+        bury("gone");
+        broker.http().delete("/api/v1/consumer-groups/gone/queues/" + queue);
+
+        assertEquals(409, replayFirst(ONLY_FAILED).status());
+        assertEquals(400, replayFirst(Map.of("onlyFailedGroup", true, "partition", "q")).status());
+        assertEquals(1, letters().size());
+        assertEquals("moved", replayFirst(Map.of()).json().get("result").textValue());
+        assertEquals(2, read("other").size());
+    }
+
+    @Test
+    void skipsWhatCannotBeReplayedAndSaysWhy() {
+        broker.push(queue, "p", "a", 1);
+        bury("gone");
+        bury("billing");
+        bury("reports");
+        broker.http().delete("/api/v1/consumer-groups/gone/queues/" + queue);
+        Map<String, Object> request = Map.of("queue", queue, "limit", 2, "onlyFailedGroup", true);
+
+        JsonNode first = broker.http().post("/api/v1/dlq/replay", request).json();
+        assertEquals(List.of(3, 1, 1, 1), List.of(first.get("matched").asInt(), first.get("done").asInt(), first.get("failed").asInt(),
+            first.get("remaining").asInt()));
+        assertEquals("[{\"error\":\"the group gone does not exist any more: replay the message for all groups\",\"count\":1}]",
+            first.get("failures").toString());
+        JsonNode second = broker.http().post("/api/v1/dlq/replay", Map.of("queue", queue, "after", first.get("next"), "onlyFailedGroup", true)).json();
+        assertEquals(List.of(1, 1, 0), List.of(second.get("matched").asInt(), second.get("done").asInt(), second.get("failed").asInt()));
+        assertNull(second.get("next"));
+        assertEquals(1, letters().size());
+    }
+
+    @Test
+    void changesSingleDeadLetters() {
+        broker.push(queue, "p", "a", 1);
+        List.of("one", "two", "three").forEach(this::bury);
+        List<JsonNode> ids = List.of(letters().at("/0/id"), letters().at("/2/id"));
+
+        assertEquals(2, broker.http().post("/api/v1/dlq/delete", Map.of("ids", ids)).json().get("done").asInt());
+        assertEquals("two", letters().at("/0/consumerGroup").textValue());
+        assertEquals(1, letters().size());
+
+        assertEquals(200, broker.http().post("/api/v1/dlq/replay", Map.of("ids", Collections.nCopies(1000, UUID.randomUUID()))).status());
+        assertEquals(400, broker.http().post("/api/v1/dlq/replay", Map.of("ids", Collections.nCopies(1001, UUID.randomUUID()))).status());
+        assertEquals(400, broker.http().post("/api/v1/dlq/replay", Map.of("ids", List.of())).status());
+        assertEquals(400, broker.http().post("/api/v1/dlq/replay", Map.of("queue", queue, "after", "yesterday")).status());
+    }
+}
