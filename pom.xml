@@ -609,8 +609,25 @@
     <profile>
       <id>bench</id>
       <properties><test.jvm/><distribution.phase>none</distribution.phase></properties>
+      <dependencies>
+        <!-- the peers of handlers -->
+        <dependency><groupId>com.github.kagkarlsson</groupId><artifactId>db-scheduler</artifactId><version>16.7.1</version><scope>test</scope></dependency>
+        <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>7.0.2</version><scope>test</scope></dependency>
+        <dependency><groupId>org.apache.activemq</groupId><artifactId>artemis-jakarta-server</artifactId><version>2.44.0</version><scope>test</scope></dependency>
+        <dependency><groupId>org.jboss.narayana.jta</groupId><artifactId>narayana-jta</artifactId><version>7.3.4.Final</version><scope>test</scope></dependency>
+        <dependency><groupId>org.jboss</groupId><artifactId>jboss-transaction-spi</artifactId><version>8.0.0.Final</version><scope>test</scope></dependency>
+      </dependencies>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>peers</id><phase>generate-test-sources</phase><goals><goal>add-test-source</goal></goals>
+                <configuration><sources><source>src/bench/peers</source></sources></configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><skipTests>true</skipTests></configuration></plugin>
           <plugin>
             <artifactId>maven-failsafe-plugin</artifactId>

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +40,10 @@ class Benchmark {
             Bench bench = new Bench(options, server.httpPort(), server.database(), server.pid(), server.postgres().pid());
             assertDurable(bench);
             bench.makeLimit();
-            bench.fillSource(options.sized(500, 2000));
-            warmUp(bench);
+            if (!scenarios.stream().allMatch(JobScenario.class::isInstance)) {
+                bench.fillSource(options.sized(500, 2000));
+                warmUp(bench);
+            }
             for (Scenario scenario : scenarios) {
                 long start = System.nanoTime();
                 results.add(scenario.measure(bench));
@@ -50,6 +51,8 @@ class Benchmark {
                 // keep the results so far, even if the next scenario fails
                 Report.write(FOLDER, head, results);
             }
+        } finally {
+            JobScenario.end();
         }
         return results;
     }

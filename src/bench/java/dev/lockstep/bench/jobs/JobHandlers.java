@@ -1,0 +1,84 @@
+package dev.lockstep.bench.jobs;
+
+import dev.lockstep.step.Json;
+import dev.lockstep.step.Push;
+import dev.lockstep.worker.spi.HandlerContext;
+import dev.lockstep.worker.spi.HandlerResult;
+import dev.lockstep.worker.spi.Message;
+import dev.lockstep.worker.spi.MessageHandler;
+import dev.lockstep.worker.spi.QueueHandler;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+
+/** The handlers that are compared with other systems. Each inserts a row into the table that is named like its queue, and pushes on. */
+public final class JobHandlers {
+    private JobHandlers() {
+    }
+
+    /** What all of them do. */
+    public abstract static class Job implements MessageHandler<Message> {
+        @Override
+        public HandlerResult onMessage(Message message, HandlerContext context) {
+            work();
+            context.execute("insert into " + message.queue() + " (job) values (?)", message.transactionId());
+            context.push(Push.to(message.queue() + "_next", new Json(message.payload())).partition(next(message)));
+            return HandlerResult.completed();
+        }
+
+        void work() {
+        }
+
+        String next(Message message) {
+            return message.partition();
+        }
+    }
+
+    /** For 100 partitions. */
+    @ApplicationScoped
+    @QueueHandler(queue = "jobs_ordered", concurrency = 16)
+    public static class Ordered extends Job {
+    }
+
+    /** For a partition of each message. Its follow-ups go to 100 partitions too. */
+    @ApplicationScoped
+    @QueueHandler(queue = "jobs_scattered", concurrency = 16)
+    public static class Scattered extends Job {
+        @Override
+        String next(Message message) {
+            return "p" + message.partitionId() % 100;
+        }
+    }
+
+    /** For a work queue. Follow-ups to one partition would commit one at a time. */
+    @ApplicationScoped
+    @QueueHandler(queue = "jobs_single", concurrency = 16)
+    public static class Single extends Job {
+        @Override
+        String next(Message message) {
+            return "p" + message.offset() % 100;
+        }
+    }
+
+    /** For a work queue with a large backlog. */
+    @ApplicationScoped
+    @QueueHandler(queue = "jobs_backlog", concurrency = 16)
+    public static class Behind extends Single {
+    }
+
+    /** For a work queue whose jobs wait 20 ms. */
+    @ApplicationScoped
+    @QueueHandler(queue = "jobs_slow", concurrency = 16)
+    public static class Slow extends Single {
+        @Override
+        void work() {
+            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+        }
+    }
+
+    /** For a work queue, with 16 messages in a transaction. */
+    @ApplicationScoped
+    @QueueHandler(queue = "jobs_shared", concurrency = 16, messagesPerTransaction = 16)
+    public static class Shared extends Job {
+    }
+}

@@ -1,0 +1,151 @@
+package dev.lockstep.bench;
+
+import com.arjuna.ats.arjuna.common.ObjectStoreEnvironmentBean;
+import com.arjuna.ats.arjuna.common.arjPropertyManager;
+import com.arjuna.ats.internal.arjuna.objectstore.hornetq.HornetqJournalEnvironmentBean;
+import com.arjuna.ats.internal.arjuna.objectstore.hornetq.HornetqObjectStoreAdaptor;
+import com.arjuna.common.internal.util.propertyservice.BeanPopulator;
+import jakarta.jms.JMSException;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
+import jakarta.jms.TextMessage;
+import jakarta.jms.XASession;
+import jakarta.transaction.TransactionManager;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.PreparedStatement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
+import javax.sql.XAConnection;
+import org.apache.activemq.artemis.api.core.QueueConfiguration;
+import org.apache.activemq.artemis.api.core.RoutingType;
+import org.apache.activemq.artemis.core.config.Configuration;
+import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
+import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.postgresql.xa.PGXADataSource;
+
+/**
+ * Artemis in this JVM with a synced journal, and two-phase commit with PostgreSQL by Narayana. Sessions and connections are reused, the
+ * journal's buffer waits no longer than a fast disk needs, and Narayana logs into a journal instead of a file for each transaction.
+ */
+final class ArtemisJobs implements Jobs {
+    private static final int BUFFER_NANOS = 200_000;
+
+    private final Duration work;
+    private final EmbeddedActiveMQ broker = new EmbeddedActiveMQ();
+    private final ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory("vm://0?consumerWindowSize=16384");
+    private final List<XAConnection> databases = new ArrayList<>();
+    private final ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
+    private final List<Future<?>> consumers = new ArrayList<>();
+    private volatile boolean running;
+    private long added;
+
+    ArtemisJobs(Bench bench, Duration work) throws Exception {
+        this.work = work;
+        Path folder = Files.createTempDirectory(Path.of(System.getProperty("test.build.directory")), "artemis");
+        Configuration configuration = new ConfigurationImpl().setSecurityEnabled(false).addAcceptorConfiguration("vm", "vm://0")
+            .setJournalBufferTimeout_NIO(BUFFER_NANOS).setJournalBufferTimeout_AIO(BUFFER_NANOS).setJournalMinFiles(10).setMaxDiskUsage(-1);
+        configuration.setBrokerInstance(folder.toFile());
+        List.of("jobs", "next").forEach(name ->
+            configuration.addQueueConfiguration(QueueConfiguration.of(name).setRoutingType(RoutingType.ANYCAST)));
+        broker.setConfiguration(configuration).start();
+        logTransactionsIn(folder.resolve("transactions").toString());
+        PGXADataSource source = new PGXADataSource();
+        source.setUrl(bench.postgres().dataSource().getUrl());
+        source.setUser("postgres");
+        source.setPassword(bench.postgres().password());
+        for (int i = 0; i < AT_ONCE; i++) {
+            databases.add(source.getXAConnection());
+        }
+    }
+
+    private static void logTransactionsIn(String folder) {
+        arjPropertyManager.getCoordinatorEnvironmentBean().setTransactionStatusManagerEnable(false);
+        HornetqJournalEnvironmentBean journal = BeanPopulator.getDefaultInstance(HornetqJournalEnvironmentBean.class);
+        journal.setStoreDir(folder);
+        journal.setBufferFlushesPerSecond(1_000_000_000 / BUFFER_NANOS);
+        ObjectStoreEnvironmentBean store = BeanPopulator.getDefaultInstance(ObjectStoreEnvironmentBean.class);
+        store.setObjectStoreDir(folder);
+        store.setObjectStoreType(HornetqObjectStoreAdaptor.class.getName());
+    }
+
+    @Override
+    public String table() {
+        return "jobs_artemis";
+    }
+
+    @Override
+    public void add(int jobs) throws JMSException {
+        try (var connection = factory.createConnection(); Session session = connection.createSession(Session.SESSION_TRANSACTED)) {
+            MessageProducer producer = session.createProducer(session.createQueue("jobs"));
+            for (int i = 0; i < jobs; i++) {
+                TextMessage message = session.createTextMessage(PAYLOAD);
+                message.setJMSCorrelationID("job-" + added++);
+                producer.send(message);
+            }
+            session.commit();
+        }
+    }
+
+    @Override
+    public void start() {
+        running = true;
+        databases.forEach(database -> consumers.add(threads.submit(() -> consume(database))));
+    }
+
+    private Void consume(XAConnection database) throws Exception {
+        TransactionManager transactions = com.arjuna.ats.jta.TransactionManager.transactionManager();
+        try (var connection = factory.createXAConnection(); XASession session = connection.createXASession();
+             PreparedStatement insert = database.getConnection().prepareStatement("insert into jobs_artemis (job) values (?)")) {
+            MessageConsumer consumer = session.createConsumer(session.createQueue("jobs"));
+            MessageProducer producer = session.createProducer(session.createQueue("next"));
+            producer.setDisableMessageID(true);
+            producer.setDisableMessageTimestamp(true);
+            connection.start();
+            while (running) {
+                transactions.begin();
+                transactions.getTransaction().enlistResource(session.getXAResource());
+                if (consumer.receive(100) instanceof TextMessage job) {
+                    LockSupport.parkNanos(work.toNanos());
+                    transactions.getTransaction().enlistResource(database.getXAResource());
+                    insert.setString(1, job.getJMSCorrelationID());
+                    insert.execute();
+                    producer.send(session.createTextMessage(job.getText()));
+                }
+                transactions.commit();
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public void stop() throws Exception {
+        running = false;
+        for (Future<?> consumer : consumers) {
+            consumer.get();
+        }
+        consumers.clear();
+    }
+
+    @Override
+    public long followUps() {
+        return broker.getActiveMQServer().locateQueue("next").getMessageCount();
+    }
+
+    @Override
+    public void close() throws Exception {
+        threads.shutdownNow();
+        for (XAConnection database : databases) {
+            database.close();
+        }
+        factory.close();
+        broker.stop();
+    }
+}
