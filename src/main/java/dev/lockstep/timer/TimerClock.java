@@ -12,14 +12,16 @@ import jakarta.ejb.TimerConfig;
 import jakarta.ejb.TimerService;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
-import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Starts {@link TimerFiring} at the moment when the next timer is due, by an EJB timer. If an EJB timer is lost, timers fire up to a second
- * late, because the job also looks each second. EJB timers are not persistent here: the rows of the table are.
+ * The EJB timers whose timeouts fire what is due: one for the moment when the next timer is due, and one with an interval as a safety net.
+ * A timeout has no transaction of its own; the container opens one for each batch ({@link TimerFiringService}), so that a batch that fails
+ * takes no other with it. EJB timers are not persistent here: the rows of the table are.
  */
 @Singleton
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
@@ -29,14 +31,22 @@ public class TimerClock {
 
     @Resource
     private TimerService ejbTimers;
-    @Inject
-    private TimerFiring firing;
+
+    /** What a timeout does, by cell. */
+    private final Map<String, Runnable> firings = new ConcurrentHashMap<>();
 
     /** When the next EJB timer of a cell ends, by {@link System#nanoTime()}. */
     private final Map<String, Long> ringsAt = new HashMap<>();
 
+    /** Says how the timers of the current cell are fired, and starts the safety net. */
+    public void start(Runnable firing, Duration interval) {
+        String cell = Cell.current().name();
+        firings.put(cell, firing);
+        ejbTimers.createIntervalTimer(interval.toMillis(), interval.toMillis(), new TimerConfig(cell, false));
+    }
+
     /**
-     * Starts the job at a moment, unless it starts before.
+     * Fires at a moment, unless a timeout comes before.
      *
      * @param due by {@link System#nanoTime()}
      */
@@ -60,7 +70,7 @@ public class TimerClock {
         synchronized (this) {
             ringsAt.remove(cell);
         }
-        Cell.named(cell).run(firing::runNow);
+        Cell.named(cell).run(firings.get(cell));
     }
 
     /** Rounded up, because a run that comes too early finds nothing. */

@@ -29,6 +29,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -38,11 +39,14 @@ import java.util.stream.Collectors;
 /**
  * Fires all timers that are due, in transactions of limited size. If one fails, the timers of each partition are fired in a transaction of
  * their own, and one by one if that fails too, so a bad timer does not stop the others.
+ *
+ * <p>It runs in the timeouts of {@link TimerClock}. The thread of the job takes what is overdue when it is found, and long backlogs.
  */
 @ApplicationScoped
 public class TimerFiring implements PeriodicJob, Polled {
-    /** {@link #read} starts a run earlier if a timer is due. */
-    private static final Duration PAUSE = Duration.ofSeconds(10);
+    private static final Duration SAFETY_NET = Duration.ofSeconds(10);
+    /** Ends only if no timeout comes: EJB timers follow the server's clock, which may be set back. */
+    private static final Duration PAUSE = SAFETY_NET.multipliedBy(2);
     /** {@link #read} finds timers that are due later. */
     private static final long NEXT_READ_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** Names of timers that are read at once. Their payloads are not. */
@@ -55,7 +59,7 @@ public class TimerFiring implements PeriodicJob, Polled {
     private static final Duration MARGIN = Duration.ofSeconds(5);
     /** No timer is due before. */
     private static final Instant EARLIEST = Instant.EPOCH.plus(TimerParser.MIN_DELAY);
-    private static final long SEARCH_ALL_NANOS = PAUSE.toNanos();
+    private static final long SEARCH_ALL_NANOS = SAFETY_NET.minusSeconds(1).toNanos();
 
     @Inject
     private TimerFiringService service;
@@ -137,6 +141,11 @@ public class TimerFiring implements PeriodicJob, Polled {
     @Override
     public Duration pause() {
         return pause;
+    }
+
+    @Override
+    public void beforeFirstRequest() {
+        clock.start(() -> Optional.ofNullable(latest).ifPresent(Run::repeatHere), SAFETY_NET);
     }
 
     @Override

@@ -6,9 +6,11 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs a job again and again until {@link #stop()}. Neither an exception nor an error of the job ends the loop. */
 final class JobLoop implements Runnable, PeriodicJob.Run {
-    private static final System.Logger LOG = System.getLogger(PeriodicJobs.class.getName());
+    private static final System.Logger LOG = System.getLogger("dev.lockstep.platform.job.PeriodicJobs");
     private static final long MIN_PAUSE_AFTER_FAILURE = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long STUCK_AFTER = TimeUnit.MINUTES.toNanos(5);
+    /** A server that stops waits for the threads that it has lent. */
+    private static final long MAX_LENT = TimeUnit.SECONDS.toNanos(2);
 
     private final PeriodicJob job;
     private final Runnable failureCounter;
@@ -17,6 +19,9 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
     // instants are of System.nanoTime(): a change of the server's clock must not stop a job
     private boolean stopped;
     private boolean wanted;
+    private boolean running;
+    /** Since when the thread of a caller runs the job; null otherwise. */
+    private Long lentAt;
     private long nextRunAt = System.nanoTime();
     private long pause = MIN_PAUSE_AFTER_FAILURE;
     private volatile long lastSignAt = System.nanoTime();
@@ -42,35 +47,62 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
     @Override
     public void run() {
         while (awaitNextRun()) {
-            long start = System.nanoTime();
-            hasTakenStep = false;
-            boolean success = attempt(() -> job.run(this));
-            long end = System.nanoTime();
-            lastRunFailed = !success;
-            if (success) {
-                duration = end - start;
-                markSuccess();
-            }
-            attempt(() -> pause = job.pause().toNanos());
-            planNextRun(end + (success ? pause : Math.max(pause, MIN_PAUSE_AFTER_FAILURE)));
+            runOnce();
         }
     }
 
+    @Override
+    public void repeatHere() {
+        if (beginHere()) {
+            runOnce();
+        }
+    }
+
+    private synchronized boolean beginHere() {
+        wanted = running;
+        if (running || stopped) {
+            return false;
+        }
+        running = true;
+        lastSignAt = System.nanoTime();
+        lentAt = lastSignAt;
+        return true;
+    }
+
+    private void runOnce() {
+        long start = System.nanoTime();
+        hasTakenStep = false;
+        boolean success = attempt(() -> job.run(this));
+        long end = System.nanoTime();
+        lastRunFailed = !success;
+        if (success) {
+            duration = end - start;
+            markSuccess();
+        }
+        attempt(() -> pause = job.pause().toNanos());
+        planNextRun(end + (success ? pause : Math.max(pause, MIN_PAUSE_AFTER_FAILURE)));
+    }
+
     private synchronized boolean awaitNextRun() {
-        for (long left = nextRunAt - System.nanoTime(); left > 0 && !wanted && !stopped; left = nextRunAt - System.nanoTime()) {
+        for (long left = nextRunAt - System.nanoTime(); (running || left > 0 && !wanted) && !stopped;
+             left = nextRunAt - System.nanoTime()) {
             try {
-                TimeUnit.NANOSECONDS.timedWait(this, left);
+                TimeUnit.NANOSECONDS.timedWait(this, running ? STUCK_AFTER : left);
             } catch (InterruptedException e) {
                 LOG.log(System.Logger.Level.DEBUG, "only stop() ends a job", e);
             }
         }
         wanted = false;
+        running = true;
         lastSignAt = System.nanoTime();
         return !stopped;
     }
 
     private synchronized void planNextRun(long at) {
         nextRunAt = at;
+        running = false;
+        lentAt = null;
+        notifyAll();
     }
 
     private boolean attempt(Runnable code) {
@@ -111,7 +143,13 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
             markSuccess();
         }
         hasTakenStep = true;
-        return !isStopped();
+        return !isStopped() && !handsOver();
+    }
+
+    private synchronized boolean handsOver() {
+        boolean isLate = lentAt != null && System.nanoTime() - lentAt > MAX_LENT;
+        wanted |= isLate;
+        return isLate;
     }
 
     private void markSuccess() {

@@ -37,5 +37,13 @@ public interface PeriodicJob {
 
         /** Starts the next run at once, or after the current one. Any thread may call it at any time. */
         void repeat();
+
+        /**
+         * Runs the job in the calling thread, which has no transaction. If a run is under way, another follows it instead. What is left
+         * after two seconds goes to the job's own thread.
+         */
+        default void repeatHere() {
+            repeat();
+        }
     }
 }

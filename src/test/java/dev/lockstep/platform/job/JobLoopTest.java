@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -175,5 +178,35 @@ class JobLoopTest {
         }
         assertFalse(loop.isStuck(System.nanoTime() + SIX_MINUTES));
         assertTrue(loop.isStuck(System.nanoTime() + TimeUnit.HOURS.toNanos(2)));
+    }
+
+    @Test
+    void runsInTheThreadOfACallerButNeverTwiceAtOnce() {
+        List<Thread> ran = new ArrayList<>();
+        loop = new JobLoop(new Job(Duration.ofDays(1), run -> {
+            ran.add(Thread.currentThread());
+            run.repeatHere();
+        }), failures::incrementAndGet);
+        loop.repeatHere();
+        loop.stop();
+        loop.repeatHere();
+        assertEquals(List.of(Thread.currentThread()), ran);
+    }
+
+    @Test
+    void aLongRunInTheThreadOfACallerGoesOnInThatOfTheJob() throws InterruptedException {
+        CountDownLatch runs = new CountDownLatch(2);
+        loop = new JobLoop(new Job(Duration.ofDays(1), run -> {
+            runs.countDown();
+            if (thread == null) {
+                thread = new Thread(loop);
+                thread.start();
+                Awaitility.await().pollInSameThread().until(() -> !run.continues());
+                assertEquals(1, runs.getCount());
+            }
+        }), failures::incrementAndGet);
+        loop.repeatHere();
+        await(runs);
+        assertEquals(0, failures.get());
     }
 }
