@@ -3313,6 +3313,24 @@ components:
         maxDeliveries: {type: integer, description: 'How often this may happen until the message is a dead letter, 0 for any number'}
         nextAttemptAt: {$ref: '#/components/schemas/InstantOrNull'}
         settledAt: {$ref: '#/components/schemas/InstantOrNull'}
+        work:
+          type: [object, 'null']
+          description: What the group has received from a work queue and not settled. With it there is no `lease` and no `blockedBy`
+          properties:
+            leased: {type: integer}
+            retrying: {type: integer, description: Messages that will be delivered again}
+            messages:
+              type: array
+              description: The oldest 25 of both kinds
+              items:
+                type: object
+                properties:
+                  offset: {type: integer}
+                  transactionId: {type: string}
+                  deliveries: {type: integer}
+                  leaseExpiresAt: {$ref: '#/components/schemas/InstantOrNull'}
+                  nextAttemptAt: {$ref: '#/components/schemas/InstantOrNull'}
+                  lastError: {$ref: '#/components/schemas/LastError'}
         blockedBy:
           type: object
           description: The next message
@@ -3386,6 +3404,8 @@ components:
               consumed: {type: boolean}
               leaseExpiresAt: {$ref: '#/components/schemas/InstantOrNull'}
               lastError: {$ref: '#/components/schemas/LastError'}
+              deliveries: {type: [integer, 'null'], description: How often a work queue has delivered the unsettled message}
+              nextAttemptAt: {$ref: '#/components/schemas/InstantOrNull'}
               deadLetter:
                 type: object
                 description: Why the group is past the message without having settled it

@@ -114,7 +114,7 @@ function input(field) {
   return html`<div class="field"><label for=${id}>${field.label}</label>
     ${field.options ? html`<select id=${id} @change=${common}>${field.options.map(([key, label]) => html`<option value=${key} ?selected=${key === value}>${label}</option>`)}</select>`
       : field.rows ? html`<textarea id=${id} rows=${field.rows} spellcheck="false" .value=${value} ?required=${field.required} @input=${common}></textarea>`
-      : html`<input id=${id} type=${field.type ?? 'text'} .value=${value} ?required=${field.required} autocomplete="off" min=${field.min ?? nothing} @input=${common}>`}
+      : html`<input id=${id} type=${field.type ?? 'text'} .value=${value} ?required=${field.required} autocomplete="off" min=${field.min ?? nothing} step=${field.step ?? nothing} @input=${common}>`}
     ${field.hint ? html`<small>${field.hint}</small>` : nothing}</div>`
 }
 

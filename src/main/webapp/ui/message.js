@@ -9,6 +9,7 @@ import { to } from './route.js'
 import { made, of, recorder, some } from './steps.js'
 import { traced } from './traces.js'
 import { badge, facts, heading, hidden, html, icon, mark, named, nothing, payload, section, when } from './ui.js'
+import { skipOpen, workStanding } from './work.js'
 
 export async function load({ get, path: [, partition, transaction], query }) {
   const { hash } = location
@@ -37,7 +38,7 @@ function recordedWay(message, groups, steps) {
   const names = part => part.transactionId === message.transactionId && part.partitionId === message.partitionId
   // steps name messages by their transactionId, and a replay has the same one: an ack is for the newest that its group had then
   const isOwn = (step, { consumerGroup }) => new Date(step.createdAt) >= new Date(message.createdAt)
-    && !(groups.find(one => one.consumerGroup === consumerGroup)?.position < message.offset)
+    && !(groups.find(one => !one.work && one.consumerGroup === consumerGroup)?.position < message.offset)
     && !message.copies.some(copy => copy.offset > message.offset && (copy.onlyGroup ?? consumerGroup) === consumerGroup && new Date(copy.createdAt) <= new Date(step.createdAt))
   const link = (step, text = 'step') => html`<a href=${to(['steps', step.id])}>${text}</a>`
   const applied = steps.filter(step => !step.reason)
@@ -59,15 +60,20 @@ const place = ({ partitionId, transactionId }, { offset }) => html`<a href=${to(
 const gaveUp = ({ error, skipReason, retryCount }) => html`${skipReason == null ? `gave up on it${retryCount ? ` after ${count(retryCount, 'retry', 'retries')}` : ''}`
   : html`did not settle it: an operator skipped it${retryCount ? ` after ${count(retryCount, 'retry', 'retries')}` : nothing}${skipReason ? html` (“${skipReason}”)` : nothing}`}${skipReason != null && error === (skipReason || 'Skipped') ? nothing : html`. The last error: <q>${error}</q>`}`
 
+const progressOf = (one, message) => message.consumerGroups.find(known => known.name === one.consumerGroup)
+
 /** What a group does with the message now. */
 function standing(one, message) {
   const { offset, partitionId, onlyGroup } = message
   const { lease, blockedBy, lastError } = one
-  const dead = message.consumerGroups.find(known => known.name === one.consumerGroup)?.deadLetter
+  const progress = progressOf(one, message)
+  const dead = progress?.deadLetter
+  const isPast = offset < one.position || progress?.consumed
   const replay = message.copies.find(copy => copy.offset > offset && copy.onlyGroup === one.consumerGroup)
-  const [state, text] = dead && offset < one.position ? ['dead_letter', gaveUp(dead)]
+  const [state, text] = dead && isPast ? ['dead_letter', gaveUp(dead)]
     : onlyGroup && onlyGroup !== one.consumerGroup ? ['idle', `does not get it: it was replayed for ${group(onlyGroup)} alone`]
-    : offset < one.position ? replay ? ['replayed', html`did not settle it, and got it again as ${place(message, replay)}`] : ['completed', 'has settled it']
+    : isPast ? replay ? ['replayed', html`did not settle it, and got it again as ${place(message, replay)}`] : ['completed', 'has settled it']
+    : one.work ? workStanding(one, progress)
     : lease && offset <= lease.to ? ['processing', `works on it; the lease ends ${relative(lease.until)}`]
     : blockedBy?.offset !== offset ? ['pending', html`gets it after <a class="code" href=${to(['messages', partitionId, blockedBy?.transactionId], { offset: blockedBy?.offset })}>${named(blockedBy?.transactionId)}</a>${offset - one.position > 1 ? ` and ${count(offset - one.position - 1, 'more', 'more')}` : nothing}`]
     : lastError ? ['failed', html`cannot settle it: attempt ${outOf(lastError.attempt, one.attempts)} failed ${relative(lastError.at)} with <q>${lastError.error}</q>`]
@@ -95,13 +101,13 @@ function events({ message, groups, traces, steps }) {
 export function view(data, { me }) {
   const { message } = data
   const blocked = data.groups.filter(one => blocks(one) && one.blockedBy.offset === message.offset)
-  const skippable = data.groups.filter(one => maySkip(one) && one.blockedBy.offset === message.offset)
+  const skippable = data.groups.filter(one => one.work ? progressOf(one, message)?.deliveries : maySkip(one) && one.blockedBy.offset === message.offset)
   const letters = message.consumerGroups.filter(one => one.deadLetter)
   const readable = message.payloadAvailable === false ? undefined : message.data
   const isReplayed = message.status === 'completed' && message.copies.some(copy => copy.onlyGroup && copy.offset > message.offset)
   return html`${heading(html`<span class="code">${named(message.transactionId)}</span>`, {
     above: html`<a href=${to(['queues', message.queue])}>${named(message.queue)}</a><a href=${to(['partitions', message.partitionId])}>${named(message.partition)}</a>`, beside: blocked.length ? badge('failed', `blocks ${blocked.map(one => group(one.consumerGroup)).join(', ')}`) : badge(isReplayed ? 'replayed' : message.status),
-    actions: html`${!blocked.length && data.groups.some(one => one.position <= message.offset) ? html`<a class="button" href=${to(['partitions', message.partitionId])}>See what blocks${icon('right')}</a>` : nothing}${!me.mayOperate ? nothing : html`${skippable.map(one => html`<button @click=${() => skip(message.partitionId, one)}>${skippable.length > 1 ? `Skip for ${group(one.consumerGroup)}…` : 'Skip the message…'}</button>`)}${letters.map(one => html`<button @click=${() => replay(`api/v1/dlq/${one.deadLetter.id}/replay`, readable)}>${letters.length > 1 ? `Replay for ${group(one.name)}…` : 'Replay…'}</button>`)}${message.errorMessage && !letters.length ? html`<button @click=${() => replay(`api/v1/messages/${encode(message.partitionId)}/${encode(message.transactionId)}/retry`, readable)}>Replay…</button>` : nothing}<button @click=${() => again(message)}>Push again…</button>`}`
+    actions: html`${!blocked.length && data.groups.some(one => !one.work && one.position <= message.offset) ? html`<a class="button" href=${to(['partitions', message.partitionId])}>See what blocks${icon('right')}</a>` : nothing}${!me.mayOperate ? nothing : html`${skippable.map(one => html`<button @click=${() => (one.work ? skipOpen : skip)(message.partitionId, one, message)}>${skippable.length > 1 ? `Skip for ${group(one.consumerGroup)}…` : 'Skip the message…'}</button>`)}${letters.map(one => html`<button @click=${() => replay(`api/v1/dlq/${one.deadLetter.id}/replay`, readable)}>${letters.length > 1 ? `Replay for ${group(one.name)}…` : 'Replay…'}</button>`)}${message.errorMessage && !letters.length ? html`<button @click=${() => replay(`api/v1/messages/${encode(message.partitionId)}/${encode(message.transactionId)}/retry`, readable)}>Replay…</button>` : nothing}<button @click=${() => again(message)}>Push again…</button>`}`
   })}
     <div class="two"><div>${section('Payload', message.payloadAvailable === false ? hidden(me) : payload(message.data))}</div>
     <div>${section('What happened', html`<ol class="events">${events(data).map(one => html`<li>${mark(one.state)}<div><b>${one.title}</b> ${one.text}${one.at ? html`<small>${when(one.at)}</small>` : nothing}</div></li>`)}</ol>

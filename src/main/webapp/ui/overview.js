@@ -23,7 +23,7 @@ export async function load({ get, query }) {
 function remedy(item) {
   const queue = ['queues', item.queue]
   switch (item.kind) {
-    case 'stuck': case 'retrying': return item.partitionId ? ['See what blocks', to(['partitions', item.partitionId], { group: item.consumerGroup })] : ['Open the queue', to(queue)]
+    case 'stuck': case 'retrying': return item.partitionId ? [item.severity === 'urgent' ? 'See what blocks' : 'See what fails', to(['partitions', item.partitionId], { group: item.consumerGroup })] : ['Open the queue', to(queue)]
     case 'dead_letters': return ['See the reasons', to(['dead-letters'], { queue: item.queue })]
     case 'timers_overdue': return ['Open timers', to(['timers'])]
     case 'unreadable_payload': case 'unread': case 'behind': case 'paused': return item.queue === undefined || item.queue === null ? ['Open system', to(['system'])] : ['Open the queue', to(queue)]

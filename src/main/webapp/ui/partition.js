@@ -6,6 +6,7 @@ import { pause, paused, resume } from './pauses.js'
 import { messages, seek } from './queue.js'
 import { to } from './route.js'
 import { badge, empty, heading, html, mark, named, nothing, section, svg, when } from './ui.js'
+import { openMessages, workActions, workMark, workStory } from './work.js'
 
 /** How many messages the strip has, and how many of them are before the first that waits. */
 const strip = () => matchMedia('(max-width: 48rem)').matches ? [20, 4] : [60, 8]
@@ -48,6 +49,7 @@ const nextOf = (id, { blockedBy }) => html`<a class="code" href=${to(['messages'
 
 /** What happens to a group here, as a sentence. */
 function story(one, id, queue) {
+  if (one.work && ['leased', 'retrying', 'ready'].includes(one.state)) return workStory(one)
   const name = html`<b>${group(one.consumerGroup)}</b>`
   const behind = one.waiting > 1 ? ` ${count(one.waiting - 1, 'message waits', 'messages wait')} behind it.` : ''
   const failure = one.lastError
@@ -116,13 +118,13 @@ function position(one, data, window, me, id) {
       <span class="actions">${!me.mayOperate ? nothing : html`
         ${blocks(one) ? html`<button class="primary" @click=${() => skip(id, one)}>Skip the message…</button>` : nothing}
         ${isLong(one) && !blocks(one) ? html`<button @click=${() => release(id, one)}>Release the lease…</button>` : nothing}
-        ${one.nextAttemptAt && new Date(one.nextAttemptAt) > now() ? html`<button @click=${() => retry(id, one)}>Retry now…</button>` : nothing}
+        ${one.work ? workActions(id, one) : one.nextAttemptAt && new Date(one.nextAttemptAt) > now() ? html`<button @click=${() => retry(id, one)}>Retry now…</button>` : nothing}
         ${one.lease && (blocks(one) || !isLong(one)) ? html`<button class="plain" @click=${() => release(id, one)}>Release the lease…</button>` : nothing}
         ${maySkip(one) && !blocks(one) ? html`<button class="plain" @click=${() => skip(id, one)}>Skip the message…</button>` : nothing}
         <button class="plain" @click=${() => seek(partition.queue, one.consumerGroup, partition.partition, one.waiting)}>Change position…</button>
         ${held ? html`<button class="plain" @click=${() => resume(held)}>Resume ${group(one.consumerGroup)}…</button>`
           : html`<button class="plain" @click=${() => pause({ queue: partition.queue, consumerGroup: one.consumerGroup, partition: partition.partition }, one.waiting)}>Pause ${group(one.consumerGroup)} here…</button>`}`}</span></div>
-    ${lane(one, partition, ...window, around)}
+    ${one.work ? openMessages(id, one, me) : lane(one, partition, ...window, around)}
     ${one.blockedBy ? html`<p class="blocking">${mark(blocks(one) ? 'failed' : one.lease ? 'leased' : 'pending')}<span>${blocks(one) ? 'Blocked by' : one.lease ? 'Works on' : 'Next'} ${nextOf(id, one)}, offset ${number(one.blockedBy.offset)}, pushed ${when(one.blockedBy.createdAt)}</span></p>` : nothing}
     ${one.expired ? html`<p class="soft">${count(one.expired, 'delivery', 'deliveries')} of ${number(one.maxDeliveries)} ended without an ack. The worker may have crashed.</p>` : nothing}
     ${one.lastError?.detail ? html`<details><summary>Where it failed</summary><pre tabindex="0">${one.lastError.detail}</pre></details>` : nothing}</li>`
@@ -136,11 +138,11 @@ export function view(data, { path: [, id], me, query }) {
   // the window starts before the group that is furthest behind
   const first = Math.max(partition.logStart, Math.min(last - cells, Math.min(...groups.map(one => one.position), last) - before))
   const window = [first, Math.min(last, first + cells)]
-  return html`${heading(named(partition.partition), { above: html`<a href=${to(['queues'])}>Queues</a><a href=${to(['queues', partition.queue])}>${named(partition.queue)}</a>`, beside: html`<span class="soft">partition ${id}</span>` })}
+  return html`${heading(named(partition.partition), { above: html`<a href=${to(['queues'])}>Queues</a><a href=${to(['queues', partition.queue])}>${named(partition.queue)}</a>`, beside: html`<span class="soft">partition ${id}</span>${groups.some(one => one.work) ? workMark : nothing}` })}
     ${paused(pauses, me)}
     ${groups.length ? html`<p class="story">${story(groups[0], id, partition.queue)}</p>` : empty('Nobody has read this partition', `${count(last - partition.logStart, 'message waits', 'messages wait')} for the first pop.`)}
-    ${groups.length ? html`<ul class="positions">${groups.map(one => position(one, data, window, me, id))}</ul>
-      <div class="axis soft"><span>Offsets ${number(window[0])} to ${number(window[1] - 1)}${window[0] > partition.logStart ? `, ${number(window[0] - partition.logStart)} before them` : ''}${window[1] < last ? `, ${number(last - window[1])} after them` : ''}</span>
+    ${groups.length ? html`<ul class="positions">${groups.map(one => position(one, data, window, me, id))}</ul>` : nothing}
+    ${groups.some(one => !one.work) ? html`<div class="axis soft"><span>Offsets ${number(window[0])} to ${number(window[1] - 1)}${window[0] > partition.logStart ? `, ${number(window[0] - partition.logStart)} before them` : ''}${window[1] < last ? `, ${number(last - window[1])} after them` : ''}</span>
         <span class="legend lanes"><span class="settled">settled</span><span class="leased">leased</span><span class="blocked">blocks</span><span class="waiting">waits</span><span class="dead">dead letter</span>${around.some(one => one.onlyGroup) ? html`<span class="replayed">replayed</span>` : nothing}</span></div>` : nothing}
     ${section('Messages', around.length ? messages(around, false, groups.filter(blocks).map(one => one.blockedBy?.offset)) : empty('No messages', partition.lastPushedAt ? html`Everything is settled and deleted. The last push was ${when(partition.lastPushedAt)}.` : nothing), around.length === AROUND ? html`<span class="soft">the newest ${AROUND}</span>` : nothing)}`
 }

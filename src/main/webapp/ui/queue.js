@@ -1,12 +1,14 @@
 // One queue: who reads it, where it waits, what is in it, how it is set up.
 import { ask } from './actions.js'
 import { encode, now, parse, path } from './api.js'
+import { backoffFields, backoffOf, backoffText } from './backoff.js'
 import { lines } from './chart.js'
 import { age, byName, bytes, compact, count, duration, group, moment, number } from './format.js'
 import { attention } from './overview.js'
 import { pause, paused, resume } from './pauses.js'
 import { filter, to } from './route.js'
 import { badge, cell, empty, facts, heading, html, icon, mark, named, nothing, pages, preview, refresh, repeat, section, when } from './ui.js'
+import { workMark } from './work.js'
 
 const LIMIT = 25
 /** What this page does not say in another way. */
@@ -15,6 +17,7 @@ const TABS = { partitions: 'Partitions', messages: 'Messages', options: 'Options
 /** The documented options: name, label, unit or kind or choices, default, and what 0 means. */
 const OPTIONS = [
   ['leaseTime', 'Lease', 'seconds', 300], ['retryLimit', 'Retries after a failure', 'times', 3], ['deadLetterQueue', 'Keep failed messages as dead letters', 'flag', true],
+  ['retryBackoff', 'Wait before a retry', 'backoff', null], ['ordered', 'Keep messages without a partition in order', 'flag', true],
   ['maxLeased', 'Consumers have at most', 'messages', 0, 'no limit'], ['rateLimit', 'Deliver in an interval at most', 'messages', 0, 'no limit'],
   ['rateInterval', 'The interval of this limit', 'seconds', 1], ['sharedLimits', 'All groups share these limits', 'flag', false],
   ['limitKey', 'These limits are for', { queue: 'the queue', partition: 'each partition', prefix: 'all partitions with the same name up to a slash', field: 'each value of a field of the payload' }, 'queue'],
@@ -74,6 +77,7 @@ const isField = limitKey => limitKey?.startsWith('/')
 const configure = (name, options) => ask({
   title: html`Configure ${named(name)}`, text: 'Only what you change is sent. Workers need no restart.', button: 'Save',
   fields: OPTIONS.flatMap(([key, label, kind, initial, zero]) => kind === 'flag' ? { name: key, label, type: 'checkbox', value: options[key] ?? initial }
+    : kind === 'backoff' ? backoffFields(label, options[key])
     : kind instanceof Object ? [{ name: key, label, options: Object.entries(kind), value: isField(options[key]) ? 'field' : options[key] ?? initial },
       { name: 'field', label: 'This field', value: isField(options[key]) ? options[key] : '', hint: 'such as customer, or customer/id for a field inside it', when: values => values[key] === 'field' }]
     : { name: key, label: kind === 'seconds' ? `${label}, in seconds` : label, type: 'number', min: 0, required: true, value: options[key] ?? initial, hint: zero && `0: ${zero}` }),
@@ -82,8 +86,10 @@ const configure = (name, options) => ask({
       if (!field) throw new Error('Name the field.')
       values.limitKey = isField(field) ? field : `/${field}`
     }
-    return ['POST', 'api/v1/configure', { queue: name, options: Object.fromEntries(OPTIONS.filter(([key, , , initial]) => String(values[key]) !== String(options[key] ?? initial))
-      .map(([key, , kind]) => [key, kind === 'flag' || kind instanceof Object ? values[key] : Number(values[key])])) }]
+    const value = (key, kind) => kind === 'backoff' ? backoffOf(values) : kind === 'flag' || kind instanceof Object ? values[key] : Number(values[key])
+    const changed = OPTIONS.filter(([key, , kind, initial]) => kind === 'backoff'
+      ? JSON.stringify(value(key, kind)) !== JSON.stringify(backoffOf({ ...options, ...options[key] })) : String(values[key]) !== String(options[key] ?? initial))
+    return ['POST', 'api/v1/configure', { queue: name, options: Object.fromEntries(changed.map(([key, , kind]) => [key, value(key, kind)])) }]
   },
   told: () => 'Saved.',
   // the dialog stays open after a warning
@@ -167,7 +173,7 @@ const idle = (key, values, me) => Boolean(values[key]) && (key === 'encryptionEn
 
 function options({ queue }, me) {
   const values = queue.options ?? {}
-  const text = ([key, , kind, initial, zero], value = values[key] ?? initial) => kind === 'flag' ? (value ? 'yes' : 'no') : kind instanceof Object ? kind[value] ?? `each value of ${value}` : zero && !value ? zero : count(value, kind.slice(0, -1))
+  const text = ([key, , kind, initial, zero], value = values[key] ?? initial) => kind === 'backoff' ? backoffText(value) : kind === 'flag' ? (value ? 'yes' : 'no') : kind instanceof Object ? kind[value] ?? `each value of ${value}` : zero && !value ? zero : count(value, kind.slice(0, -1))
   return html`<div class="options">${facts([...OPTIONS.map(option => [html`${option[1]}${String(values[option[0]] ?? option[3]) === String(option[3]) ? nothing : html` <em>changed</em>`}`,
     idle(option[0], values, me) ? html`<span class="warn">${idle(option[0], values, me)}</span>` : text(option)]),
     ['Created', when(queue.createdAt)], ['Stored', bytes(queue.retainedBytes)]])}</div>
@@ -180,7 +186,7 @@ export function view(data, { path: [, name], query, me }) {
   const tab = TABS[query.tab] ? query.tab : 'partitions'
   const start = new Date(capturedAt).getTime() - 30 * 60_000
   return html`${heading(named(name), {
-    above: html`<a href=${to(['queues'])}>Queues</a>`, beside: figures ? badge(figures.state) : nothing,
+    above: html`<a href=${to(['queues'])}>Queues</a>`, beside: figures ? html`${badge(figures.state)}${figures.ordered === false ? workMark : nothing}` : nothing,
     actions: html`${me.mayOperate ? html`<button @click=${() => push(name)}>Push a message…</button>${pauses.some(one => !one.consumerGroup && one.partition == null) ? nothing : html`<button @click=${() => pause({ queue: name }, figures?.waiting)}>${icon('pause')}Pause the queue…</button>`}` : nothing}
       ${me.mayAdminister ? html`<button class="danger-text" @click=${() => remove(name, figures)}>Delete…</button>` : nothing}`
   })}

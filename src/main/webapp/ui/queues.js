@@ -4,6 +4,7 @@ import { sparkline } from './chart.js'
 import { age, compact, group, number } from './format.js'
 import { filter, to } from './route.js'
 import { badge, cell, empty, heading, html, icon, named, nothing, pages, repeat } from './ui.js'
+import { workMark } from './work.js'
 
 const LIMIT = 50
 const SORTS = { attention: 'Needs attention', waiting: 'Most waiting', oldest: 'Oldest message', name: 'Name' }
@@ -16,7 +17,7 @@ export const load = ({ get, query }) => get(path('api/v1/resources/backlogs', { 
 export const table = (queues, capturedAt) => html`<table class="rows queues"><thead><tr><th scope="col">Queue</th><th scope="col">State</th><th scope="col" class="n">Waiting</th><th scope="col" class="n">Oldest</th>
     <th scope="col" class="n">In / min</th><th scope="col" class="n">Out / min</th><th scope="col" class="graph">30 minutes</th><th scope="col" class="n">Dead letters</th></tr></thead>
   <tbody>${repeat(queues, queue => queue.queue, queue => html`<tr data-row>
-    <th scope="row"><a href=${to(['queues', queue.queue])}>${named(queue.queue)}</a><small>${queue.groups.map(one => group(one.consumerGroup)).join(', ') || nothing}</small></th>
+    <th scope="row"><a href=${to(['queues', queue.queue])}>${named(queue.queue)}</a> ${queue.ordered === false ? workMark : nothing}<small>${queue.groups.map(one => group(one.consumerGroup)).join(', ') || nothing}</small></th>
     ${cell('State', badge(queue.state), 'w')}
     ${cell('Waiting', compact(queue.waiting), queue.waiting ? 'n' : 'n soft')}${cell('Oldest', age(queue.oldestAt, capturedAt), queue.oldestAt ? 'n' : 'n soft')}
     ${cell('In / min', number(queue.pushedPerMinute), queue.pushedPerMinute ? 'n' : 'n soft')}${cell('Out / min', number(queue.settledPerMinute), queue.settledPerMinute ? 'n' : 'n soft')}

@@ -9,6 +9,7 @@ import dev.lockstep.browse.MessageViews.MessageList;
 import dev.lockstep.browse.MessageViews.MessageView;
 import dev.lockstep.browse.MessageViews.Readers;
 import dev.lockstep.browse.MessageViews.StoredAt;
+import dev.lockstep.group.SharedCursors;
 import dev.lockstep.message.Queue;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
@@ -66,19 +67,35 @@ public class MessageBrowseRepository extends PipelineRepository {
         select id, log_start as low, until_offset as high, since, now, null as reader from part""";
 
     private static final String SETTLED_BY_ALL = """
-        select p.id, p.log_start as low, least(p.until_offset, min(c.committed) + 1) as high, p.since, p.now, null as reader
+        select p.id, p.log_start as low,
+               least(p.until_offset, min(case when c.ahead > 0 then c.scanned else c.committed end) + 1) as high,
+               p.since, p.now, null as reader
         from part p join lockstep.cursor c on c.partition_id = p.id
         group by p.id, p.log_start, p.until_offset, p.since, p.now""";
 
+    /** What lies behind the slowest cursor, and before it each run of open messages. */
     private static final String NOT_SETTLED_BY_ALL = """
         select p.id, greatest(p.log_start, coalesce(min(c.committed) + 1, 0)) as low, p.until_offset as high, p.since, p.now, null as reader
         from part p left join lockstep.cursor c on c.partition_id = p.id
-        group by p.id, p.log_start, p.until_offset, p.since, p.now""";
+        group by p.id, p.log_start, p.until_offset, p.since, p.now
+        union all
+        select id, min(message_offset), max(message_offset) + 1, since, now, null
+        from (select p.id, p.since, p.now, o.message_offset,
+                     o.message_offset - dense_rank() over (partition by p.id order by o.message_offset) as run
+              from (select p.id, p.log_start, p.since, p.now, least(p.until_offset, min(c.committed) + 1) as high
+                    from part p join lockstep.cursor c on c.partition_id = p.id
+                    group by p.id, p.log_start, p.until_offset, p.since, p.now
+                    having count(c.scanned) > 0) p
+              join lockstep.open_message o on o.partition_id = p.id and o.message_offset >= p.log_start and o.message_offset < p.high) o
+        group by id, since, now, run""";
 
     private static final String LEASED = """
         select p.id, greatest(p.log_start, c.committed + 1) as low, least(p.until_offset, c.lease_end + 1) as high, p.since, p.now,
                c.consumer_group as reader
-        from part p join lockstep.cursor c on c.partition_id = p.id and c.lease_until > p.now""";
+        from part p join lockstep.cursor c on c.partition_id = p.id and c.lease_until > p.now
+        union all
+        select p.id, greatest(p.log_start, o.message_offset), least(p.until_offset, o.message_offset + 1), p.since, p.now, o.consumer_group
+        from part p join lockstep.open_message o on o.partition_id = p.id and o.lease_id is not null and o.due_at > p.now""";
 
     // and the messages in them that have another status
 
@@ -87,15 +104,21 @@ public class MessageBrowseRepository extends PipelineRepository {
         and (select true from lockstep.dead_letter d where d.partition_id = m.partition_id and d.message_offset = m.message_offset
                                               and d.message_offset >= 0 limit 1) is null
         """;
-
+    private static final String HAS_SETTLED = SharedCursors.hasSettled("c", "m");
+    private static final String NOT_OPEN = NOT_DEAD + """
+        and (select true from lockstep.cursor c where c.partition_id = m.partition_id and c.scanned is not null and not %s limit 1) is null
+        """.formatted(HAS_SETTLED);
+    /** A message with a priority may be settled ahead of the cursors. */
     private static final String NOT_LEASED = NOT_DEAD + """
-        and not exists (select from lockstep.cursor c where c.partition_id = m.partition_id and c.lease_until > r.now
-                        and c.committed < m.message_offset and c.lease_end >= m.message_offset)""";
+        and not exists (select from lockstep.cursor c where c.partition_id = m.partition_id and %s is not null)
+        and (m.priority is null or (select bool_and(%s) from lockstep.cursor c where c.partition_id = m.partition_id) is not true)"""
+        .formatted(SharedCursors.leasedUntil("c", "m", "r.now"), HAS_SETTLED);
 
     /** A message that several groups have leased belongs to the range of the first of them. */
     private static final String LEASED_FIRST = NOT_DEAD + """
-        and not exists (select from lockstep.cursor c where c.partition_id = m.partition_id and c.lease_until > r.now
-                        and c.committed < m.message_offset and c.lease_end >= m.message_offset and c.consumer_group < r.reader)""";
+        and not exists (select from lockstep.cursor c
+                        where c.partition_id = m.partition_id and c.consumer_group < r.reader and %s is not null)"""
+        .formatted(SharedCursors.leasedUntil("c", "m", "r.now"));
 
     /** The page of addresses: parameters are the number of messages up to its end, three times, and its limit and offset. */
     private static final String MERGED = """
@@ -110,7 +133,7 @@ public class MessageBrowseRepository extends PipelineRepository {
                 order by m.message_offset desc
                 limit 1) h
             where r.low < r.high and h.created_at >= r.since
-            order by h.created_at desc
+            order by h.created_at desc, r.id desc, h.message_offset desc
             limit ?
         ), oldest as (
             select case when count(*) = ? then min(created_at) end as at from head
@@ -154,15 +177,14 @@ public class MessageBrowseRepository extends PipelineRepository {
     private static final String PROGRESS = """
         cross join lateral (
             select count(*) filter (where c.consumer_group <> '__QUEUE_MODE__') as groups,
-                   count(*) filter (where c.consumer_group <> '__QUEUE_MODE__' and c.committed >= m.message_offset) as consumed,
+                   count(*) filter (where c.consumer_group <> '__QUEUE_MODE__' and c.has_settled) as consumed,
                    coalesce(bool_or(c.consumer_group = '__QUEUE_MODE__'), false) as queue_mode,
-                   coalesce(bool_or(c.consumer_group = '__QUEUE_MODE__' and c.committed >= m.message_offset), false) as queue_mode_consumed,
-                   coalesce(bool_or(c.consumer_group = '__QUEUE_MODE__' and c.covers), false) as queue_mode_leased,
-                   max(c.lease_until) filter (where c.covers) as leased_until
-            from (select k.*, k.lease_until > clock_timestamp() and k.committed < m.message_offset
-                              and k.lease_end >= m.message_offset as covers
-                  from lockstep.cursor k where k.partition_id = m.partition_id) c) f
-        """;
+                   coalesce(bool_or(c.consumer_group = '__QUEUE_MODE__' and c.has_settled), false) as queue_mode_consumed,
+                   coalesce(bool_or(c.consumer_group = '__QUEUE_MODE__' and c.until is not null), false) as queue_mode_leased,
+                   max(c.until) as leased_until
+            from (select k.consumer_group, %s as has_settled, %s as until
+                  from lockstep.cursor k where k.partition_id = m.partition_id offset 0) c) f
+        """.formatted(SharedCursors.hasSettled("k", "m"), SharedCursors.leasedUntil("k", "m", "clock_timestamp()"));
 
     /** The messages of the page; the last parameter is the limit of payload bytes. */
     private static final String SHOWN = COLUMNS.formatted("case when g.before < ? then m.payload end") + """
@@ -237,18 +259,22 @@ public class MessageBrowseRepository extends PipelineRepository {
         order by message_offset""".formatted(TransactionIds.same("m", "p.id", "sought.transaction_id"));
 
     private static final String GROUPS = """
-        select c.consumer_group, c.committed, c.committed >= ? as consumed,
-               case when c.lease_until > clock_timestamp() and c.committed < ? and c.lease_end >= ? then c.lease_until end as lease_until,
-               f.error, f.message_offset as failed_offset, f.attempt as failed_attempt, f.failed_at, f.detail,
+        select c.consumer_group, c.committed, %s as consumed, %s as lease_until, m.message_offset as failed_offset,
+               coalesce(o.error, f.error) as error, coalesce(o.failures, f.attempt) as failed_attempt,
+               coalesce(o.failed_at, f.failed_at) as failed_at, coalesce(o.detail, f.detail) as detail, o.attempts as deliveries,
+               case when o.lease_id is null and o.due_at > clock_timestamp() then o.due_at end as next_attempt_at,
                d.id as dead_id, d.error as dead_error, d.skip_reason, d.retry_count, d.failed_at as dead_at
         from lockstep.cursor c
+        join lockstep.message m on m.partition_id = c.partition_id and m.message_offset = ?
         left join lockstep.dead_letter d on d.partition_id = c.partition_id and d.consumer_group = c.consumer_group
-            and d.message_offset = ? and d.message_offset >= 0
+             and d.message_offset = m.message_offset and d.message_offset >= 0
         left join lockstep.failed_attempt f on f.partition_id = c.partition_id and f.consumer_group = c.consumer_group
-            and f.message_offset = ? and f.message_offset > c.committed
+             and f.message_offset = m.message_offset and f.message_offset > c.committed
+        left join lockstep.open_message o on o.partition_id = c.partition_id and o.consumer_group = c.consumer_group
+             and o.message_offset = m.message_offset
         where c.partition_id = ?
         order by c.consumer_group
-        limit 1000""";
+        limit 1000""".formatted(HAS_SETTLED, SharedCursors.leasedUntil("c", "m", "clock_timestamp()"));
 
     private static final String NEWEST_DEAD_LETTER = """
         select error, detail, retry_count
@@ -358,7 +384,7 @@ public class MessageBrowseRepository extends PipelineRepository {
         return switch (status) {
             case PENDING -> MERGED.formatted(NOT_SETTLED_BY_ALL, NOT_LEASED);
             case PROCESSING -> MERGED.formatted(LEASED, LEASED_FIRST);
-            case COMPLETED -> MERGED.formatted(SETTLED_BY_ALL, NOT_DEAD);
+            case COMPLETED -> MERGED.formatted(SETTLED_BY_ALL, NOT_OPEN);
             case DEAD_LETTER -> DEAD;
         };
     }
@@ -380,7 +406,8 @@ public class MessageBrowseRepository extends PipelineRepository {
         Rows<GroupProgress> groups = pipeline.query(GROUPS, row -> new GroupProgress(row.getString("consumer_group"),
             row.getLong("committed"), row.getBoolean("consumed"), WireTime.micros(Columns.instant(row, "lease_until")),
             PartitionBrowseRepository.lastError(row), GivenUp.of(Columns.uuid(row, "dead_id"), row.getString("dead_error"), row.getString("skip_reason"),
-                row.getLong("retry_count"), WireTime.micros(Columns.instant(row, "dead_at")))), offset, offset, offset, offset, offset, partitionId);
+                row.getLong("retry_count"), WireTime.micros(Columns.instant(row, "dead_at"))),
+            row.getObject("deliveries", Integer.class), WireTime.micros(Columns.instant(row, "next_attempt_at"))), offset, partitionId);
         Rows<Copy> copies = pipeline.query(COPIES, row -> new Copy(row.getLong("message_offset"), row.getString("only_group"),
             WireTime.micros(Columns.instant(row, "created_at"))), message.view().transactionId(), offset, partitionId);
         Rows<Failure> failure = pipeline.query(NEWEST_DEAD_LETTER, row -> new Failure(row.getString("error"), row.getString("detail"),

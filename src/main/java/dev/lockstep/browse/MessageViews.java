@@ -87,9 +87,11 @@ public final class MessageViews {
      * @param leaseExpiresAt of the lease that covers the message, null without a live one
      * @param lastError why the group's last attempt failed, null if none has or the message is settled
      * @param deadLetter null if the message is no dead letter of the group
+     * @param deliveries how often a work queue has delivered it; null unless it is handed out and not settled
+     * @param nextAttemptAt when a work queue may deliver it again; null if it may now
      */
     public record GroupProgress(String name, long committed, boolean consumed, @Nullable String leaseExpiresAt,
-            @Nullable LastError lastError, @Nullable GivenUp deadLetter) {
+            @Nullable LastError lastError, @Nullable GivenUp deadLetter, @Nullable Integer deliveries, @Nullable String nextAttemptAt) {
     }
 
     /**

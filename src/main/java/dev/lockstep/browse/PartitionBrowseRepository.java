@@ -4,8 +4,10 @@ import dev.lockstep.browse.PartitionViews.BlockingMessage;
 import dev.lockstep.browse.PartitionViews.GroupView;
 import dev.lockstep.browse.PartitionViews.LastError;
 import dev.lockstep.browse.PartitionViews.LeaseView;
+import dev.lockstep.browse.PartitionViews.OpenView;
 import dev.lockstep.browse.PartitionViews.PartitionView;
 import dev.lockstep.browse.PartitionViews.State;
+import dev.lockstep.browse.PartitionViews.Work;
 import dev.lockstep.group.Backlog;
 import dev.lockstep.message.PartitionName;
 import dev.lockstep.platform.database.Columns;
@@ -17,6 +19,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -34,13 +40,15 @@ public class PartitionBrowseRepository extends PipelineRepository {
                c.lease_acquired_at, c.lease_until, coalesce(c.retries_used, 0) as retries_used, q.retry_limit + 1 as attempts,
                case when c.attempt_offset = b.next_read then c.attempt_count else 0 end as deliveries,
                case when c.attempt_offset = b.next_read and c.expired_offset = b.next_read then c.expired_count else 0 end as expired,
-               q.max_deliveries, b.last_consumed_at,
+               q.max_deliveries, b.last_consumed_at, b.leased, w.retrying, w.retry_at,
+               b.is_shared or not q.ordered and p.name = 'Default' and b.lease_id is null and f.partition_id is null and not exists (
+                   select from lockstep.consumer_group g where g.queue_id = q.id and g.name = b.consumer_group and g.conflation) as is_work,
                case when h.until > clock_timestamp() then h.until end as next_attempt_at,
                m.transaction_id, m.message_id, m.created_at, f.error, f.message_offset as failed_offset, f.attempt as failed_attempt,
                f.failed_at, f.detail,
                exists (select from lockstep.pause z where z.queue_id = b.queue_id and coalesce(z.partition_id = b.partition_id, true)
                        and coalesce(z.consumer_group = b.consumer_group, true) and coalesce(z.until > clock_timestamp(), true)) as is_paused,
-               l.leased >= q.max_leased and q.max_leased > 0
+               coalesce(l.leased, 0) + l.leased_open >= q.max_leased and q.max_leased > 0
                    or q.rate_limit > 0 and l.full_at > clock_timestamp() + make_interval(secs => q.rate_interval * (1 - 1.0 / q.rate_limit))
                    as is_limited,
                (select count(*) from lockstep.dead_letter d where d.partition_id = b.partition_id and d.message_offset >= 0
@@ -56,6 +64,11 @@ public class PartitionBrowseRepository extends PipelineRepository {
         left join lockstep.failed_attempt f on f.partition_id = b.partition_id and f.consumer_group = b.consumer_group
             and (f.message_offset = b.next_read or f.message_offset > b.next_read and c.retries_used > 0)
         cross join lateral (
+            select count(*) as retrying, min(o.due_at) filter (where o.due_at > clock_timestamp()) as retry_at
+            from lockstep.open_message o
+            where o.partition_id = b.partition_id and o.consumer_group = b.consumer_group and o.message_offset >= p.log_start
+              and o.attempts > 0 and (o.lease_id is null or o.due_at <= clock_timestamp())) w
+        cross join lateral (
             select greatest(c.not_before,
                 case when q.delayed_processing > 0 then m.created_at + make_interval(secs => least(q.delayed_processing, 3155760000)) end,
                 case when q.window_buffer > 0 then p.last_created_at + make_interval(secs => least(q.window_buffer, 3155760000)) end)
@@ -70,7 +83,13 @@ public class PartitionBrowseRepository extends PipelineRepository {
                  where k.lease_end > k.committed and k.lease_until > clock_timestamp()
                    and (q.limit_key not like '/%' or not exists (
                        select from lockstep.message o where o.partition_id = k.partition_id and o.message_offset = k.lease_start
-                       and o.limit_key is distinct from m.limit_key))) as leased
+                       and o.limit_key is distinct from m.limit_key))) as leased,
+                   (select count(*)
+                    from unnest(d.partition_ids, d.groups) as u (partition_id, consumer_group)
+                    join lockstep.open_message k on k.partition_id = u.partition_id and k.consumer_group = u.consumer_group
+                    join lockstep.message o on o.partition_id = k.partition_id and o.message_offset = k.message_offset
+                    where k.lease_id is not null and k.due_at > clock_timestamp()
+                      and (q.limit_key not like '/%' or o.limit_key is not distinct from m.limit_key)) as leased_open
             from lockstep.delivery_limit d
             where d.queue_id = b.queue_id and d.consumer_group = case when q.shared_limits then '' else b.consumer_group end
               and d.limit_key = case q.limit_key when 'queue' then '' when 'partition' then p.name
@@ -79,10 +98,27 @@ public class PartitionBrowseRepository extends PipelineRepository {
         order by b.unsettled desc, b.consumer_group
         limit 1000""";
 
+    private static final String OPEN = """
+        select o.*
+        from (select * from lockstep.cursor where partition_id = ? and scanned is not null order by consumer_group limit 1000) c
+        cross join lateral (
+            select o.consumer_group, m.transaction_id, o.attempts, o.lease_id is not null as has_lease,
+                   case when o.due_at > clock_timestamp() then o.due_at end as until,
+                   left(o.error, 1000) as error, o.message_offset as failed_offset, o.failures as failed_attempt, o.failed_at,
+                   null as detail
+            from lockstep.open_message o join lockstep.message m on m.partition_id = o.partition_id and m.message_offset = o.message_offset
+            where o.partition_id = c.partition_id and o.consumer_group = c.consumer_group and o.attempts > 0
+            order by o.message_offset
+            limit 25) o
+        order by o.failed_offset""";
+
     /** Empty if the tenant has no such partition. */
     Optional<PartitionView> find(UUID tenant, long partitionId) {
         Pipeline pipeline = Pipeline.ofSearches();
-        Rows<GroupView> groups = pipeline.query(GROUPS, PartitionBrowseRepository::group, partitionId);
+        Map<String, List<OpenView>> open = new HashMap<>();
+        pipeline.query(OPEN, row -> open.computeIfAbsent(row.getString("consumer_group"), any -> new ArrayList<>()).add(open(row)),
+            partitionId);
+        Rows<GroupView> groups = pipeline.query(GROUPS, row -> row.getBoolean("is_work") ? workers(row, open) : group(row), partitionId);
         Rows<PartitionView> partition = pipeline.query(PARTITION, row -> new PartitionView(row.getString("id"), row.getString("queue"),
             row.getString("partition"), row.getLong("log_start"), row.getLong("next_offset"),
             WireTime.micros(Columns.instant(row, "pushed_at")), groups.list()), partitionId, tenant);
@@ -109,7 +145,27 @@ public class PartitionBrowseRepository extends PipelineRepository {
         return new GroupView(row.getString("consumer_group"), state.wireName(), row.getLong("next_read"), waiting,
             row.getLong("dead_letters"), Columns.longs(row, "dead_letter_offsets"), lease, row.getLong("deliveries"),
             waiting == 0 ? 0 : row.getLong("retries_used") + (leased ? 1 : 0), row.getLong("attempts"), row.getLong("expired"),
-            row.getLong("max_deliveries"), WireTime.micros(nextAttemptAt), micros(row, "last_consumed_at"), next, lastError(row));
+            row.getLong("max_deliveries"), WireTime.micros(nextAttemptAt), micros(row, "last_consumed_at"), next, lastError(row), null);
+    }
+
+    /** A group on a work queue. No message is the next one, so none blocks. */
+    private static GroupView workers(ResultSet row, Map<String, List<OpenView>> open) throws SQLException {
+        String group = row.getString("consumer_group");
+        long waiting = row.getLong("unsettled");
+        Work work = new Work(row.getLong("leased"), row.getLong("retrying"), open.getOrDefault(group, List.of()));
+        Instant delayed = waiting == 0 ? null : Columns.instant(row, "next_attempt_at");
+        State state = state(waiting, work.leased() > 0, row.getBoolean("is_paused"), work.retrying() == waiting, delayed,
+            row.getBoolean("is_limited"));
+        return new GroupView(group, state.wireName(), row.getLong("next_read"), waiting, row.getLong("dead_letters"),
+            Columns.longs(row, "dead_letter_offsets"), null, 0, 0, row.getLong("attempts"), 0, row.getLong("max_deliveries"),
+            delayed == null ? micros(row, "retry_at") : WireTime.micros(delayed), micros(row, "last_consumed_at"), null, null, work);
+    }
+
+    private static OpenView open(ResultSet row) throws SQLException {
+        String until = micros(row, "until");
+        boolean hasLease = row.getBoolean("has_lease");
+        return new OpenView(row.getLong("failed_offset"), row.getString("transaction_id"), row.getLong("attempts"), hasLease ? until : null,
+            hasLease ? null : until, lastError(row));
     }
 
     static State state(long waiting, boolean leased, boolean paused, boolean hasFailed, Instant nextAttemptAt, boolean limited) {

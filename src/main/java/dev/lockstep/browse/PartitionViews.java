@@ -68,15 +68,39 @@ public final class PartitionViews {
      * @param maxDeliveries how often this may happen until the message is a dead letter, 0 for any number
      * @param nextAttemptAt when the next message may be delivered, null if it may be now
      * @param settledAt when it settled a message last, null if never
-     * @param blockedBy the next message, null if there is none
+     * @param blockedBy the next message, null if there is none or the group reads in no order
+     * @param work null if the group reads in order
      */
     public record GroupView(String consumerGroup, String state, long position, long waiting, long deadLetters,
             List<Long> deadLetterOffsets, @Nullable LeaseView lease, long deliveries, long attempt, long attempts, long expired,
             long maxDeliveries, @Nullable String nextAttemptAt, @Nullable String settledAt, @Nullable BlockingMessage blockedBy,
-            @Nullable LastError lastError) {
+            @Nullable LastError lastError,
+            @Nullable Work work) {
     }
 
-    /** A live lease. @param from the first offset that is not settled under it */
+    /**
+     * What a group has received from a work queue and not settled.
+     *
+     * @param retrying messages that will be delivered again
+     * @param messages the oldest of both kinds
+     */
+    public record Work(long leased, long retrying, List<OpenView> messages) {
+    }
+
+    /**
+     * A message that is leased, or waits for a retry.
+     *
+     * @param nextAttemptAt null if it is leased, or may be delivered now
+     */
+    public record OpenView(long offset, String transactionId, long deliveries, @Nullable String leaseExpiresAt,
+            @Nullable String nextAttemptAt, @Nullable LastError lastError) {
+    }
+
+    /**
+     * A live lease.
+     *
+     * @param from the first offset that is not settled under it
+     */
     public record LeaseView(String leaseId, long from, long to, String since, String until) {
     }
 

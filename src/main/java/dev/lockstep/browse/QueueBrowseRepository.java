@@ -7,6 +7,7 @@ import dev.lockstep.browse.QueueViews.QueueDetail;
 import dev.lockstep.browse.QueueViews.Sizes;
 import dev.lockstep.browse.QueueViews.Usage;
 import dev.lockstep.group.Backlog;
+import dev.lockstep.group.SharedCursors;
 import dev.lockstep.message.Queue;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
@@ -81,9 +82,9 @@ public class QueueBrowseRepository extends PipelineRepository {
         left join slowest b on b.partition_id = p.id
         cross join lateral (select count(*) as dead_letters from lockstep.dead_letter d where d.partition_id + 0 = p.id) l
         cross join lateral (
-            select sum(total_consumed)::bigint as consumed, max(last_consumed_at) as consumed_at, max(lease_acquired_at) as leased_at
-            from lockstep.cursor where partition_id = p.id) c
-        """ + FIRST_AND_LAST + "order by p.name";
+            select sum(%s)::bigint as consumed, max(last_consumed_at) as consumed_at, max(lease_acquired_at) as leased_at
+            from lockstep.cursor k where partition_id = p.id) c
+        """.formatted(SharedCursors.settledCount("k")) + FIRST_AND_LAST + "order by p.name";
 
     private static final String LANES = """
         select q.public_id, q.name, q.created_at, (select count(*) from lockstep.partition p where p.queue_id = q.id) as partitions

@@ -12,7 +12,7 @@ package dev.lockstep.group;
  * <p>Columns of {@code backlog}: {@code queue_id}, {@code partition_id}, {@code partition} (its name), {@code consumer_group};
  * {@code next_read}, the first offset that is not settled; {@code unsettled}, the number of messages from there on, and {@code leased},
  * how many of them a live lease covers; {@code taken}, whether a consumer has received the first of them; and from the cursor, null without
- * one, {@code committed}, {@code lease_id} (live), {@code total_consumed} and {@code last_consumed_at}.
+ * one, {@code committed}, {@code lease_id} (live), {@code total_consumed} and {@code last_consumed_at}; and {@code is_shared}.
  */
 public final class Backlog {
     /** Conditions on partition {@code p}, each with one parameter. */
@@ -48,7 +48,7 @@ public final class Backlog {
                         else coalesce(s.open[2], 0) end as leased,
                    coalesce(c.attempt_offset = n.next_read or c.lease_until > clock_timestamp() or s.open[4] > 0, false) as taken,
                    c.committed, case when c.lease_until > clock_timestamp() then c.lease_id end as lease_id,
-                   c.total_consumed - coalesce(s.open[1], 0) as total_consumed, c.last_consumed_at
+                   c.total_consumed - coalesce(s.open[1], 0) as total_consumed, c.last_consumed_at, c.scanned is not null as is_shared
             from queue_group r
             join part p on p.queue_id = r.queue_id
             left join lockstep.consumer_group g on g.queue_id = r.queue_id and g.name = r.name

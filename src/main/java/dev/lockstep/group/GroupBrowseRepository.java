@@ -28,10 +28,13 @@ public class GroupBrowseRepository extends PipelineRepository {
         p.queue_id in (select q.id from lockstep.queue q where q.tenant = ? and exists (
             select from lockstep.partition k join lockstep.cursor c on c.partition_id = k.id and c.consumer_group = ? where k.queue_id = q.id))""") + """
         select q.name as queue, coalesce(g.conflation, false) as conflation, b.partition, b.lease_id, b.last_consumed_at,
-               coalesce(b.total_consumed, 0) as total_consumed, b.unsettled,
+               coalesce(b.total_consumed, 0) as total_consumed, b.unsettled, b.leased,
                round(coalesce(extract(epoch from clock_timestamp() - (""" + Backlog.OLDEST + """
             )), 0))::bigint as time_lag,
-               case when f.partition_id is not null then coalesce(f.error, 'no reason given') end as last_error
+               case when b.is_shared then (select coalesce(o.error, 'no reason given') from lockstep.open_message o
+                                           where o.partition_id = b.partition_id and o.consumer_group = b.consumer_group
+                                             and o.failed_at is not null order by o.failed_at desc limit 1)
+                    when f.partition_id is not null then coalesce(f.error, 'no reason given') end as last_error
         from backlog b
         join lockstep.queue q on q.id = b.queue_id
         left join lockstep.failed_attempt f on f.partition_id = b.partition_id and f.consumer_group = b.consumer_group
@@ -153,7 +156,7 @@ public class GroupBrowseRepository extends PipelineRepository {
         String lease = row.getString("lease_id");
         return new DetailRow(row.getString("queue"), row.getBoolean("conflation"), new Partition(row.getString("partition"), lease,
             WireTime.micros(Columns.instant(row, "last_consumed_at")), row.getLong("total_consumed"), row.getLong("unsettled"),
-            row.getLong("time_lag"), lease != null, row.getString("last_error")));
+            row.getLong("time_lag"), lease != null || row.getLong("leased") > 0, row.getString("last_error")));
     }
 
     /** The partitions on which groups have left a message unsettled for longer than this, the oldest message first. */

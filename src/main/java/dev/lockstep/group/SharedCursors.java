@@ -30,4 +30,22 @@ public final class SharedCursors {
                           and o.consumer_group = %1$s.consumer_group and o.message_offset = %2$s.message_offset offset 0) end)"""
             .formatted(cursor, message);
     }
+
+    /** The end of the live lease under which the group of a cursor, shared or not, has a message; null without one. */
+    public static String leasedUntil(String cursor, String message, String now) {
+        return """
+            (case when %1$s.scanned is not null
+                  then (select o.due_at from lockstep.open_message o
+                        where o.partition_id = %1$s.partition_id and o.consumer_group = %1$s.consumer_group
+                          and o.message_offset = %2$s.message_offset and o.lease_id is not null and o.due_at > %3$s)
+                  when %1$s.lease_until > %3$s and %1$s.committed < %2$s.message_offset and %1$s.lease_end >= %2$s.message_offset
+                  then %1$s.lease_until end)""".formatted(cursor, message, now);
+    }
+
+    /** How many messages the group of a cursor, shared or not, has ever settled. */
+    public static String settledCount(String cursor) {
+        return """
+            (%1$s.total_consumed - case when %1$s.scanned is null then 0 else (select count(*) from lockstep.open_message o
+                where o.partition_id = %1$s.partition_id and o.consumer_group = %1$s.consumer_group) end)""".formatted(cursor);
+    }
 }

@@ -99,7 +99,7 @@ final class Attention {
         if (row.unsettled() == 0 || row.first() == null) {
             return queue.pushed().perMinute(now) + group.settled().perMinute(now) > 0 ? State.OK : State.IDLE;
         }
-        Instant due = due(queue.row(), row.first());
+        Instant due = due(queue.row(), row.due());
         if (row.group() == null) {
             return due.plus(UNREAD).isBefore(now) ? State.UNREAD : State.OK;
         }
@@ -120,7 +120,7 @@ final class Attention {
         if (held != null && held.at().plus(patience).isBefore(now)) {
             return held;
         }
-        Place first = group.first();
+        Place first = group.due();
         if (first == null) {
             return null;
         }
@@ -164,7 +164,7 @@ final class Attention {
         Place place = switch (state) {
             case STUCK -> stuckAt(queue.row(), row, now);
             case RETRYING -> row.failing();
-            case BEHIND, UNREAD -> new Place(due(queue.row(), row.first()), row.first().partitionId(), row.first().partition(), null);
+            case BEHIND, UNREAD -> new Place(due(queue.row(), row.due()), row.due().partitionId(), row.due().partition(), null);
             case PAUSED, OK, IDLE -> null;
         };
         if (place == null && state != State.PAUSED) {

@@ -72,7 +72,7 @@ public class BacklogResource {
      */
     public record QueueBacklog(String queue, String namespace, String task, String state, long waiting, long leased, String oldestAt,
                                long deadLetters, double pushedPerMinute, double settledPerMinute, int[] pushed, int[] settled,
-                               List<GroupBacklog> groups) {
+                               List<GroupBacklog> groups, boolean ordered) {
         private static QueueBacklog of(Queue queue, Instant now) {
             GroupRow slowest = slowest(queue);
             return new QueueBacklog(queue.row().name(), queue.row().namespace(), queue.row().task(), Attention.state(queue, now).wireName(),
@@ -80,7 +80,7 @@ public class BacklogResource {
                 WireTime.millis(oldest(queue)), queue.deadLetters() == null ? 0 : queue.deadLetters().kept(), queue.pushed().perMinute(now),
                 queue.settled().perMinute(now), queue.pushed().last(MINUTES, now), queue.settled().last(MINUTES, now),
                 queue.groups().stream().filter(group -> group.row().group() != null).map(group -> GroupBacklog.of(queue, group, now))
-                    .toList());
+                    .toList(), queue.row().ordered());
         }
     }
 

@@ -22,15 +22,20 @@ public class LoadRepository extends PipelineRepository {
     private static final int MAX_WORKERS = 10_000;
 
     private static final String LEASES = """
-        select q.name as queue, c.consumer_group, count(*) as partitions, count(distinct c.lease_id) as leases,
-               sum(greatest(c.lease_end - c.committed, 0))::bigint as messages,
+        select q.name as queue, c.consumer_group, count(*) as partitions, count(distinct c.lease_id) + sum(o.leases)::bigint as leases,
+               sum(greatest(c.lease_end - c.committed, o.messages))::bigint as messages,
                round(extract(epoch from clock_timestamp() - min(c.lease_acquired_at)))::bigint as held_seconds,
-               min(c.lease_until) as next_expiry, max(c.attempt_count) as attempts, sum(c.total_consumed)::bigint as consumed,
-               max(c.last_consumed_at) as consumed_at
+               min(least(c.lease_until, o.until)) as next_expiry, max(greatest(c.attempt_count, o.attempts)) as attempts,
+               sum(c.total_consumed - o.unsettled)::bigint as consumed, max(c.last_consumed_at) as consumed_at
         from lockstep.queue q
         join lockstep.partition p on p.queue_id = q.id
-        join lockstep.cursor c on c.partition_id = p.id and c.lease_until > clock_timestamp()
-        where q.tenant = ?%s
+        join lockstep.cursor c on c.partition_id = p.id and (c.lease_until > clock_timestamp() or c.scanned is not null)
+        cross join lateral (
+            select count(*) as unsettled, count(*) filter (where live) as messages, count(distinct lease_id) filter (where live) as leases,
+                   min(due_at) filter (where live) as until, max(attempts) filter (where live) as attempts
+            from (select o.*, o.lease_id is not null and o.due_at > statement_timestamp() as live from lockstep.open_message o
+                  where c.scanned is not null and o.partition_id = c.partition_id and o.consumer_group = c.consumer_group) o) o
+        where (c.scanned is null or o.messages > 0) and q.tenant = ?%s
         group by q.name, c.consumer_group
         order by messages desc, q.name, c.consumer_group
         limit ?""";
@@ -66,7 +71,7 @@ public class LoadRepository extends PipelineRepository {
      *
      * @param leases live ones, each of one pop
      * @param messages under them and not settled yet
-     * @param heldSeconds since the oldest of them was taken
+     * @param heldSeconds since the oldest of them was taken; a work queue knows only its last pop
      * @param deliveryAttempts of the batch that was delivered most often
      * @param totalConsumed on the leased partitions, ever
      */

@@ -1,5 +1,6 @@
 package dev.lockstep.observe;
 
+import dev.lockstep.group.SharedCursors;
 import dev.lockstep.message.QueueFilter;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
@@ -34,7 +35,7 @@ public class SampleRepository extends PipelineRepository {
             from lockstep.partition where queue_id in (select id from %1$s)
             group by queue_id) p on p.queue_id = a.id
         left join (
-            select p.queue_id, sum(c.total_consumed)::bigint as consumed
+            select p.queue_id, sum(%2$s)::bigint as consumed
             from lockstep.partition p join lockstep.cursor c on c.partition_id = p.id
             where p.queue_id in (select id from %1$s)
             group by p.queue_id) c on c.queue_id = a.id""";
@@ -43,7 +44,7 @@ public class SampleRepository extends PipelineRepository {
     private static final String SAMPLE = """
         insert into lockstep.queue_sample (queue_id, sampled_at, pushed, consumed, removed)
         select n.queue_id, date_trunc('minute', clock_timestamp()), n.pushed, n.consumed, n.removed
-        from (""" + LIVE.formatted("lockstep.queue") + """
+        from (""" + LIVE.formatted("lockstep.queue", SharedCursors.settledCount("c")) + """
             ) n
         left join lateral (
             select s.pushed, s.consumed, s.removed from lockstep.queue_sample s
@@ -75,7 +76,7 @@ public class SampleRepository extends PipelineRepository {
                 limit 1) b
             union all
             select n.queue_id, clock_timestamp(), n.pushed, n.consumed, n.removed
-            from (""" + LIVE.formatted("asked") + """
+            from (""" + LIVE.formatted("asked", SharedCursors.settledCount("c")) + """
                 ) n
             where clock_timestamp() <= ?::timestamptz + interval '1 minute'
         ), step as (

@@ -33,13 +33,14 @@ public class StatisticsRepository extends PipelineRepository {
                (select coalesce(extract(epoch from clock_timestamp() - min(a.xact_start)), 0)::double precision
                 from pg_stat_activity a
                 where a.backend_xmin is not null and a.pid <> pg_backend_pid()) as oldest_snapshot_seconds""".formatted(
-        written("'lockstep.queue', 'lockstep.partition', 'lockstep.cursor', 'lockstep.consumer_group', 'lockstep.pause'"),
+        written("'lockstep.queue', 'lockstep.partition', 'lockstep.cursor', 'lockstep.consumer_group', 'lockstep.pause', "
+            + "'lockstep.open_message'"),
         written("'lockstep.timer'"),
         written("'lockstep.dead_letter'"));
 
     private static final String QUEUES = """
         select q.id, q.tenant, q.name, q.namespace, q.task, q.lease_time, q.delayed_processing + q.window_buffer as delay,
-               coalesce(p.pushed, 0) as pushed
+               coalesce(p.pushed, 0) as pushed, q.ordered
         from lockstep.queue q
         left join (select queue_id, sum(next_offset)::bigint as pushed from lockstep.partition group by queue_id) p on p.queue_id = q.id""";
 
@@ -49,6 +50,9 @@ public class StatisticsRepository extends PipelineRepository {
      * first message; there the time starts again with each message that is settled. {@code failing} is the partition whose first message
      * has failed most often, and at least twice, if possible one where others wait behind it. It has the instant since when the message is
      * the first one, and how many wait. None of them is a partition that is paused. The group of a queue that has none is null.
+     *
+     * <p>In a work queue no message holds another back. {@code due} is like {@code first}, but there a message that was delivered counts
+     * from the end of its back-off, or from the last pop while it is leased.
      */
     private static final String GROUPS = Backlog.of("true") + """
         , paused as materialized (
@@ -61,10 +65,29 @@ public class StatisticsRepository extends PipelineRepository {
             select f.partition_id, f.consumer_group, f.attempt, left(f.error, ?) as error
             from lockstep.failed_attempt f
             join backlog b on b.partition_id = f.partition_id and b.consumer_group = f.consumer_group and b.next_read <= f.message_offset
+            where not b.is_shared
+            union all
+            select b.partition_id, b.consumer_group, o.attempt, left(o.error, ?)
+            from backlog b
+            cross join lateral (
+                select o.failures + coalesce(o.expiries, 0) as attempt, o.error from lockstep.open_message o
+                where o.partition_id = b.partition_id and o.consumer_group = b.consumer_group and o.message_offset >= b.next_read
+                order by 1 desc limit 1) o
+            where b.is_shared
         ), aged as materialized (
             select b.*, (extract(epoch from (""" + Backlog.OLDEST + """
                 )) * 1000000)::bigint as oldest, (extract(epoch from b.last_consumed_at) * 1000000)::bigint as settled_at,
-                f.attempt, k.since as paused_at, b.unsettled > 0 and k.since is null as waits
+                f.attempt, k.since as paused_at, b.unsettled > 0 and k.since is null as waits,
+                   case when b.is_shared then 0 else b.unsettled - 1 end as behind,
+                   case when b.is_shared then (
+                       select (extract(epoch from least(min(case when o.lease_id is null then o.due_at else b.last_consumed_at end),
+                           case when count(*) < b.unsettled then (
+                               select m.created_at from lockstep.message m
+                               where m.partition_id = b.partition_id and m.message_offset = greatest(b.committed + 1, b.next_read)) end
+                           )) * 1000000)::bigint
+                       from lockstep.open_message o
+                       where o.partition_id = b.partition_id and o.consumer_group = b.consumer_group and o.message_offset >= b.next_read)
+                   end as due
             from backlog b
             left join paused k on k.partition_id = b.partition_id and k.consumer_group = b.consumer_group
             left join failed f on f.partition_id = b.partition_id and f.consumer_group = b.consumer_group
@@ -72,15 +95,17 @@ public class StatisticsRepository extends PipelineRepository {
             select a.queue_id, a.consumer_group, sum(a.unsettled)::bigint as unsettled, sum(a.leased)::bigint as leased,
                    sum(a.total_consumed)::bigint as settled, max(a.last_consumed_at) as settled_at,
                    min(array[a.oldest, a.partition_id]) filter (where a.waits) as first,
-                   min(array[greatest(a.oldest, a.settled_at), a.partition_id]) filter (where a.waits and a.taken) as held,
-                   min(array[case when a.unsettled > 1 then 0 else 1 end, -a.attempt, greatest(a.oldest, a.settled_at), a.partition_id, a.unsettled - 1])
+                   min(array[greatest(a.oldest, a.settled_at), a.partition_id])
+                       filter (where a.waits and a.taken and not a.is_shared) as held,
+                   min(array[case when a.behind > 0 then 0 else 1 end, -a.attempt, greatest(a.oldest, a.settled_at), a.partition_id, a.behind])
                        filter (where a.waits and a.attempt > 1) as failing,
-                   min(a.paused_at) filter (where a.unsettled > 0) as paused_at
+                   min(a.paused_at) filter (where a.unsettled > 0) as paused_at,
+                   min(array[coalesce(a.due, a.oldest), a.partition_id]) filter (where a.waits) as due
             from aged a
             group by a.queue_id, a.consumer_group
             union all
             select u.queue_id, null, sum(u.unsettled)::bigint, 0, 0, null, min(array[u.oldest, u.id]) filter (where u.unsettled > 0), null,
-                   null, null
+                   null, null, null
             from (select p.queue_id, p.id, p.next_offset - p.log_start as unsettled, (extract(epoch from (
                              select m.created_at from lockstep.message m where m.partition_id = p.id and m.message_offset = p.log_start
                          )) * 1000000)::bigint as oldest
@@ -90,11 +115,13 @@ public class StatisticsRepository extends PipelineRepository {
         )
         select s.queue_id, s.consumer_group, s.unsettled, s.leased, coalesce(s.settled, 0) as settled, s.settled_at,
                s.first[1] as first_at, s.first[2] as first_id, f.name as first_name,
+               s.due[1] as due_at, s.due[2] as due_id, w.name as due_name,
                s.held[1] as held_at, s.held[2] as held_id, h.name as held_name, e.error as held_error,
                -s.failing[2] as attempts, s.failing[3] as failing_at, s.failing[4] as failing_id, s.failing[5] as behind,
                g.name as failing_name, d.error as failing_error, coalesce(k.since, case when s.first is null then s.paused_at end) as paused_at
         from summed s
         left join part f on f.id = s.first[2]
+        left join part w on w.id = s.due[2]
         left join part h on h.id = s.held[2]
         left join part g on g.id = s.failing[4]
         left join failed e on e.partition_id = s.held[2] and e.consumer_group = s.consumer_group
@@ -177,7 +204,8 @@ public class StatisticsRepository extends PipelineRepository {
      * @param delaySeconds how long it holds messages back on purpose
      * @param pushed messages, ever
      */
-    record QueueRow(long id, UUID tenant, String name, String namespace, String task, long leaseSeconds, long delaySeconds, long pushed) {
+    record QueueRow(long id, UUID tenant, String name, String namespace, String task, long leaseSeconds, long delaySeconds, long pushed,
+            boolean ordered) {
     }
 
     /**
@@ -193,14 +221,19 @@ public class StatisticsRepository extends PipelineRepository {
      * @param attempts how often it has failed
      * @param behind how many messages wait behind it in its partition
      * @param pausedAt since when nothing is delivered to the group because an operator has paused it; null if it is not paused
+     * @param due the message that has waited longest for a consumer, and since when; null if that is {@code first}
      */
     record GroupRow(long queueId, String group, long unsettled, long leased, long settled, Instant settledAt, Place first, Place held,
-                    Place failing, long attempts, long behind, Instant pausedAt) {
+                    Place failing, long attempts, long behind, Instant pausedAt, Place due) {
+        GroupRow {
+            due = due == null ? first : due;
+        }
+
         private static GroupRow of(ResultSet row) throws SQLException {
             return new GroupRow(row.getLong("queue_id"), row.getString("consumer_group"), row.getLong("unsettled"), row.getLong("leased"),
                 row.getLong("settled"), Columns.instant(row, "settled_at"), Place.of(row, "first", null),
                 Place.of(row, "held", row.getString("held_error")), Place.of(row, "failing", row.getString("failing_error")),
-                row.getLong("attempts"), row.getLong("behind"), Columns.instant(row, "paused_at"));
+                row.getLong("attempts"), row.getLong("behind"), Columns.instant(row, "paused_at"), Place.of(row, "due", null));
         }
     }
 
@@ -261,8 +294,8 @@ public class StatisticsRepository extends PipelineRepository {
         Pipeline pipeline = Pipeline.ofSearches();
         Rows<QueueRow> queues = pipeline.query(QUEUES, row -> new QueueRow(row.getLong("id"), Columns.uuid(row, "tenant"),
             row.getString("name"), row.getString("namespace"), row.getString("task"), row.getLong("lease_time"), row.getLong("delay"),
-            row.getLong("pushed")));
-        Rows<GroupRow> groups = pipeline.query(GROUPS, GroupRow::of, MAX_ERROR);
+            row.getLong("pushed"), row.getBoolean("ordered")));
+        Rows<GroupRow> groups = pipeline.query(GROUPS, GroupRow::of, MAX_ERROR, MAX_ERROR);
         run(pipeline);
         return new Backlogs(queues.list(), groups.list());
     }

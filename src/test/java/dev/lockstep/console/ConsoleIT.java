@@ -172,6 +172,53 @@ class ConsoleIT {
     }
 
     @Test
+    void makesAWorkQueueAndShowsEachOpenMessage() {
+        Broker broker = Broker.ofTestServer();
+        String jobs = Broker.unique("jobs");
+        List.of(0, 1, 2, 3).forEach(i -> broker.push(jobs, "Default", "job-" + i, i));
+        browser.wide("light");
+        browser.open("#/queues/" + jobs + "?tab=options");
+        browser.press("Configure…");
+        browser.await("#field-ordered").click();
+        browser.await("#field-retryBackoff").click();
+        browser.await("#field-initialMs").sendKeys("000");
+        browser.picture("work-configure");
+        browser.press("Save");
+        browser.awaitText(".options", "then × 2");
+        List<JsonNode> popped = Broker.messages(broker.pop(jobs, "consumerGroup=billing&subscriptionMode=all&batch=3"));
+        fail(broker, popped.get(0), "failed");
+        broker.ack(popped.get(1), "completed");
+        String id = popped.get(0).get("partitionId").textValue();
+
+        browser.open("#/messages/" + id + "/job-1");
+        browser.awaitText(".events", "has settled it");
+        browser.open("#/messages/" + id + "/job-0");
+        browser.awaitText(".events", "no such customer");
+        browser.picture("work-message");
+        browser.open("#/partitions/" + id);
+        browser.awaitText(".story", "1 message leased, 1 waiting for a retry");
+        assertFalse(browser.await("main").getText().contains("lock"));
+        assertEquals(List.of(), browser.accessibilityFaults());
+        browser.picture("work-partition");
+        browser.phone("dark");
+        browser.picture("work-partition-phone");
+        assertEquals(0, browser.overflow());
+        browser.wide("light");
+        browser.press("Skip…");
+        browser.press("Skip it");
+        browser.awaitText(".story", "0 waiting for a retry");
+        browser.press("Release all");
+        browser.press("Release");
+        browser.awaitText(".story", "0 messages leased, 1 waiting");
+        browser.open("#/queues/" + jobs + "?tab=options");
+        browser.awaitText(".heading", "work queue");
+        browser.picture("work-queue");
+        browser.open("#/queues?search=" + jobs);
+        browser.awaitText("tbody", "work queue");
+        browser.picture("work-queues");
+    }
+
+    @Test
     void limitsAQueue() {
         Broker broker = Broker.ofTestServer();
         String limited = Broker.unique("limited");

@@ -1,0 +1,66 @@
+// A group on a work queue: each message has its own lease and attempts, and none waits for another.
+import { ask } from './actions.js'
+import { encode } from './api.js'
+import { count, group, number, outOf, relative } from './format.js'
+import { to } from './route.js'
+import { badge, cell, html, named, nothing, repeat } from './ui.js'
+
+export const workMark = html`<span class="soft" title="Messages without a partition are delivered in no order">work queue</span>`
+
+const control = (id, one, action, more) =>
+  ['POST', `api/v1/resources/partitions/${encode(id)}/${action}`, { consumerGroup: one.consumerGroup, ...more }]
+
+const release = (id, one) => ask({
+  title: html`Release all leases of ${group(one.consumerGroup)}?`, button: 'Release',
+  text: html`${count(one.work.leased, 'message')} can be delivered to other workers at once. The acks of workers that are still alive are
+    refused, and their work may be done twice.`,
+  request: () => control(id, one, 'release'), told: answer => `Released ${count(answer.released, 'message')}.`
+})
+const retry = (id, one) => ask({
+  title: html`Retry all now for ${group(one.consumerGroup)}?`, button: 'Retry now',
+  text: `${count(one.work.retrying, 'message')} can be delivered with the next pops, without a pause.`,
+  request: () => control(id, one, 'retry'), told: () => 'The next pops get the messages.'
+})
+export const skipOpen = (id, one, { transactionId }) => ask({
+  title: html`Skip this message for ${group(one.consumerGroup)}?`, button: 'Skip it',
+  text: html`<span class="code">${transactionId}</span> becomes a dead letter of ${group(one.consumerGroup)}, which you can replay later.
+    If a worker has it now, its ack is refused.`,
+  fields: [{ name: 'reason', label: 'Reason (optional)', value: '' }],
+  request: ({ reason }) => control(id, one, 'skip', { transactionId, reason: reason || null }),
+  told: () => 'Skipped. It is a dead letter now.'
+})
+
+export const workStory = ({ consumerGroup, waiting, work }) => html`<b>${group(consumerGroup)}</b> has
+  ${count(work.leased, 'message')} leased, ${number(work.retrying)} waiting for a retry
+  and ${number(Math.max(0, waiting - work.leased - work.retrying))} not delivered yet.`
+
+export const workActions = (id, one) => html`
+  ${one.work.retrying && one.nextAttemptAt ? html`<button @click=${() => retry(id, one)}>Retry all now…</button>` : nothing}
+  ${one.work.leased ? html`<button class="plain" @click=${() => release(id, one)}>Release all leases…</button>` : nothing}`
+
+const next = ({ leaseExpiresAt, nextAttemptAt }) => leaseExpiresAt ? `lease ends ${relative(leaseExpiresAt)}`
+  : `retry ${nextAttemptAt ? relative(nextAttemptAt) : 'with the next pop'}`
+
+const row = (id, one, open, me) => html`<tr><th scope="row">
+    <a class="code" href=${to(['messages', id, open.transactionId], { offset: open.offset })}>${named(open.transactionId)}</a>
+    ${open.lastError ? html`<small>${open.lastError.error}</small>` : nothing}</th>
+  ${cell('State', badge(open.leaseExpiresAt ? 'leased' : 'retrying'), 'w')}${cell('Next', next(open), 'w')}
+  ${cell('Deliveries', number(open.deliveries))}
+  <td class="do">${me.mayOperate ? html`<button class="plain" @click=${() => skipOpen(id, one, open)}>Skip…</button>` : nothing}</td></tr>`
+
+export function openMessages(id, one, me) {
+  const { messages, leased, retrying } = one.work
+  return !messages.length ? nothing : html`<table class="rows"><thead><tr><th scope="col">Message</th><th scope="col">State</th>
+      <th scope="col">Next</th><th scope="col" class="n">Deliveries</th>
+      <th scope="col"><span class="hidden">Actions</span></th></tr></thead>
+    <tbody>${repeat(messages, open => open.offset, open => row(id, one, open, me))}</tbody></table>
+    ${messages.length < leased + retrying ? html`<p class="soft">The oldest ${outOf(messages.length, leased + retrying)}</p>` : nothing}`
+}
+
+/** The state of a message that a group has not settled, and a sentence about it. */
+export function workStanding(one, progress = {}) {
+  const { lastError, leaseExpiresAt, deliveries } = progress
+  if (!deliveries) return ['pending', one.state === 'paused' ? 'is paused' : 'has not received it yet']
+  const failure = lastError ? html` The last error, ${relative(lastError.at)}: <q>${lastError.error}</q>` : nothing
+  return [leaseExpiresAt ? 'processing' : 'retrying', html`has received it ${count(deliveries, 'time')}; ${next(progress)}.${failure}`]
+}
