@@ -35,8 +35,6 @@ final class ServerCommand {
     private final Settings settings;
     private final int portOffset;
     private final List<String> options = new ArrayList<>(List.of(
-        // 20 times a second by default, which is a tenth of what an idle server costs
-        "-XX:PerfDataSamplingInterval=1000",
         "-Djava.awt.headless=true",
         // as in WildFly's own start script
         "-Djdk.serialFilter=maxbytes=10485760;maxdepth=128;maxarray=100000;maxrefs=300000",
@@ -60,6 +58,13 @@ final class ServerCommand {
         settings = Settings.of(values);
         portOffset = Integer.parseInt(values.getOrDefault("jboss.socket.binding.port-offset", "0"));
 
+        if (Runtime.version().feature() < 25) {
+            // 20 times a second by default, which is a tenth of what an idle server costs
+            options.add("-XX:PerfDataSamplingInterval=1000");
+        } else {
+            // WildFly needs the first and zstd the second; the JVM would warn of both
+            options.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED"));
+        }
         set(Setting.PG_RESPONSE_TIMEOUT_S, ResponseTimeout.seconds(settings));
         // the host becomes part of a URL
         if (settings.text(Setting.PG_HOST).matches("\\p{XDigit}*:\\p{XDigit}*:[\\p{XDigit}:.]*")) {
