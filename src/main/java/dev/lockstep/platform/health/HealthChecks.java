@@ -51,7 +51,7 @@ public class HealthChecks {
     @Produces
     @Readiness
     HealthCheck databaseAnswers() {
-        return () -> HealthCheckResponse.named("database").status(database.answers()).build();
+        return () -> HealthCheckResponse.named("database").status(phase.isStarted() && database.answers()).build();
     }
 
     /**
@@ -61,7 +61,8 @@ public class HealthChecks {
     @Produces
     @Readiness
     HealthCheck schemaIsPresent() {
-        return () -> HealthCheckResponse.named("schema").status(database.hasSchema()).withData("expected", database.expectedSchema()).build();
+        return () -> !phase.isStarted() ? HealthCheckResponse.down("schema")
+            : HealthCheckResponse.named("schema").status(database.hasSchema()).withData("expected", database.expectedSchema()).build();
     }
 
     /** A pool without a free connection may just be busy. It counts as exhausted if the probe of the database got none in time either. */

@@ -17,10 +17,13 @@ import org.eclipse.microprofile.health.Readiness;
 public class JobReadiness implements HealthCheck {
     @Inject
     private PeriodicJobs jobs;
+    @Inject
+    private ServerPhase phase;
 
     @Override
     public HealthCheckResponse call() {
-        List<String> stuck = jobs.stuck();
+        // this thread cannot create beans that need the application's resources
+        List<String> stuck = phase.isStarted() ? jobs.stuck() : List.of();
         HealthCheckResponseBuilder response = HealthCheckResponse.named("periodic jobs").status(stuck.isEmpty());
         return (stuck.isEmpty() ? response : response.withData("stuck", String.join(", ", stuck))).build();
     }
