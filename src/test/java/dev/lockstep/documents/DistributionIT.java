@@ -74,7 +74,13 @@ class DistributionIT {
         Http.Response refused = await().until(() -> http.post("/api/v1/push", PUSH), response -> response.status() == 503);
         assertEquals("retry", refused.json().get("code").textValue());
 
-        end();
+        launcher.children().forEach(ProcessHandle::destroy);
+        await().pollInterval(Duration.ofMillis(5)).until(() -> {
+            if (launcher.isAlive()) {
+                assertEquals(refused.text(), http.post("/api/v1/push", PUSH).text());
+            }
+            return !launcher.isAlive();
+        });
         assertFalse(Files.exists(home.resolve(".lockstep-data/pg/postmaster.pid")));
     }
 
@@ -106,6 +112,7 @@ class DistributionIT {
         String started = Files.readAllLines(home.resolve("tls.log")).stream().filter(line -> line.contains("listens on"))
             .map(line -> Json.read(line).get("message").textValue()).collect(Collectors.joining());
         assertTrue(started.startsWith("Lockstep listens on https://"), started);
+        assertFalse(Files.readString(home.resolve("tls.log")).matches("(?s).*(Error processing Health|StopGate).*"));
         assertEquals(installed, changeTimes());
     }
 

@@ -22,7 +22,9 @@ import org.xnio.conduits.StreamSinkConduit;
  */
 final class ParseErrorBodies {
     private static final System.Logger LOG = System.getLogger(ParseErrorBodies.class.getName());
-    private static final String LISTENER = "org.wildfly.undertow.listener.lockstep";
+    /** The listener for TLS accepts connections in another way, so its 400 has no body. */
+    private static final boolean TLS = Boolean.getBoolean("launcher.https");
+    private static final String LISTENER = "org.wildfly.undertow.listener.lockstep" + (TLS ? "-tls" : "");
     private static final String BODY = "{\"error\":\"the request is not valid HTTP, its path or query has a broken percent-encoding, "
         + "or its headers are too large (256 KiB together with the path, and 200 headers at most)\","
         + "\"code\":\"bad_request\"}";
@@ -38,7 +40,7 @@ final class ParseErrorBodies {
 
     /** Begins with the next connection. To be called when a request is there: then the listener is, too. */
     void begin() {
-        if (!begun.get() && begun.compareAndSet(false, true)) {
+        if (!TLS && !begun.get() && begun.compareAndSet(false, true)) {
             accept(true);
         }
     }
@@ -65,7 +67,7 @@ final class ParseErrorBodies {
         }
     }
 
-    private static Object listenerService() throws ReflectiveOperationException {
+    static Object listenerService() throws ReflectiveOperationException {
         Class<?> name = Class.forName("org.jboss.msc.service.ServiceName");
         Object services = Class.forName("org.jboss.as.server.CurrentServiceContainer").getMethod("getServiceContainer").invoke(null);
         Object controller = Class.forName("org.jboss.msc.service.ServiceRegistry").getMethod("getRequiredService", name)

@@ -3,26 +3,66 @@ package dev.lockstep.platform.connection;
 import dev.lockstep.platform.health.StopNotice;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
+import io.undertow.server.OpenListener;
 import io.undertow.util.Headers;
 import io.undertow.util.StatusCodes;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 
-/** Sends clients away from a server that is about to stop. WildFly would reset their connections, or answer with a page of HTML. */
+/**
+ * Sends clients away from a server that is about to stop. WildFly takes the application down before the listener, and would answer 503 and
+ * then 404 in HTML. So the gate stands in the listener, and before the application for connections that are older than that.
+ */
 @NullMarked
-record StopGate(HttpHandler application) implements HttpHandler {
+final class StopGate {
+    private static final System.Logger LOG = System.getLogger(StopGate.class.getName());
     private static final String REFUSAL = "{\"error\":\"the server is stopping\",\"code\":\"retry\"}";
 
-    @Override
-    public void handleRequest(HttpServerExchange exchange) throws Exception {
-        if (StopNotice.LEAVING.isGiven()) {
-            exchange.setPersistent(false);
-            if (StopNotice.CLOSED.isGiven()) {
-                exchange.setStatusCode(StatusCodes.SERVICE_UNAVAILABLE);
-                exchange.getResponseHeaders().put(Headers.CONTENT_TYPE, "application/json").put(Headers.RETRY_AFTER, 1);
-                exchange.getResponseSender().send(REFUSAL);
-                return;
+    private final AtomicBoolean begun = new AtomicBoolean(System.getProperty(StopNotice.FOLDER) == null);
+    private volatile Runnable leaveListener = () -> { };
+
+    static HttpHandler before(HttpHandler next) {
+        return exchange -> {
+            if (StopNotice.LEAVING.isGiven()) {
+                exchange.setPersistent(false);
+                if (StopNotice.CLOSED.isGiven()) {
+                    // closing a connection with an unread body would reset it
+                    exchange.getRequestReceiver().receivePartialBytes((call, bytes, last) -> refuseIf(last, call));
+                    return;
+                }
             }
+            next.handleRequest(exchange);
+        };
+    }
+
+    private static void refuseIf(boolean received, HttpServerExchange exchange) {
+        if (received) {
+            exchange.setStatusCode(StatusCodes.SERVICE_UNAVAILABLE);
+            exchange.getResponseHeaders().put(Headers.CONTENT_TYPE, "application/json").put(Headers.RETRY_AFTER, 1);
+            exchange.getResponseSender().send(REFUSAL);
         }
-        application.handleRequest(exchange);
+    }
+
+    /** Enters the listener, if the launcher runs this server. To be called when a request is there: then the listener is, too. */
+    void begin() {
+        if (begun.get() || !begun.compareAndSet(false, true)) {
+            return;
+        }
+        try {
+            Object service = ParseErrorBodies.listenerService();
+            OpenListener listener = (OpenListener) service.getClass().getMethod("getOpenListener").invoke(service);
+            HttpHandler usual = listener.getRootHandler();
+            listener.setRootHandler(before(usual));
+            leaveListener = () -> listener.setRootHandler(usual);
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            LOG.log(System.Logger.Level.WARNING, "Calls in the last moment of this server will get an error page", e);
+        }
+    }
+
+    /** Leaves the listener when the application is undeployed, unless the whole server stops. */
+    void end() {
+        if (!StopNotice.LEAVING.isGiven()) {
+            leaveListener.run();
+        }
     }
 }

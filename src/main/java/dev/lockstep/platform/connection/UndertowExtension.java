@@ -30,11 +30,13 @@ public class UndertowExtension implements ServletExtension {
             return;
         }
         ParseErrorBodies parseErrors = new ParseErrorBodies();
+        StopGate stopGate = new StopGate();
         deployment.addInitialHandlerChainWrapper(application -> {
-            HttpHandler receiver = new BodyReceiver(new StopGate(withHealthApart(application)),
-                () -> (BodyRules) context.getAttribute(BodyRules.ATTRIBUTE));
+            HttpHandler receiver = StopGate.before(new BodyReceiver(withHealthApart(application),
+                () -> (BodyRules) context.getAttribute(BodyRules.ATTRIBUTE)));
             return exchange -> {
                 parseErrors.begin();
+                stopGate.begin();
                 exchange.addExchangeCompleteListener(UndertowExtension::completeOnIoThread);
                 MinimumReadRate.require(exchange);
                 receiver.handleRequest(exchange);
@@ -49,6 +51,7 @@ public class UndertowExtension implements ServletExtension {
             @Override
             public void contextDestroyed(ServletContextEvent event) {
                 parseErrors.end();
+                stopGate.end();
             }
         });
     }
