@@ -4,6 +4,7 @@ import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.LockstepArchive;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -11,7 +12,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of {@code docs/http-api.md} work in the order of the page. */
+/** The commands of {@code docs/http-api.md} and its pages work in their order. */
 @ArquillianTest
 @RunAsClient
 class HttpPageIT {
@@ -28,6 +29,7 @@ class HttpPageIT {
 
     @Test
     void runsEveryCommandWithSuccess() throws IOException, InterruptedException {
-        PageCommands.run(PageCommands.of("http-api.md").replaceAll(NAMES, Broker.unique("$1")), folder);
+        String commands = PageCommands.apiPages().map(PageCommands::of).collect(Collectors.joining());
+        PageCommands.run(commands.replaceAll(NAMES, Broker.unique("$1")), folder);
     }
 }

@@ -13,7 +13,8 @@ class HttpPageTest {
     @Test
     void listsEachRouteOnce() {
         assertEquals(Routes.all().stream().map(Object::toString).collect(Collectors.joining("\n")),
-            HEADING.matcher(PageCommands.page("http-api.md")).results().map(match -> match.group(1)).sorted()
+            PageCommands.apiPages().flatMap(file -> HEADING.matcher(PageCommands.page(file)).results()).map(match -> match.group(1))
+                .sorted()
                 .collect(Collectors.joining("\n")));
     }
 }

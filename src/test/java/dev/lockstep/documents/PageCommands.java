@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** The commands of a page in {@code docs}, as one script. */
@@ -62,5 +63,11 @@ final class PageCommands {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The first page of the HTTP API and those that it lists, in their order. */
+    static Stream<String> apiPages() {
+        return Stream.concat(Stream.of("http-api.md"),
+            Pattern.compile("\\((api/[a-z-]+\\.md)\\)").matcher(page("http-api.md")).results().map(link -> link.group(1)).distinct());
     }
 }
