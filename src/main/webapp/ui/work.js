@@ -44,7 +44,7 @@ const next = ({ leaseExpiresAt, nextAttemptAt }) => leaseExpiresAt ? `lease ends
 const row = (id, one, open, me) => html`<tr><th scope="row">
     <a class="code" href=${to(['messages', id, open.transactionId], { offset: open.offset })}>${named(open.transactionId)}</a>
     ${open.lastError ? html`<small>${open.lastError.error}</small>` : nothing}</th>
-  ${cell('State', badge(open.leaseExpiresAt ? 'leased' : 'retrying'), 'w')}${cell('Next', next(open), 'w')}
+  ${cell('State', badge(open.leaseExpiresAt ? 'leased' : 'retrying'), 'w')}${cell('Next', next(open), 'place')}
   ${cell('Deliveries', number(open.deliveries))}
   <td class="do">${me.mayOperate ? html`<button class="plain" @click=${() => skipOpen(id, one, open)}>Skip…</button>` : nothing}</td></tr>`
 

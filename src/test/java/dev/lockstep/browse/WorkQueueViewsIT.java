@@ -20,6 +20,7 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +51,11 @@ class WorkQueueViewsIT {
         List.of(0, 4).forEach(n -> broker.http().post("/api/v1/ack", Map.of("transactionId", "m" + n, "partitionId", partition,
             "leaseId", popped.get(n).get("leaseId"), "consumerGroup", "g", "status", "failed", "error", "broken " + n)));
         List.of(1, 3).forEach(n -> broker.ack(popped.get(n), "completed"));
+    }
+
+    @AfterEach
+    void leaveNothingThatNeedsAttention() {
+        broker.http().delete("/api/v1/resources/queues/" + queue);
     }
 
     private void configure(Map<String, Object> options) {
