@@ -25,9 +25,9 @@ public final class KvRoutes {
     }
 
     /** A refusal: {@code error} is its kind, {@code reason} the rule, {@code detail} is for people. */
-    record Error(String error, String reason, String detail) {
-        static Error of(Refusal refusal) {
-            return new Error(kind(refusal.code()), refusal.code().wireName(), refusal.getMessage());
+    record Refused(String error, String reason, @Nullable String detail) {
+        static Refused of(Refusal refusal) {
+            return new Refused(kind(refusal.code()), refusal.code().wireName(), refusal.getMessage());
         }
 
         private static String kind(ErrorCode code) {
@@ -48,7 +48,7 @@ public final class KvRoutes {
         try {
             return call.get();
         } catch (Refusal refusal) {
-            return ErrorResponse.response(refusal.code(), Error.of(refusal));
+            return ErrorResponse.response(refusal.code(), Refused.of(refusal));
         }
     }
 

@@ -95,10 +95,10 @@ class KvResponseTest {
 
     @Test
     void refusalHasAKindAReasonAndADetail() throws JsonProcessingException {
-        isJson("{'error':'kv_bad_request','reason':'kv_bad_ttl','detail':'d'}", KvRoutes.Error.of(new Refusal(ErrorCode.KV_BAD_TTL, "d")));
+        isJson("{'error':'kv_bad_request','reason':'kv_bad_ttl','detail':'d'}", KvRoutes.Refused.of(new Refusal(ErrorCode.KV_BAD_TTL, "d")));
         isJson("{'error':'payload_too_large','reason':'kv_key_too_large','detail':'d'}",
-            KvRoutes.Error.of(new Refusal(ErrorCode.KV_KEY_TOO_LARGE, "d")));
-        isJson("{'error':'kv_bad_request','reason':'kv_bad_body','detail':'d'}", KvRoutes.Error.of(new Refusal(ErrorCode.KV_BAD_BODY,
+            KvRoutes.Refused.of(new Refusal(ErrorCode.KV_KEY_TOO_LARGE, "d")));
+        isJson("{'error':'kv_bad_request','reason':'kv_bad_body','detail':'d'}", KvRoutes.Refused.of(new Refusal(ErrorCode.KV_BAD_BODY,
                 "d")));
     }
 
