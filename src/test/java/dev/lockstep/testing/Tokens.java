@@ -7,6 +7,8 @@ import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
+import java.security.spec.MGF1ParameterSpec;
+import java.security.spec.PSSParameterSpec;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -48,11 +50,20 @@ public final class Tokens {
         return secret(algorithm, secret.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Creates tokens with a private key: {@code RS256}, {@code RS384}, {@code RS512} or {@code EdDSA}. */
+    /** Creates tokens with a private key: {@code RS256}, {@code PS256}, {@code ES256}, their larger kinds, or {@code EdDSA}. */
     public static Tokens key(String algorithm, PrivateKey key) {
-        String scheme = algorithm.equals("EdDSA") ? "Ed25519" : "SHA" + algorithm.substring(2) + "withRSA";
+        String bits = algorithm.substring(2);
+        String scheme = switch (algorithm.substring(0, 2)) {
+            case "Ed" -> "Ed25519";
+            case "PS" -> "RSASSA-PSS";
+            case "ES" -> "SHA" + bits + "withECDSAinP1363Format";
+            default -> "SHA" + bits + "withRSA";
+        };
         return new Tokens(algorithm, bytes -> {
             Signature signature = Signature.getInstance(scheme);
+            if (algorithm.startsWith("PS")) {
+                signature.setParameter(new PSSParameterSpec("SHA-" + bits, "MGF1", new MGF1ParameterSpec("SHA-" + bits), Integer.parseInt(bits) / 8, 1));
+            }
             signature.initSign(key);
             signature.update(bytes);
             return signature.sign();

@@ -71,6 +71,12 @@ public class AccessControl {
         }
     }
 
+    void refreshKeys() {
+        if (keys != null) {
+            keys.refresh();
+        }
+    }
+
     boolean requiresTokens() {
         return tokens != null;
     }

@@ -42,14 +42,19 @@ final class PublishedKeys implements VerificationKeyResolver {
 
     @Override
     public Key resolveKey(JsonWebSignature token, List<JsonWebStructure> nesting) throws UnresolvableKeyException {
-        if (System.nanoTime() - fetchedAt >= refreshNanos) {
-            fetchInBackground();
-        }
+        refresh();
         try {
             return keys.resolveKey(token, nesting);
         } catch (UnresolvableKeyException e) {
             fetchInBackground();
             throw e;
+        }
+    }
+
+    /** Fetches the keys in the background if they are old. */
+    void refresh() {
+        if (System.nanoTime() - fetchedAt >= refreshNanos) {
+            fetchInBackground();
         }
     }
 

@@ -3,12 +3,14 @@ package dev.lockstep.platform.security;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.security.AccessRefusedException.Reason;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jose4j.jwa.AlgorithmConstraints;
 import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
 import org.jose4j.jwt.JwtClaims;
@@ -22,6 +24,7 @@ import org.jose4j.lang.UnresolvableKeyException;
 
 /** Checks bearer tokens: algorithm, key, signature, times, issuer and audience. Reads the subject and the roles of valid ones. */
 final class TokenCheck {
+    private static final Set<String> SCOPE_CLAIMS = Set.of("scope", "scp");
     /** Errors that a token's claims can have, in the order in which the response names them. */
     private static final Map<Integer, Reason> CLAIM_ERRORS = new LinkedHashMap<>();
 
@@ -108,10 +111,22 @@ final class TokenCheck {
         return subject;
     }
 
+    /** The claim of this name, or else what the name leads to as a path with dots; null if there is neither. */
+    private static Object claim(JwtClaims claims, String name) {
+        Object found = claims.getClaimsMap();
+        for (String step : claims.hasClaim(name) ? new String[] {name} : name.split("\\.")) {
+            found = found instanceof Map<?, ?> object ? object.get(step) : null;
+        }
+        return found;
+    }
+
     /** Roles with unknown names are ignored. */
     private Set<Role> roles(JwtClaims claims) {
-        Object one = claims.getClaimValue(roleClaim);
-        List<?> several = claims.getClaimValue(rolesClaim) instanceof List<?> list ? list : List.of();
+        Object one = claim(claims, roleClaim);
+        List<Object> several = new ArrayList<>(claim(claims, rolesClaim) instanceof List<?> list ? list : List.of());
+        // OAuth separates scopes by spaces. In any other claim a space is part of a role's name
+        Stream.of(roleClaim, rolesClaim).filter(SCOPE_CLAIMS::contains).map(claims::getClaimValue).filter(String.class::isInstance)
+            .forEach(scopes -> several.addAll(List.of(((String) scopes).split(" "))));
         Set<Role> roles = EnumSet.noneOf(Role.class);
         roleNames.forEach((role, name) -> {
             if (name.equals(one) || several.contains(name)) {

@@ -8,6 +8,7 @@ import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.KeyFactory;
 import java.security.PublicKey;
+import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.EdECPublicKey;
 import java.security.interfaces.RSAPublicKey;
 import java.security.spec.X509EncodedKeySpec;
@@ -43,7 +44,8 @@ final class TokenKeys implements VerificationKeyResolver {
 
     static {
         List.of("HS256", "HS384", "HS512").forEach(name -> KEY_TYPES.put(name, HmacKey.class));
-        List.of("RS256", "RS384", "RS512").forEach(name -> KEY_TYPES.put(name, RSAPublicKey.class));
+        List.of("RS256", "RS384", "RS512", "PS256", "PS384", "PS512").forEach(name -> KEY_TYPES.put(name, RSAPublicKey.class));
+        List.of("ES256", "ES384", "ES512").forEach(name -> KEY_TYPES.put(name, ECPublicKey.class));
         KEY_TYPES.put("EdDSA", EdECPublicKey.class);
     }
 
@@ -73,7 +75,7 @@ final class TokenKeys implements VerificationKeyResolver {
             .filter(this::hasKeyFor).toList();
         if (algorithms.isEmpty()) {
             throw new IllegalStateException("JWT_ENABLED without a key for JWT_ALGORITHM=" + setting
-                + ": set JWT_SECRET for HS256, HS384 and HS512, JWT_PUBLIC_KEY or JWT_JWKS_URL for RS256, RS384, RS512 and EdDSA");
+                + ": set JWT_SECRET for HS256, HS384 and HS512, JWT_PUBLIC_KEY or JWT_JWKS_URL for the others");
         }
         if (algorithms.contains("HS256") && secret.getBytes(StandardCharsets.UTF_8).length < MIN_SECRET_BYTES) {
             LOG.log(System.Logger.Level.WARNING, "JWT_SECRET has fewer than {0} bytes: anybody who has a token can guess it",
@@ -90,6 +92,13 @@ final class TokenKeys implements VerificationKeyResolver {
     void load() {
         if (published != null) {
             published.fetch();
+        }
+    }
+
+    /** Fetches the published keys in the background if they are old. */
+    void refresh() {
+        if (published != null) {
+            published.refresh();
         }
     }
 
@@ -136,7 +145,7 @@ final class TokenKeys implements VerificationKeyResolver {
     }
 
     /**
-     * Reads an RSA or Ed25519 key from PEM text. Environment variables often carry line breaks as {@code \n}, so those are accepted.
+     * Reads an RSA, EC or Ed25519 key from PEM text. Environment variables often carry line breaks as {@code \n}, so those are accepted.
      *
      * @throws IllegalStateException if the text is not such a key
      */
@@ -151,7 +160,7 @@ final class TokenKeys implements VerificationKeyResolver {
         } catch (IllegalArgumentException e) {
             throw new IllegalStateException("JWT_PUBLIC_KEY has no valid base64 between its first and last line", e);
         }
-        for (String type : List.of("RSA", "EdDSA")) {
+        for (String type : List.of("RSA", "EC", "EdDSA")) {
             try {
                 PublicKey key = KeyFactory.getInstance(type).generatePublic(new X509EncodedKeySpec(der));
                 if (key instanceof RSAPublicKey rsa && rsa.getModulus().bitLength() < MIN_RSA_BITS) {
@@ -162,6 +171,6 @@ final class TokenKeys implements VerificationKeyResolver {
                 // try the next type
             }
         }
-        throw new IllegalStateException("JWT_PUBLIC_KEY is neither an RSA nor an Ed25519 key");
+        throw new IllegalStateException("JWT_PUBLIC_KEY is neither an RSA, an EC nor an Ed25519 key");
     }
 }

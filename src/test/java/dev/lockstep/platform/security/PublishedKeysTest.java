@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import org.jose4j.jwk.HttpsJwks;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +103,14 @@ class PublishedKeysTest {
                 }
             });
         }
+    }
+
+    @Test
+    void fetchesOldKeysWithoutAToken() {
+        new PublishedKeys(new HttpsJwks(provider.url()), Duration.ofHours(1), Runnable::run).refresh();
+        assertEquals(0, provider.calls());
+        new PublishedKeys(new HttpsJwks(provider.url()), Duration.ZERO, Runnable::run).refresh();
+        assertEquals(1, provider.calls());
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.security.AccessRefusedException.Reason;
 import dev.lockstep.testing.Tokens;
 import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,28 @@ class TokenCheckTest {
 
         assertEquals("alice", tokens("JWT_ALGORITHM", "EdDSA", "JWT_PUBLIC_KEY", pem(EDWARDS)).check(token).subject());
         assertEquals("alice", tokens("JWT_ALGORITHM", "auto", "JWT_PUBLIC_KEY", pem(EDWARDS)).check(token).subject());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PS256, RSA, 2048", "PS512, RSA, 2048", "ES256, EC, 256", "ES384, EC, 384", "ES512, EC, 521"})
+    void acceptsTokensOfPssAndEllipticCurves(String algorithm, String type, int bits) throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(type);
+        generator.initialize(bits);
+        KeyPair pair = generator.generateKeyPair();
+        TokenCheck tokens = tokens("JWT_ALGORITHM", algorithm, "JWT_PUBLIC_KEY", pem(pair));
+
+        assertEquals("alice", tokens.check(Tokens.key(algorithm, pair.getPrivate()).of(ALICE)).subject());
+        assertRefused(Reason.INVALID_SIGNATURE, tokens, Tokens.key(algorithm, generator.generateKeyPair().getPrivate()).of(ALICE));
+    }
+
+    @Test
+    void findsRolesInNestedClaimsAndInScopes() throws Exception {
+        TokenCheck nested = tokens("JWT_ROLES_ARRAY_CLAIM", "realm_access.roles", "JWT_ROLES_CLAIM", "scope");
+
+        assertEquals(Set.of(Role.ADMIN), roles(nested, Map.of("realm_access", Map.of("roles", List.of("admin")))));
+        assertEquals(Set.of(Role.ADMIN), roles(nested, Map.of("realm_access.roles", List.of("admin"))));
+        assertEquals(Set.of(Role.READ_ONLY), roles(nested, Map.of("realm_access", "admin", "scope", "openid read-only")));
+        assertEquals(Set.of(), roles(tokens(), Map.of("role", "shop admin")));
     }
 
     @Test

@@ -86,7 +86,7 @@ class TokenKeysTest {
 
     @Test
     void refusesKeysOfOtherTypes() throws Exception {
-        String pem = Tokens.pem(KeyPairGenerator.getInstance("EC").generateKeyPair().getPublic());
+        String pem = Tokens.pem(KeyPairGenerator.getInstance("X25519").generateKeyPair().getPublic());
 
         assertThrows(IllegalStateException.class, () -> TokenKeys.publicKey(pem));
     }
@@ -98,7 +98,7 @@ class TokenKeysTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ES256", "none", "hs256", "AUTO"})
+    @ValueSource(strings = {"ES256K", "none", "hs256", "AUTO"})
     void refusesUnknownAlgorithms(String algorithm) {
         assertTrue(failure("JWT_ALGORITHM", algorithm, "JWT_SECRET", "secret").contains("LOCKSTEP_JWT_ALGORITHM"));
     }
