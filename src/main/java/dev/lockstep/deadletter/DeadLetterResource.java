@@ -6,6 +6,7 @@ import dev.lockstep.deadletter.DeadLetterViews.DeadLetterList;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Destructive;
 import dev.lockstep.platform.rest.ErrorResponse;
 import dev.lockstep.platform.rest.Page;
@@ -26,6 +27,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** {@code /api/v1/dlq} (contract section F.1). */
 @Path("/api/v1/dlq")
@@ -90,6 +92,10 @@ public class DeadLetterResource {
     public Response purge(@QueryParam("queue") String queue, @QueryParam("consumerGroup") String group,
                           @QueryParam("partition") String partition, @QueryParam("reason") String reason,
                           @QueryParam("from") String from, @QueryParam("to") String to) {
+        // an unset variable of a script must not widen the purge. An empty consumerGroup is released with the meaning "all groups"
+        if (Stream.of(partition, reason, from, to).anyMatch(""::equals)) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, "partition, reason, from and to must not be empty; leave out what you do not filter by");
+        }
         Filter filter = filter(queue, group, partition, reason, from, to);
         if (filter.queue() == null) {
             return ErrorResponse.response(ErrorCode.BAD_REQUEST,
