@@ -77,6 +77,8 @@ paths:
         - {$ref: '#/components/parameters/query.leaseSeconds'}
         - {$ref: '#/components/parameters/query.subscriptionMode'}
         - {$ref: '#/components/parameters/query.subscriptionFrom'}
+        - {name: autopilot, in: query, description: Whether the server chooses batch and partitions if they are left out, schema: {type: boolean}}
+        - {$ref: '#/components/parameters/query.where'}
         - {$ref: '#/components/parameters/query.conflation'}
       responses:
         '200': {$ref: '#/components/responses/Popped'}
@@ -87,7 +89,7 @@ paths:
     get:
       tags: [Messages]
       summary: Pops messages from one partition
-      description: Creates and registers nothing. If the queue or partition does not exist, there is nothing to pop.
+      description: Creates nothing, and registers only a group with `where`. If the queue or partition does not exist, there is nothing to pop.
       parameters:
         - {$ref: '#/components/parameters/query.consumerGroup'}
         - {$ref: '#/components/parameters/query.batch'}
@@ -98,6 +100,7 @@ paths:
         - {$ref: '#/components/parameters/query.subscriptionMode'}
         - {$ref: '#/components/parameters/query.subscriptionFrom'}
         - {$ref: '#/components/parameters/query.conflation'}
+        - {$ref: '#/components/parameters/query.where'}
       responses:
         '200': {$ref: '#/components/responses/Popped'}
         '204': {$ref: '#/components/responses/NothingToPop'}
@@ -507,9 +510,18 @@ paths:
   /api/v1/consumer-groups/{group}/subscription:
     post:
       tags: [Groups]
-      summary: Sets where a group starts on partitions that it has not read yet
+      summary: 'Sets where a group starts on partitions that it has not read yet, or changes its filter'
       requestBody: {$ref: '#/components/requestBodies/Subscription'}
       responses:
+        '200':
+          description: The new start, or the new filter
+          content:
+            application/json:
+              schema:
+                type: object
+                properties: {success: {type: boolean}, consumerGroup: {type: string}, newTimestamp: {type: string},
+                  rowsUpdated: {type: integer, format: int32}, queueName: {type: string}, where: {type: string}}
+        '404': {description: The group has no filter on this queue}
         '400': {$ref: '#/components/responses/BadRequest'}
   /api/v1/dlq:
     get:
@@ -1175,6 +1187,8 @@ components:
        schema: {type: string}, example: all}
     query.subscriptionFrom:
       {name: subscriptionFrom, in: query, description: 'Where a new group starts: `now`, or an instant in ISO 8601', schema: {type: string}}
+    query.where:
+      {name: where, in: query, description: 'The filter of the group, as text or as a JSON array of conditions', schema: {type: string}}
     query.conflation:
       {name: conflation, in: query, description: Whether a new group gets only the newest message of a partition; requires a group and excludes autoAck,
        schema: {type: boolean, default: false}}
@@ -1462,6 +1476,7 @@ components:
               payload: {description: 'Any JSON, at most 65,536 bytes'}
               from: {type: string, format: date-time, description: The first instant at which it may run}
               until: {type: string, format: date-time, description: The first instant at which it may not run any more}
+              headers: {$ref: '#/components/schemas/Headers'}
               overlap: {type: boolean, default: true, description: 'Whether a run pushes although `consumerGroup` has not settled the message of the last one'}
               consumerGroup: {type: string, description: 'For `overlap`; the consumers without a group if it is absent'}
               missed: {type: integer, default: 1, minimum: 0, maximum: 1000, description: How many runs to make up after a downtime. The newest ones are}
@@ -1484,8 +1499,8 @@ components:
         application/json:
           schema:
             type: object
-            required: [subscriptionTimestamp]
-            properties: {subscriptionTimestamp: {type: string, format: date-time}}
+            description: Either subscriptionTimestamp, or queue and where to change the group's filter
+            properties: {subscriptionTimestamp: {type: string, format: date-time}, queue: {type: string}, where: {type: [string, array]}}
           example: {subscriptionTimestamp: '2026-10-01T00:00:00Z'}
     DeadLetterBatch:
       required: true
@@ -1645,6 +1660,7 @@ components:
                           transactionId: {type: string}
                           payload: {$ref: '#/components/schemas/AnyJson'}
                           ts: {$ref: '#/components/schemas/Instant'}
+                          headers: {$ref: '#/components/schemas/Headers'}
                     highWatermark: {type: integer, description: The offset that the next message will get}
                     logStartOffset: {type: integer, description: The first offset that still exists}
                     error: {type: string, enum: [UNKNOWN_TOPIC_OR_PARTITION, OFFSET_OUT_OF_RANGE]}
@@ -2047,6 +2063,8 @@ components:
                 subscriptionTimestamp: {$ref: '#/components/schemas/InstantOrNull'}
                 subscriptionCreatedAt: {$ref: '#/components/schemas/InstantOrNull'}
                 conflation: {type: boolean}
+                where: {type: string, description: The filter as text}
+                filtered: {type: boolean, description: Absent without a filter}
     Lagging:
       description: The partitions
       content:
@@ -2079,6 +2097,7 @@ components:
               required: [conflation, kind, partitions]
               properties:
                 conflation: {type: boolean}
+                filtered: {type: boolean, description: Absent without a filter}
                 kind: {type: string}
                 partitions:
                   type: array
@@ -2121,6 +2140,7 @@ components:
                     payload: {$ref: '#/components/schemas/AnyJson'}
                     errorMessage: {type: string}
                     skipReason: {$ref: '#/components/schemas/SkipReason'}
+                    headers: {$ref: '#/components/schemas/Headers'}
                     retryCount: {type: integer}
                     failedAt: {$ref: '#/components/schemas/Instant'}
               total: {type: integer, description: Of all pages}
@@ -2824,6 +2844,10 @@ components:
         payload: {$ref: '#/components/schemas/AnyJson'}
         transactionId: {type: string, maxLength: 65535, description: The dedup key inside the partition; by default the id of the message}
         traceId: {type: string, description: 'A UUID, shown by pop; anything else is ignored'}
+        headers: {$ref: '#/components/schemas/Headers'}
+        delayMs: {type: integer, minimum: 0, maximum: 9007199254740, description: Delivered no sooner; it gets its offset when it is due}
+        priority: {type: integer, minimum: 0, maximum: 9, default: 4, description: A work queue delivers a higher one first}
+        ttlMs: {type: integer, minimum: 1, maximum: 9007199254740, description: After this time it becomes a dead letter instead of being delivered}
     PushedItem:
       type: object
       required: [index, message_id, transaction_id, queueName, status]
@@ -2850,6 +2874,11 @@ components:
         consumerGroup: {type: string}
         messages: {type: array, items: {$ref: '#/components/schemas/Message'}}
         partitionsClaimed: {type: integer}
+        conflation: {type: boolean, description: Present if the group gets only the newest message}
+        conflationConflict: {type: boolean, description: Present if the pop asks for conflation and the group is registered without}
+        filtered: {type: boolean, description: Present if the group has a filter}
+        paused: {type: boolean, description: Present beside one of these while pops are in maintenance}
+        autopilot: {type: object, description: The sizes that were used, properties: {partitions: {type: integer}, batch: {type: integer}}}
     Message:
       type: object
       required: [id, transactionId, traceId, data, producerSub, createdAt, partitionId, partition, queue, leaseId, consumerGroup, deliveryAttempt, offset]
@@ -2857,6 +2886,7 @@ components:
         id: {$ref: '#/components/schemas/Uuid'}
         transactionId: {type: string}
         traceId: {type: [string, 'null'], format: uuid}
+        headers: {$ref: '#/components/schemas/Headers'}
         data: {$ref: '#/components/schemas/AnyJson'}
         producerSub: {type: [string, 'null'], description: The subject of the token that pushed it}
         createdAt: {$ref: '#/components/schemas/Instant'}
@@ -2956,6 +2986,7 @@ components:
             factor: {type: number, default: 2, minimum: 1, maximum: 100},
             maxMs: {type: integer, format: int64, default: 3600000, minimum: 0, maximum: 9007199254740},
             jitter: {type: number, default: 0.1, minimum: 0, maximum: 1}}}
+        maxBacklog: {type: integer, default: 0, minimum: 0, description: Pushes get 429 while the slowest reader has so many unsettled messages; 0 for never}
     Step:
       type: object
       properties:
@@ -2984,6 +3015,7 @@ components:
         subscriptionMode: {type: string}
         subscriptionFrom: {type: string}
         conflation: {type: boolean, default: false}
+        where: {type: [string, array, 'null'], description: The filter of the group}
     StepAck:
       allOf:
         - {$ref: '#/components/schemas/AckItem'}
@@ -3144,6 +3176,7 @@ components:
         delayMs: {type: number, description: 'From now, by the database''s clock; at most 90 days outside of a step. Of schedule'}
         txn: {type: string, description: The fired message's transactionId. Of schedule; a cancel may give one to be echoed}
         payload: {type: string, format: byte, description: 'Base64, at most 1 MiB decoded outside of a step. Of schedule'}
+        headers: {$ref: '#/components/schemas/Headers'}
         payloadZstd: {type: boolean, default: false, description: Whether the payload is compressed; it is decompressed before it is stored}
     TimerResult:
       type: object
@@ -3168,6 +3201,7 @@ components:
         txn: {type: string}
         messageId: {$ref: '#/components/schemas/Uuid'}
         payload: {type: string, format: byte, description: Only for a single timer}
+        headers: {$ref: '#/components/schemas/Headers'}
         payloadZstd: {type: boolean, description: Always false}
         encrypted: {type: boolean}
         producerSub: {type: [string, 'null']}
@@ -3255,6 +3289,7 @@ components:
         payload: {$ref: '#/components/schemas/AnyJson'}
         from: {$ref: '#/components/schemas/InstantOrNull'}
         until: {$ref: '#/components/schemas/InstantOrNull'}
+        headers: {$ref: '#/components/schemas/Headers'}
         overlap: {type: boolean}
         consumerGroup: {type: string, description: '`__QUEUE_MODE__` stands for the consumers without a group'}
         missed: {type: integer}
@@ -3340,6 +3375,10 @@ components:
             messageId: {$ref: '#/components/schemas/Uuid'}
             createdAt: {$ref: '#/components/schemas/Instant'}
         lastError: {$ref: '#/components/schemas/LastError'}
+    Headers:
+      type: [object, 'null']
+      description: At most 64, of 8192 bytes together. Responses have the field only if there are any
+      additionalProperties: {type: string}
     SkipReason: {type: [string, 'null'], description: 'Why an operator skipped the message, empty if nobody said; null if the group gave it up'}
     PartitionRow:
       type: object
@@ -3368,6 +3407,7 @@ components:
         data: {$ref: '#/components/schemas/AnyJson'}
         payload: {$ref: '#/components/schemas/AnyJson'}
         traceId: {type: [string, 'null'], format: uuid}
+        headers: {$ref: '#/components/schemas/Headers'}
         producerSub: {type: [string, 'null']}
         createdAt: {$ref: '#/components/schemas/Instant'}
         offset: {type: integer}
@@ -3388,6 +3428,8 @@ components:
         leaseExpiresAt: {$ref: '#/components/schemas/InstantOrNull'}
         isEncrypted: {type: boolean, description: As it is stored}
         segment: {type: object, properties: {seq: {type: integer}, frameIdx: {type: integer}}}
+        priority: {type: integer, description: Absent if it is 4}
+        expiresAt: {$ref: '#/components/schemas/Instant'}
         onlyGroup: {type: [string, 'null'], description: 'The one group that gets it, because its dead letter was replayed for that group'}
         errorMessage: {type: [string, 'null'], description: 'Of its newest dead letter. This field and the following ones only for a single message'}
         errorDetail: {type: [string, 'null'], description: "The first frames of a handler's exception"}

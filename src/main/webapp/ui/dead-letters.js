@@ -130,7 +130,7 @@ const choice = (shown, me, busy) => html`<div class="band choice" role="status">
 const letter = (one, me) => html`<li data-row>
   ${me.mayOperate ? html`<input type="checkbox" aria-label="Choose ${one.transactionId}" .checked=${ticked.has(one.id)} @change=${event => tick(one.id, event.target.checked)}>` : nothing}
   <details><summary><b>${one.errorMessage || 'no reason given'}</b><small>${named(one.queue)} → ${group(one.consumerGroup)} · <span class="code">${one.transactionId}</span> · ${when(one.failedAt)}${one.skipReason == null ? nothing : html` · skipped by an operator${one.skipReason ? html`: “${one.skipReason}”` : nothing}`}</small></summary>
-    ${one.payloadAvailable === false ? hidden(me) : payload(one.data)}<p><a href=${to(['messages', one.partitionId, one.transactionId], { offset: one.offset })}>Message</a> · <a href=${to(['partitions', one.partitionId])}>Partition ${named(one.partition)}</a> · ${count(one.retryCount, 'retry', 'retries')}</p></details>
+    ${one.payloadAvailable === false ? hidden(me) : payload(one.data)}${one.headers ? html`<p class="soft">Headers</p>${payload(one.headers)}` : nothing}<p><a href=${to(['messages', one.partitionId, one.transactionId], { offset: one.offset })}>Message</a> · <a href=${to(['partitions', one.partitionId])}>Partition ${named(one.partition)}</a> · ${count(one.retryCount, 'retry', 'retries')}</p></details>
   ${me.mayOperate ? html`<button class="plain" @click=${() => replay(`api/v1/dlq/${encode(one.id)}/replay`, one.payloadAvailable === false ? undefined : one.data)}>Replay…</button>` : nothing}</li>`
 
 export function view({ reasons: found, letters }, { query, me }) {

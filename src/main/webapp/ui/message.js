@@ -25,7 +25,7 @@ const again = message => ask({
   title: 'Push it again?', button: 'Push',
   text: 'A new message with this payload goes to the end of the partition. Every group gets it, also those that have settled the first one.',
   fields: [{ name: 'partition', label: 'Partition', value: message.partition }, { name: 'payload', label: 'Payload', rows: 10, value: json(message.data) }],
-  request: ({ partition, payload: text }) => ['POST', 'api/v1/push', { items: [{ queue: message.queue, partition, payload: parsed(text) }] }],
+  request: ({ partition, payload: text }) => ['POST', 'api/v1/push', { items: [{ queue: message.queue, partition, payload: parsed(text), headers: message.headers, priority: message.priority }] }],
   told: ([item]) => item.status === 'queued' ? `Pushed at offset ${item.offset}.` : `The server says ${item.status}${item.error ? `: ${item.error}` : ''}.`
 })
 
@@ -109,9 +109,9 @@ export function view(data, { me }) {
     above: html`<a href=${to(['queues', message.queue])}>${named(message.queue)}</a><a href=${to(['partitions', message.partitionId])}>${named(message.partition)}</a>`, beside: blocked.length ? badge('failed', `blocks ${blocked.map(one => group(one.consumerGroup)).join(', ')}`) : badge(isReplayed ? 'replayed' : message.status),
     actions: html`${!blocked.length && data.groups.some(one => !one.work && one.position <= message.offset) ? html`<a class="button" href=${to(['partitions', message.partitionId])}>See what blocks${icon('right')}</a>` : nothing}${!me.mayOperate ? nothing : html`${skippable.map(one => html`<button @click=${() => (one.work ? skipOpen : skip)(message.partitionId, one, message)}>${skippable.length > 1 ? `Skip for ${group(one.consumerGroup)}…` : 'Skip the message…'}</button>`)}${letters.map(one => html`<button @click=${() => replay(`api/v1/dlq/${one.deadLetter.id}/replay`, readable)}>${letters.length > 1 ? `Replay for ${group(one.name)}…` : 'Replay…'}</button>`)}${message.errorMessage && !letters.length ? html`<button @click=${() => replay(`api/v1/messages/${encode(message.partitionId)}/${encode(message.transactionId)}/retry`, readable)}>Replay…</button>` : nothing}<button @click=${() => again(message)}>Push again…</button>`}`
   })}
-    <div class="two"><div>${section('Payload', message.payloadAvailable === false ? hidden(me) : payload(message.data))}</div>
+    <div class="two"><div>${section('Payload', message.payloadAvailable === false ? hidden(me) : payload(message.data))}${message.headers ? section('Headers', payload(message.headers)) : nothing}</div>
     <div>${section('What happened', html`<ol class="events">${events(data).map(one => html`<li>${mark(one.state)}<div><b>${one.title}</b> ${one.text}${one.at ? html`<small>${when(one.at)}</small>` : nothing}</div></li>`)}</ol>
       ${data.recorded ? nothing : html`<p class="soft">Steps are not recorded, so what came from this message is not known. ${recorder(false, me)}</p>`}`)}
     ${section('Details', facts([['Offset', number(message.offset)], ['Message id', html`<span class="code">${message.id}</span>`], message.copies.length && ['Same transactionId', message.copies.slice(-LINKS).map((copy, i) => html`${i ? ', ' : ''}${place(message, copy)}`)], message.traceId && ['Trace id', html`<span class="code">${message.traceId}</span>`],
-      message.traceparent && ['Trace context', html`<span class="code">${message.traceparent}</span>`], message.isEncrypted && ['Stored', 'encrypted']]))}</div></div>`
+      message.traceparent && ['Trace context', html`<span class="code">${message.traceparent}</span>`], message.priority != null && ['Priority', number(message.priority)], message.expiresAt && ['Expiry', when(message.expiresAt)], message.isEncrypted && ['Stored', 'encrypted']]))}</div></div>`
 }

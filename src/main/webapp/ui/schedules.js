@@ -55,7 +55,7 @@ const edit = (one, own = one?.name) => ask({
   ],
   request: values => ['PUT', path(address(one?.name ?? values.name), { replace: one || values.name === own ? null : false }), {
     ...!byCron(values) ? { everySeconds: Number(values.everySeconds) } : { cron: values.cron, timeZone: values.timeZone },
-    queue: values.queue, partition: values.partition, payload: payload(values.payload), overlap: values.overlap,
+    queue: values.queue, partition: values.partition, payload: payload(values.payload), headers: one?.headers, overlap: values.overlap,
     ...!values.overlap && values.consumerGroup && { consumerGroup: values.consumerGroup }, missed: Number(values.missed),
     ...one?.from && { from: one.from }, ...one?.until && { until: one.until }
   }]

@@ -4,8 +4,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +48,16 @@ public final class StepBody {
             .putRawValue("payload", new RawValue(push.payload().text()));
         if (push.transactionId() != null) {
             node.put("transactionId", push.transactionId());
+        }
+        headers(node, push.headers());
+        if (!push.delay().isZero()) {
+            node.put("delayMs", millis(push.delay()).setScale(0, RoundingMode.UP));
+        }
+        if (push.priority() != Push.DEFAULT_PRIORITY) {
+            node.put("priority", push.priority());
+        }
+        if (push.ttl() != null) {
+            node.put("ttlMs", millis(push.ttl()).setScale(0, RoundingMode.DOWN));
         }
         return push.traceId() == null ? node : node.put("traceId", push.traceId().toString());
     }
@@ -103,9 +117,8 @@ public final class StepBody {
         ObjectNode node = NODES.objectNode().put("op", lower(timer.type())).put("queue", timer.queue()).put("timerKey", timer.timerKey())
             .put("txn", timer.transactionId());
         if (timer instanceof Timer.Schedule schedule) {
-            BigDecimal seconds = BigDecimal.valueOf(schedule.delay().toSeconds())
-                .add(BigDecimal.valueOf(schedule.delay().toNanosPart(), 9));
-            node.put("partition", schedule.partition()).put("delayMs", seconds.movePointRight(3)).put("encrypted", schedule.isEncrypted())
+            headers(node, schedule.headers());
+            node.put("partition", schedule.partition()).put("delayMs", millis(schedule.delay())).put("encrypted", schedule.isEncrypted())
                 .put("payload", Base64.getEncoder().encodeToString(schedule.payload()));
         }
         return node;
@@ -119,5 +132,17 @@ public final class StepBody {
 
     private static String lower(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Sorted, so that a step that is repeated with its key has the same body in every process. */
+    private static void headers(ObjectNode node, Map<String, String> headers) {
+        if (!headers.isEmpty()) {
+            ObjectNode object = node.putObject("headers");
+            new TreeMap<>(headers).forEach(object::put);
+        }
+    }
+
+    private static BigDecimal millis(Duration time) {
+        return BigDecimal.valueOf(time.toSeconds()).add(BigDecimal.valueOf(time.toNanosPart(), 9)).movePointRight(3);
     }
 }

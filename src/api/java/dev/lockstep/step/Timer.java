@@ -3,6 +3,7 @@ package dev.lockstep.step;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -49,13 +50,21 @@ public sealed interface Timer {
      * @param partition {@code Default} if it is null
      * @param payload JSON text in UTF-8. Other text becomes a JSON string, and other bytes an object with their base64.
      * @param isEncrypted whether the payload was encrypted by its sender. Such a step is refused if the queue encrypts too.
+     * @param headers of the message, as those of a {@link Push}
      */
-    record Schedule(String queue, String timerKey, String partition, Duration delay, String transactionId, byte[] payload, boolean isEncrypted)
-        implements Timer {
+    record Schedule(String queue, String timerKey, String partition, Duration delay, String transactionId, byte[] payload,
+                    boolean isEncrypted, Map<String, String> headers) implements Timer {
         public Schedule {
             partition = partition == null ? Push.DEFAULT_PARTITION : partition;
             Objects.requireNonNull(delay, "delay");
             Objects.requireNonNull(payload, "payload");
+            headers = headers == null ? Map.of() : Map.copyOf(headers);
+        }
+
+        /** A timer whose message has no headers. */
+        public Schedule(String queue, String timerKey, String partition, Duration delay, String transactionId, byte[] payload,
+                        boolean isEncrypted) {
+            this(queue, timerKey, partition, delay, transactionId, payload, isEncrypted, null);
         }
 
         @Override
@@ -63,9 +72,14 @@ public sealed interface Timer {
             return Type.SCHEDULE;
         }
 
+        /** The same timer, whose message has these headers. */
+        public Schedule headers(Map<String, String> all) {
+            return new Schedule(queue, timerKey, partition, delay, transactionId, payload, isEncrypted, all);
+        }
+
         /** The same timer for another partition. */
         public Schedule partition(String name) {
-            return new Schedule(queue, timerKey, name, delay, transactionId, payload, isEncrypted);
+            return new Schedule(queue, timerKey, name, delay, transactionId, payload, isEncrypted, headers);
         }
 
         /** @deprecated Use {@link Timer#schedule}. */

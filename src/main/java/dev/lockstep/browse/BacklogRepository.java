@@ -4,6 +4,8 @@ import dev.lockstep.browse.PartitionViews.PartitionBacklog;
 import dev.lockstep.browse.QueueViews.Depth;
 import dev.lockstep.browse.QueueViews.PartitionDepth;
 import dev.lockstep.group.Backlog;
+import dev.lockstep.group.GroupTraitsRepository;
+import dev.lockstep.message.DelayedMessageRepository;
 import dev.lockstep.message.Queue;
 import dev.lockstep.message.QueueFilter;
 import dev.lockstep.platform.database.Columns;
@@ -13,6 +15,7 @@ import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.RowReader;
 import dev.lockstep.platform.database.Rows;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -142,8 +145,16 @@ public class BacklogRepository extends PipelineRepository {
     public record Spread(long avg, long median, long min, long max) {
     }
 
+    @Inject
+    private DelayedMessageRepository delayed;
+    @Inject
+    private GroupTraitsRepository traits;
+
     /** @param group null = the slowest one */
     Depth depth(Queue queue, String group) {
+        long waiting = delayed.count(queue.id());
+        boolean isFiltered = group != null
+            && traits.find(queue.tenant(), queue.name(), group).map(GroupTraitsRepository.Traits::filter).isPresent();
         List<PartitionDepth> partitions = new ArrayList<>();
         RowReader<Depth> reader = row -> {
             long pending = row.getLong("pending");
@@ -156,7 +167,7 @@ public class BacklogRepository extends PipelineRepository {
         Rows<Depth> rows = group == null ? pipeline.query(DEPTH_OF_SLOWEST, reader, queue.id(), MAX_PARTITIONS)
             : pipeline.query(DEPTH_OF_GROUP, reader, queue.id(), group, MAX_PARTITIONS);
         run(pipeline);
-        return rows.first().orElseGet(() -> Depth.of(queue.name(), group, 0, 0, 0, 0, false, partitions));
+        return rows.first().orElseGet(() -> Depth.of(queue.name(), group, 0, 0, 0, 0, false, partitions)).with(waiting, isFiltered);
     }
 
     /**

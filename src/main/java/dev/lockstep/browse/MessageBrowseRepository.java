@@ -169,7 +169,7 @@ public class MessageBrowseRepository extends PipelineRepository {
     private static final String COLUMNS = """
         select m.message_id, m.transaction_id, hashtextextended(m.transaction_id, 0) as hash, m.partition_id, q.id as queue_id,
                q.name as queue, p.name as partition, q.namespace, q.task, q.priority, m.message_offset, %s as payload, m.trace_id,
-               m.producer_sub, m.created_at, m.encrypted, m.only_group, f.*,
+               m.producer_sub, m.created_at, m.encrypted, m.only_group, m.headers, m.priority as own_priority, m.expires_at, f.*,
                exists (select from lockstep.dead_letter d where d.partition_id = m.partition_id and d.message_offset = m.message_offset
                        and d.message_offset >= 0) as dead
         """;
@@ -199,19 +199,21 @@ public class MessageBrowseRepository extends PipelineRepository {
         order by g.created_at desc, g.partition_id desc, g.message_offset desc""";
 
     /**
-     * Looks for a text in the messages of the page. Returns those that have it, and the last one. What is encrypted cannot be searched.
+     * Looks for a text in the payloads and headers of the page.
+     * Returns those that have it, and the last one. What is encrypted cannot be searched.
      * Whitespace does not count: people copy text from pages that show payloads in another form than they are stored.
      */
     private static final String SEARCHED = """
         , looked as materialized (
             select g.*, m.encrypted,
-                   not m.encrypted and (position(translate(?, E' \\t\\n\\r', '') in t.payload) > 0
+                   (position(translate(?, E' \\t\\n\\r', '') in t.payload) > 0
                        or coalesce(position(translate(?, E' \\t\\n\\r', '') in t.payload) > 0, false)) as matches,
                    row_number() over (order by g.created_at desc, g.partition_id desc, g.message_offset desc) as place,
                    row_number() over (partition by g.created_at order by g.partition_id desc, g.message_offset desc) as place_at_instant
             from page g
             join lockstep.message m on m.partition_id = g.partition_id and m.message_offset = g.message_offset
-            cross join lateral (select translate(m.payload, E' \\t\\n\\r', '') as payload offset 0) t)
+            cross join lateral (
+              select translate(concat(m.headers, case when not m.encrypted then m.payload end), E' \\t\\n\\r', '') as payload offset 0) t)
         select l.*, (select count(*) from looked e where e.encrypted and e.place <= l.place) as encrypted_before
         from looked l
         where l.matches or l.place = (select count(*) from looked)
@@ -438,7 +440,8 @@ public class MessageBrowseRepository extends PipelineRepository {
             queue, partition, row.getString("partition_id"), progress.status().wireName(),
             queueStatus == null ? null : queueStatus.wireName(), new BusStatus(progress.consumed(), progress.groups()),
             queue + "/" + partition, row.getString("namespace"), row.getString("task"), row.getLong("priority"), stored != null,
-            WireTime.millis(leasedUntil), encrypted, new StoredAt(offset, 0), row.getString("only_group"));
+            WireTime.millis(leasedUntil), encrypted, new StoredAt(offset, 0), row.getString("only_group"), row.getString("headers"),
+            row.getObject("own_priority", Integer.class), WireTime.micros(Columns.instant(row, "expires_at")));
         return new Row(view, row.getLong("queue_id"), progress);
     }
 }

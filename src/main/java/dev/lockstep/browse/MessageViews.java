@@ -1,5 +1,6 @@
 package dev.lockstep.browse;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -39,7 +40,10 @@ public final class MessageViews {
     public record MessageView(UUID id, String transactionId, String txnHash, @JsonRawValue @Nullable String data, @Nullable UUID traceId,
             @Nullable String producerSub, String createdAt, long offset, String queue, String partition, String partitionId, String status,
             @Nullable String queueStatus, BusStatus busStatus, String queuePath, String namespace, String task, long queuePriority,
-            boolean payloadAvailable, @Nullable String leaseExpiresAt, boolean isEncrypted, StoredAt segment, @Nullable String onlyGroup) {
+            boolean payloadAvailable, @Nullable String leaseExpiresAt, boolean isEncrypted, StoredAt segment, @Nullable String onlyGroup,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @JsonRawValue @Nullable String headers,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer priority,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String expiresAt) {
         /** {@code data} under its other name. */
         @JsonProperty
         @JsonRawValue

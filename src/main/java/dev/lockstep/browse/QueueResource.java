@@ -7,6 +7,7 @@ import dev.lockstep.browse.QueueViews.Lane;
 import dev.lockstep.browse.QueueViews.QueueDetail;
 import dev.lockstep.browse.QueueViews.Sizes;
 import dev.lockstep.browse.QueueViews.Usage;
+import dev.lockstep.group.MatchCountJob;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
@@ -52,6 +53,8 @@ public class QueueResource {
     private CurrentCaller caller;
     @Inject
     private Transactions transactions;
+    @Inject
+    private MatchCountJob matches;
 
     /** A tenant's queues, and what else it stores. */
     public record QueueList(List<QueueSummary> queues, @JsonUnwrapped Usage usage) {
@@ -90,6 +93,7 @@ public class QueueResource {
     @Path("{queue}/depth")
     public Depth depth(@Encoded @PathParam("queue") String queue, @QueryParam("group") String group) {
         String ofGroup = Parameters.name(group);
+        matches.catchUp(caller.get().tenant(), Names.ofSegment(queue));
         return ofQueue(queue, name -> queues.find(caller.get().tenant(), name).map(found -> backlogs.depth(found, ofGroup)));
     }
 

@@ -75,13 +75,20 @@ public final class QueueViews {
      * @param effectivePending what is left to deliver: for a conflating group one message for each partition
      */
     public record Depth(String queue, @Nullable String group, long pending, long processing, long ready, long partitionsPending,
-            long partitionsReady, boolean conflation, long effectivePending, long effectiveReady, List<PartitionDepth> partitions) {
+            long partitionsReady, boolean conflation, long effectivePending, long effectiveReady, List<PartitionDepth> partitions,
+            long delayed, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean filtered) {
+        /** The same with the messages that wait for their delay, which no other number includes, and the mark of a filtered group. */
+        public Depth with(long delayedMessages, boolean isFiltered) {
+            return new Depth(queue, group, pending, processing, ready, partitionsPending, partitionsReady, conflation, effectivePending,
+                effectiveReady, partitions, delayedMessages, isFiltered);
+        }
+
         public static Depth of(String queue, @Nullable String group, long pending, long processing, long partitionsPending,
                 long partitionsReady,
                         boolean conflation, List<PartitionDepth> partitions) {
             long ready = pending - processing;
             return new Depth(queue, group, pending, processing, ready, partitionsPending, partitionsReady, conflation,
-                conflation ? partitionsPending : pending, conflation ? partitionsReady : ready, partitions);
+                conflation ? partitionsPending : pending, conflation ? partitionsReady : ready, partitions, 0, false);
         }
     }
 

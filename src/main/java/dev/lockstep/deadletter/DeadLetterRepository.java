@@ -5,6 +5,7 @@ import dev.lockstep.deadletter.DeadLetterViews.DeadLetterView;
 import dev.lockstep.deadletter.DeadLetterViews.DeadLetters;
 import dev.lockstep.deadletter.DeadLetterViews.TopError;
 import dev.lockstep.deadletter.Signatures.Failure;
+import dev.lockstep.message.MessageAttributes;
 import dev.lockstep.message.QueueFilter;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
@@ -47,7 +48,7 @@ public class DeadLetterRepository extends PipelineRepository {
         from (select page.*, sum(octet_length(payload)) over (order by failed_at desc, id desc) - octet_length(payload) as before
               from (
                   select d.id, q.name as queue, p.name as partition, d.partition_id, d.message_created_at, d.consumer_group,
-                         d.message_offset, d.message_id, d.transaction_id, d.payload, d.error, d.skip_reason, d.retry_count,
+                         d.message_offset, d.message_id, d.transaction_id, d.payload, d.headers, d.error, d.skip_reason, d.retry_count,
                          d.failed_at
         """ + ASKED + """
             %s
@@ -133,7 +134,11 @@ public class DeadLetterRepository extends PipelineRepository {
      * @param partition null when the partition does not exist any more
      */
     public record Stored(UUID id, String queue, String partition, String group, String transactionId, UUID traceId, String producerSub,
-                         String payload) {
+                         String payload, String headers, Short priority) {
+        /** A replayed message does not expire, and begins a new trace context. */
+        MessageAttributes attributes() {
+            return new MessageAttributes(traceId, producerSub, null, headers, priority == null ? null : Long.valueOf(priority), null, null);
+        }
     }
 
     DeadLetterList list(UUID tenant, Filter filter, Page page) {
@@ -151,7 +156,8 @@ public class DeadLetterRepository extends PipelineRepository {
         return new DeadLetterView(Columns.uuid(row, "id"), row.getString("queue"), row.getString("partition"),
             row.getString("partition_id"), WireTime.micros(Columns.instant(row, "message_created_at")), row.getString("consumer_group"),
             row.getLong("message_offset"), Columns.uuid(row, "message_id"), row.getString("transaction_id"), row.getString("payload"),
-            row.getString("error"), row.getString("skip_reason"), row.getLong("retry_count"), WireTime.micros(Columns.instant(row, "failed_at")));
+            row.getString("error"), row.getString("skip_reason"), row.getLong("retry_count"),
+            WireTime.micros(Columns.instant(row, "failed_at")), row.getString("headers"));
     }
 
     public long count(UUID tenant, String queue) {
@@ -246,7 +252,7 @@ public class DeadLetterRepository extends PipelineRepository {
 
     private static String stored(String condition) {
         return """
-            select d.id, q.name, p.name, d.consumerGroup, d.transactionId, d.traceId, d.producerSub, d.payload
+            select d.id, q.name, p.name, d.consumerGroup, d.transactionId, d.traceId, d.producerSub, d.payload, d.headers, d.priority
             from DeadLetter d join Queue q on q.id = d.queueId left join Partition p on p.id = d.partitionId
             where q.tenant = :tenant and\s""" + condition;
     }

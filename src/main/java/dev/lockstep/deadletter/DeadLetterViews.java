@@ -1,5 +1,6 @@
 package dev.lockstep.deadletter;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import dev.lockstep.platform.rest.Page;
@@ -31,7 +32,8 @@ public final class DeadLetterViews {
      */
     public record DeadLetterView(UUID id, String queue, @Nullable String partition, String partitionId, String createdAt,
             String consumerGroup, long offset, UUID messageId, String transactionId, @JsonRawValue String data,
-            @Nullable String errorMessage, @Nullable String skipReason, long retryCount, String failedAt) {
+            @Nullable String errorMessage, @Nullable String skipReason, long retryCount, String failedAt,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @JsonRawValue @Nullable String headers) {
         @JsonProperty
         @JsonRawValue
         public String payload() {

@@ -297,6 +297,7 @@ public final class AckDecision {
         long high = cursor.lease() == null ? partition.nextOffset() - 1 : cursor.lease().end();
         return state.found(ack).stream().filter(message -> cursor.lease() != null || !message.onlyGroup())
             .map(FoundMessage::offset).filter(offset -> low <= offset && offset <= high)
+            .filter(offset -> cursor.lease() == null || !cursor.lease().isGap(offset))
             .findFirst().orElse(null);
     }
 

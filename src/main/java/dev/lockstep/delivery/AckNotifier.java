@@ -37,6 +37,7 @@ public class AckNotifier {
     private Metrics metrics;
     private EnumCounter<Outcome> acks;
     private Counter deadLetters;
+    private Counter outlived;
 
     void start(@Observes @Initialized(ApplicationScoped.class) Object started) {
         // creates the bean, so that the metrics exist before the first ack
@@ -46,6 +47,7 @@ public class AckNotifier {
     void register() {
         acks = metrics.counter("lockstep.acks", "Acks", "outcome", Outcome.class);
         deadLetters = metrics.counter("lockstep.messages.dead.lettered", "Messages that became dead letters");
+        outlived = metrics.counter("lockstep.messages.expired", "Messages that a group did not get, because their ttlMs had ended");
     }
 
     /** Counts and notifies when the current transaction has committed. Fires one event for each queue and group. */
@@ -89,6 +91,12 @@ public class AckNotifier {
     void countDeadLettersAfterCommit(long givenUp) {
         if (givenUp > 0) {
             afterCommit.run(() -> deadLetters.increment(givenUp));
+        }
+    }
+
+    void countExpiredAfterCommit(long messages) {
+        if (messages > 0) {
+            afterCommit.run(() -> outlived.increment(messages));
         }
     }
 

@@ -24,6 +24,7 @@ public class ArchivedMessage {
     private String transactionId;
     private UUID traceId;
     private String producerSub;
+    private String headers;
     private boolean encrypted;
     /** JSON text, or an envelope if it is encrypted. */
     private String payload;

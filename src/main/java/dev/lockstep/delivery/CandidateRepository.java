@@ -72,7 +72,8 @@ public class CandidateRepository extends PipelineRepository {
             p.largest_message,
             case when (p.largest_message + b.per_message) * least(b.messages, p.next_offset - greatest(s.next_read, p.log_start)) > b.share
                  then (select array[count(*), coalesce(max(n.bytes), 0)]::bigint[]
-                       from (select sum(octet_length(m.payload) + octet_length(m.transaction_id) + b.per_message)
+                       from (select sum(octet_length(m.payload) + octet_length(m.transaction_id) + b.per_message
+                                        + coalesce(octet_length(m.headers), 0))
                                         over (order by m.message_offset) as bytes
                              from lockstep.message m
                              where m.partition_id = p.id and m.message_offset >= greatest(s.next_read, p.log_start)
@@ -103,6 +104,7 @@ public class CandidateRepository extends PipelineRepository {
             case when q.max_deliveries <= coalesce(c.expired_count, 0) + 1 and q.max_deliveries > 0 and c.lease_until <= clock_timestamp()
                  then (select array[m.message_id::text, m.payload] from lockstep.message m
                        where m.partition_id = p.id and m.message_offset = c.lease_end and m.encrypted) end as encrypted_message,
+            g.message_filter, p.expiring_end > s.next_read as may_expire,
             c.scanned is not null as is_shared, not q.ordered and p.name = 'Default' as is_to_share, c.next_due,
             q.max_wait_time_seconds > 0 or q.retention_enabled and q.retention_seconds > 0 as may_be_removed,
             %s as reserved_until, (select clock_timestamp()) as now
@@ -155,7 +157,15 @@ public class CandidateRepository extends PipelineRepository {
         return load(pipeline, LOCK_BY_ID, CANDIDATES_BY_ID, tenant, requests, mustBeRegistered, SqlArray.bigints(partitionIds));
     }
 
-    /** Locks and loads one candidate by its name, once the pipeline has run. */
+    /** Locks and loads one candidate by its name. */
+    Candidates lockByName(UUID tenant, PopRequest request, PopTarget target) {
+        Pipeline pipeline = new Pipeline();
+        Supplier<Candidates> candidates = lockByName(pipeline, tenant, request, target);
+        run(pipeline);
+        return candidates.get();
+    }
+
+    /** The same, once the pipeline has run. */
     Supplier<Candidates> lockByName(Pipeline pipeline, UUID tenant, PopRequest request, PopTarget target) {
         return load(pipeline, LOCK_BY_NAME, CANDIDATES_BY_NAME, tenant, List.of(request), false, tenant, target.queue(), target.partition());
     }
@@ -203,6 +213,7 @@ public class CandidateRepository extends PipelineRepository {
         List<String> run = Columns.texts(row, "limit_run");
         // the group gets only the newest message, whatever it counts for
         boolean endsAtKey = run != null && !row.getBoolean("conflation");
+        String filter = row.getString("message_filter");
         return new Candidate(row.getLong("id"), row.getString("name"), row.getLong("queue_id"), row.getString("queue"),
             Columns.uuid(row, "tenant"), row.getLong("log_start"), row.getLong("next_offset"), Columns.instant(row, "last_created_at"),
             row.getLong("lease_time"), !mustBeRegistered || row.getBoolean("registered"), isLocked || row.getBoolean("has_cursor"),
@@ -211,8 +222,10 @@ public class CandidateRepository extends PipelineRepository {
             isLocked ? locked.lease() : null,
             isLocked ? ClaimDecision.latest(locked.notBefore(), Columns.instant(row, "reserved_until")) : null,
             isLocked ? locked.attemptOffset() : null, isLocked ? locked.attemptCount() : 0,
-            row.getLong("largest_message"), measured(row), Columns.longs(row, "not_for_group"), isLocked ? cap(row) : null, limits(row),
-            run == null ? null : run.get(0), sharing(row, askedAt));
+            row.getLong("largest_message"), filter == null ? measured(row) : null,
+            filter == null ? Columns.longs(row, "not_for_group") : null, isLocked ? cap(row) : null, limits(row),
+            run == null ? null : run.get(0), sharing(row, askedAt),
+            Sieve.of(filter, row.getBoolean("may_expire"), row.getBoolean("dead_letter_queue")));
     }
 
     /** A group that was conflating before its queue became a work queue goes on so. */

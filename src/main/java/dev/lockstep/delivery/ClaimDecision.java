@@ -1,6 +1,7 @@
 package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.CursorState.Lease;
+import dev.lockstep.group.FilteredPartition;
 import dev.lockstep.platform.wake.PartitionsReady;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides which candidates a pop claims, in their order, and when to look again at the others (contract section B.3, claim rules).
@@ -41,15 +43,47 @@ final class ClaimDecision {
      * @param limits null if the queue has none
      * @param limitValue what the next message counts for if a field of the payload decides that, empty without the field
      * @param sharing null if the partition is read in order
+     * @param sieve null if the group has no filter and none of the messages expires
      */
     record Candidate(long partitionId, String partition, long queueId, String queue, UUID tenant, long logStart, long nextOffset,
                      Instant lastCreatedAt, long leaseSeconds, boolean registered, boolean hasCursor, boolean locked, long nextRead,
                      long ripeEnd, Instant ripeAt, Instant quietAt, boolean conflation, boolean isAging, Lease lease, Instant notBefore,
                      Long attemptOffset, int attemptCount, long largestMessage, Measured measured, List<Long> notForGroup,
-                     DeliveryCap cap, Limits limits, String limitValue, Sharing sharing) {
+                     DeliveryCap cap, Limits limits, String limitValue, Sharing sharing, Sieve sieve) {
         /** Whether {@link FastClaimRepository} is worth a try for its next message. */
         boolean isPlain() {
-            return ripeAt == null && quietAt == null && !conflation && !isAging && cap == null && limits == null && sharing == null;
+            return ripeAt == null && quietAt == null && !conflation && !isAging && cap == null && limits == null && sharing == null
+                && filter() == null;
+        }
+
+        Candidate with(Sieve sifted) {
+            return new Candidate(partitionId, partition, queueId, queue, tenant, logStart, nextOffset, lastCreatedAt, leaseSeconds,
+                registered, hasCursor, locked, nextRead, ripeEnd, ripeAt, quietAt, conflation, isAging, lease, notBefore, attemptOffset,
+                attemptCount, largestMessage, measured, notForGroup, cap, limits, limitValue, sharing, sifted);
+        }
+
+        /** The stored form of the group's filter; null without one. */
+        String filter() {
+            return sieve == null ? null : sieve.filter();
+        }
+
+        FilteredPartition filteredFor(String group) {
+            return new FilteredPartition(tenant, queueId, queue, partitionId, partition, group, filter());
+        }
+
+        /** The first stored offset that the group has not read. */
+        long next() {
+            return Math.max(nextRead, logStart);
+        }
+
+        /** Behind the newest message that a conflating group may get. */
+        long newestEnd() {
+            return Math.min(ripeEnd, endForGroup(next(), firstForGroup(next())));
+        }
+
+        /** Whether a lease, the delay of a retry or a reservation keeps the cursor where it is. */
+        boolean isHeldAt(Instant now) {
+            return lease != null && lease.isLive(now) || notBefore != null && notBefore.isAfter(now);
         }
 
         /** What its next messages count for when the group gets them. The queue has limits. */
@@ -132,9 +166,32 @@ final class ClaimDecision {
             return candidate.partitionId();
         }
 
-        /** The first messages of the claim. */
-        Claim first(long messages) {
-            return new Claim(candidate, start, deliverFrom + messages - 1, deliverFrom, attempt, leaseSeconds);
+        /** Whether a filter may leave out some of the messages between the first and the last one. */
+        boolean mayHaveGaps() {
+            return candidate.filter() != null && deliverFrom < end;
+        }
+
+        /** The offsets that it delivers, if it may have gaps. */
+        List<Long> matches() {
+            return candidate.sieve().matches().stream().filter(offset -> deliverFrom <= offset && offset <= end).toList();
+        }
+
+        /** How many messages it delivers. */
+        long messages() {
+            return mayHaveGaps() ? matches().size() : end - deliverFrom + 1;
+        }
+
+        /** Its parts without gaps. */
+        Stream<Claim> runs() {
+            return !mayHaveGaps() ? Stream.of(this)
+                : matches().stream().map(offset -> new Claim(candidate, offset, offset, offset, attempt, leaseSeconds));
+        }
+
+        /** The first messages of the claim, at most so many. */
+        Claim first(long most) {
+            long messages = Math.min(most, messages());
+            long last = mayHaveGaps() ? matches().get((int) messages - 1) : deliverFrom + messages - 1;
+            return new Claim(candidate, start, last, deliverFrom, attempt, leaseSeconds);
         }
 
         /** Whether there were messages behind the last one. */
@@ -177,6 +234,8 @@ final class ClaimDecision {
     static final long MAX_BATCHED_BYTES = MAX_BYTES / 8;
     /** What a message needs besides its payload and its transactionId. */
     static final int BYTES_PER_MESSAGE = 512;
+    /** Of the transactionId of a message that was pushed without one. The largest message of a partition does not include them. */
+    private static final int BYTES_OF_GENERATED_ID = 36;
 
     /** How many of the next messages are looked at, where some of them are for one group alone. */
     static final long LOOK_AHEAD = 1000;
@@ -193,6 +252,7 @@ final class ClaimDecision {
     private boolean conflating;
     private Candidate shared;
     private boolean unregistered;
+    private int unsifted;
     private long budget;
     private long bytes;
 
@@ -262,7 +322,7 @@ final class ClaimDecision {
         claims.clear();
         for (Claim claim : wanted) {
             Allowance own = claim.candidate().limits() == null ? null : all.get(claim.candidate().limitKey(request.group()));
-            long messages = claim.end() - claim.deliverFrom() + 1;
+            long messages = claim.messages();
             long allowed = own == null ? messages
                 : own.take(new CursorKey(claim.partitionId(), request.group()), messages, request.autoAck());
             if (own != null) {
@@ -306,6 +366,15 @@ final class ClaimDecision {
         return conflating;
     }
 
+    boolean isFiltered() {
+        return candidates.stream().anyMatch(candidate -> candidate.filter() != null);
+    }
+
+    /** How many candidates may have a message behind those that {@link Sifter} has looked at. */
+    int unsifted() {
+        return unsifted;
+    }
+
     /** Whether a candidate was not claimed because the group is not registered on its queue. */
     boolean isUnregistered() {
         return unregistered;
@@ -316,7 +385,7 @@ final class ClaimDecision {
      * a message was given up that had others behind it.
      */
     boolean mayFindMore() {
-        return unregistered || sharesMore() || expired.stream().anyMatch(Expired::givenUp);
+        return unregistered || unsifted > 0 || sharesMore() || expired.stream().anyMatch(Expired::givenUp);
     }
 
     /** The most bytes that the claimed messages may have. */
@@ -351,7 +420,12 @@ final class ClaimDecision {
             untouched.add(candidate.partitionId());
             return;
         }
-        long next = Math.max(candidate.nextRead(), candidate.logStart());
+        if (!request.accepts(candidate.filter())) {
+            // the filter was changed a moment ago, and the next attempt is refused
+            later.add(new Later(candidate.partitionId(), BUSY));
+            return;
+        }
+        long next = candidate.next();
         if (candidate.sharing() != null && (candidate.sharing().hasBegun() || candidate.locked() || !candidate.hasCursor())) {
             share(candidate, next < candidate.nextOffset() ? now : candidate.sharing().nextDue(), now);
             return;
@@ -377,8 +451,16 @@ final class ClaimDecision {
             later.add(new Later(candidate.partitionId(), Duration.between(now, claimableAt)));
         } else if (isFull() || claims.size() >= request.partitions()) {
             untouched.add(candidate.partitionId());
-        } else {
+        } else if (candidate.sieve() == null) {
             claim(candidate, start, Math.min(end, candidate.ripeEnd()) - 1);
+        } else if (start < candidate.sieve().end()) {
+            claim(candidate, start, Math.min(Math.min(end, candidate.ripeEnd()), candidate.sieve().end()) - 1);
+        } else {
+            if (start > next) {
+                passed.add(new Passed(candidate, start - 1));
+            }
+            unsifted++;
+            later.add(new Later(candidate.partitionId(), Duration.ZERO));
         }
     }
 
@@ -394,7 +476,7 @@ final class ClaimDecision {
             untouched.add(candidate.partitionId());
         } else {
             shared = candidate;
-            long one = candidate.largestMessage() + BYTES_PER_MESSAGE;
+            long one = candidate.largestMessage() + BYTES_OF_GENERATED_ID + BYTES_PER_MESSAGE;
             bytes = Math.max(one, Math.min(one * budget, MAX_BATCHED_BYTES));
         }
     }
@@ -428,18 +510,27 @@ final class ClaimDecision {
         }
         long most = cap != null && cap.isolates(start) ? 1 : budget;
         long messages = candidate.measured() == null ? most : Math.min(most, Math.max(1, candidate.measured().messages()));
-        long end = candidate.conflation() || last - start < messages ? last : start + messages - 1;
-        long deliverFrom = candidate.conflation() ? end : start;
-        long more = candidate.bytes(end - deliverFrom + 1);
+        if (candidate.filter() != null) {
+            // matches are not measured
+            messages = Math.min(messages, Math.max(1, MAX_BYTES / candidate.bytes(1)));
+        }
+        boolean again = candidate.attemptOffset() != null && candidate.attemptOffset() == start;
+        int attempt = request.autoAck() || !again ? 1 : candidate.attemptCount() + 1;
+        Claim all = new Claim(candidate, start, last, candidate.conflation() ? last : start, attempt, leaseSeconds(candidate));
+        if (candidate.filter() != null && !candidate.sieve().matches().contains(all.deliverFrom())) {
+            // retention has removed the first match since it was found
+            later.add(new Later(candidate.partitionId(), BUSY));
+            return;
+        }
+        Claim claim = all.first(messages);
+        long more = candidate.bytes(claim.messages());
         if (!claims.isEmpty() && bytes + more > MAX_BYTES) {
             untouched.add(candidate.partitionId());
             bytes = MAX_BYTES;
             return;
         }
         bytes += more;
-        boolean again = candidate.attemptOffset() != null && candidate.attemptOffset() == start;
-        int attempt = request.autoAck() || !again ? 1 : candidate.attemptCount() + 1;
-        claims.add(new Claim(candidate, start, end, deliverFrom, attempt, leaseSeconds(candidate)));
-        budget -= end - deliverFrom + 1;
+        claims.add(claim);
+        budget -= claim.messages();
     }
 }

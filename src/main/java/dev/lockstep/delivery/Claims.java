@@ -2,6 +2,7 @@ package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.ClaimDecision.Candidate;
 import dev.lockstep.delivery.ClaimDecision.Claim;
+import dev.lockstep.message.MessageAttributes;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.PayloadCipher;
@@ -16,12 +17,13 @@ import java.util.stream.Stream;
 /** The claims of several pops of one kind, for common statements. Each pop has a lease of its own. */
 final class Claims {
     /** A message of a claimed batch, as it is stored. */
-    record MessageRow(long partitionId, long offset, UUID id, String transactionId, UUID traceId, String payload, String producerSub,
-                      Instant createdAt, TraceContext trace) {
+    record MessageRow(long partitionId, long offset, UUID id, String transactionId, String payload, Instant createdAt,
+                      MessageAttributes attributes) {
         PoppedMessage popped(String queue, String partition, int attempt, String leaseId, String group) {
-            return new PoppedMessage(id, transactionId, traceId, payload, producerSub, WireTime.micros(createdAt),
+            TraceContext trace = attributes.trace();
+            return new PoppedMessage(id, transactionId, attributes.traceId(), payload, attributes.producerSub(), WireTime.micros(createdAt),
                 Long.toString(partitionId), partition, queue, leaseId, group, attempt, offset,
-                trace == null ? null : trace.traceparent(), trace == null ? null : trace.tracestate());
+                trace == null ? null : trace.traceparent(), trace == null ? null : trace.tracestate(), attributes.headers());
         }
     }
 
@@ -108,9 +110,18 @@ final class Claims {
             SqlArray.booleans(all.stream().map(claim -> claim.candidate().isAging()).toList()), SqlArray.uuids(some, LeasedClaim::token)};
     }
 
+    /** The claims that may have messages between their first and their last one that are not for the group. */
+    List<Claim> withGaps() {
+        return claims.stream().map(LeasedClaim::claim).filter(Claim::mayHaveGaps).toList();
+    }
+
+    String group() {
+        return common.group();
+    }
+
     /** The partitions of all claims, and their first and last messages. */
     Object[] batches() {
-        List<Claim> all = claims.stream().map(LeasedClaim::claim).toList();
+        List<Claim> all = claims.stream().flatMap(leased -> leased.claim().runs()).toList();
         return new Object[] {SqlArray.bigints(all, Claim::partitionId), SqlArray.bigints(all, Claim::deliverFrom),
             SqlArray.bigints(all, Claim::end)};
     }

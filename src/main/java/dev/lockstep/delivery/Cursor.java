@@ -25,6 +25,8 @@ public class Cursor {
     private Long leaseEnd;
     private Instant leaseUntil;
     private Instant leaseAcquiredAt;
+    /** The offsets of the last batch of a filtered group. */
+    private long[] leaseMatches;
     /** The last lease that ended because its whole batch was settled. */
     private UUID releasedLeaseId;
     private Long releasedFrom;

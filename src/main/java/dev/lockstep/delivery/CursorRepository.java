@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -45,7 +46,8 @@ public class CursorRepository extends PipelineRepository {
 
     private static final String COLUMNS = """
         c.partition_id, c.consumer_group, c.committed, c.lease_id, c.lease_start, c.lease_end, c.lease_until, c.released_lease_id,
-            c.released_from, c.released_to, c.retries_used, c.attempt_offset, c.attempt_count, c.metadata, c.total_consumed""";
+            c.released_from, c.released_to, c.retries_used, c.attempt_offset, c.attempt_count, c.metadata, c.total_consumed,
+            c.lease_matches""";
 
     private static final String LOCK_EACH =
         "\ncross join lateral %s c".formatted(Newest.locked("lockstep.cursor", KEY, WANTED, "for no key update"));
@@ -302,7 +304,8 @@ public class CursorRepository extends PipelineRepository {
     private static CursorRow cursor(ResultSet row) throws SQLException {
         UUID token = Columns.uuid(row, "lease_id");
         Lease lease = token == null ? null
-            : new Lease(token, row.getLong("lease_start"), row.getLong("lease_end"), Columns.instant(row, "lease_until"));
+            : new Lease(token, row.getLong("lease_start"), row.getLong("lease_end"), Columns.instant(row, "lease_until"),
+                Objects.requireNonNullElse(Columns.longs(row, "lease_matches"), List.of()));
         UUID releasedToken = Columns.uuid(row, "released_lease_id");
         Released released = releasedToken == null ? null
             : new Released(releasedToken, row.getLong("released_from"), row.getLong("released_to"));

@@ -1,7 +1,10 @@
 package dev.lockstep.delivery;
 
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.UUID;
+import java.util.stream.LongStream;
 
 /**
  * The position of a consumer group on a partition: the row of a cursor, or what a decision makes of it.
@@ -21,8 +24,18 @@ public record CursorState(long committed, Lease lease, Released released, long r
      *
      * @param start the first offset of the leased batch
      * @param end the last offset of the leased batch
+     * @param matches the offsets of the batch if the group has a filter, otherwise empty
      */
-    public record Lease(UUID token, long start, long end, Instant until) {
+    public record Lease(UUID token, long start, long end, Instant until, List<Long> matches) {
+        public Lease(UUID token, long start, long end, Instant until) {
+            this(token, start, end, until, List.of());
+        }
+
+        /** Whether the filter has left this offset of the batch out. */
+        boolean isGap(long offset) {
+            return !matches.isEmpty() && start < offset && offset < end && Collections.binarySearch(matches, offset) < 0;
+        }
+
         public boolean isLive(Instant now) {
             return until.isAfter(now);
         }
@@ -52,7 +65,8 @@ public record CursorState(long committed, Lease lease, Released released, long r
 
     /** Moves the cursor inside the leased batch. The current attempt continues at the next message. */
     CursorState partlySettled(long offset) {
-        return new CursorState(offset, lease, released, retriesUsed, offset + 1, attemptCount, metadata, consumed(offset));
+        long last = withGap(offset);
+        return new CursorState(last, lease, released, retriesUsed, last + 1, attemptCount, metadata, consumed(last));
     }
 
     /** Settles the whole batch. */
@@ -63,7 +77,7 @@ public record CursorState(long committed, Lease lease, Released released, long r
 
     /** Releases the lease before the end of its batch. */
     CursorState released(long offset, long retries) {
-        return new CursorState(offset, null, released, retries, attemptOffset, attemptCount, metadata, consumed(offset));
+        return new CursorState(withGap(offset), null, released, retries, attemptOffset, attemptCount, metadata, consumed(offset));
     }
 
     /** Sets the position, which also ends the lease and the count of retries. */
@@ -72,6 +86,17 @@ public record CursorState(long committed, Lease lease, Released released, long r
     }
 
     private long consumed(long offset) {
-        return totalConsumed + Math.max(0, offset - committed);
+        long gaps = lease == null || lease.matches().isEmpty() ? 0
+            : LongStream.rangeClosed(committed + 1, offset).filter(lease::isGap).count();
+        return totalConsumed + Math.max(0, offset - committed) - gaps;
+    }
+
+    /** The last offset before the next message of the batch. */
+    private long withGap(long offset) {
+        long last = offset;
+        while (lease != null && lease.isGap(last + 1)) {
+            last++;
+        }
+        return last;
     }
 }

@@ -23,6 +23,8 @@ public class DeadLetter {
     private String transactionId;
     private UUID traceId;
     private String producerSub;
+    private String headers;
+    private Short priority;
     /** JSON text, never encrypted. */
     private String payload;
     private Instant messageCreatedAt;

@@ -32,7 +32,7 @@ public class FastClaimRepository extends PipelineRepository {
     private static final Set<String> KNOWN_OPTIONS = Set.of("leaseTime", "retryLimit", "deadLetterQueue", "dlqAfterMaxRetries",
         "dedupWindowSeconds", "encryptionEnabled", "priority", "retryDelay", "ttl", "maxSize", "minPopWaitTime", "retentionSinkHold",
         "retentionSinkHoldMaxSeconds", "rateInterval", "limitKey", "sharedLimits", "retentionEnabled", "retentionSeconds",
-        "completedRetentionSeconds", "maxWaitTimeSeconds", "maxQueueSize", "retryBackoff");
+        "completedRetentionSeconds", "maxWaitTimeSeconds", "maxQueueSize", "retryBackoff", "maxBacklog");
 
     /** Returns no row if the cursor is missing or locked, or has changed since the statement began. */
     private static final String HOLD_NEXT = """
@@ -48,6 +48,7 @@ public class FastClaimRepository extends PipelineRepository {
             cross join lateral (
                 select * from lockstep.message where partition_id = a.partition_id and message_offset = c.committed + 1 offset 0) m
             where q.tenant = a.tenant and %s and (g.conflation = false or a.consumer_group = '__QUEUE_MODE__')
+                and g.message_filter is null
                 and c.scanned is null and m.only_group is null and m.expires_at is null and m.message_offset >= p.log_start
                 and c.lease_id is null and c.not_before is null and c.attempt_offset is distinct from m.message_offset
                 and coalesce(m.created_at >= statement_timestamp() + interval '2 minutes' - lockstep.retention_age(

@@ -1,5 +1,6 @@
 package dev.lockstep.delivery;
 
+import dev.lockstep.step.Push;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class HandOutDecision {
-    static final int USUAL_PRIORITY = 4;
+    static final int USUAL_PRIORITY = Push.DEFAULT_PRIORITY;
 
     /** Where a message was found. */
     enum Source {
@@ -41,6 +42,9 @@ final class HandOutDecision {
      */
     record Item(Source source, long offset, int priority, Instant dueAt, boolean isWanted, boolean isExpired, boolean isEncrypted,
                 long bytes, String limitValue, int attempts, @Nullable Integer expiries) {
+        Item unwanted() {
+            return new Item(source, offset, priority, dueAt, false, isExpired, isEncrypted, bytes, limitValue, attempts, expiries);
+        }
     }
 
     /**
@@ -55,7 +59,10 @@ final class HandOutDecision {
     }
 
     /** A message that becomes a dead letter, or is dropped if the queue keeps none. */
-    record GivenUp(Item item, String why) {
+    record GivenUp(long offset, boolean isEncrypted, int attempts, String why) {
+        GivenUp(Item item, String why) {
+            this(item.offset(), item.isEncrypted(), item.attempts(), why);
+        }
     }
 
     private final State state;

@@ -127,19 +127,19 @@ public class HandOutRepository extends PipelineRepository {
     }
 
     /** Adds the statement that reads messages. */
-    Rows<MessageRow> read(Pipeline pipeline, Candidate partition, List<Item> items) {
-        return items.isEmpty() ? Rows.none() : pipeline.query(MESSAGES, row -> PopRepository.message(row, (id, payload) ->
+    Rows<MessageRow> read(Pipeline pipeline, Candidate partition, List<Long> offsets) {
+        return offsets.isEmpty() ? Rows.none() : pipeline.query(MESSAGES, row -> PopRepository.message(row, (id, payload) ->
                 cipher.decryptJson(payload, new PayloadCipher.Place(partition.tenant(), partition.queue(), partition.partition(), id))),
-            SqlArray.bigints(items, Item::offset), partition.partitionId());
+            SqlArray.bigints(offsets), partition.partitionId());
     }
 
     /** Writes dead letters. They are stored decrypted, so encrypted messages pass through memory, one by one. */
     void giveUp(Candidate partition, CursorKey cursor, List<GivenUp> all) {
         Pipeline pipeline = new Pipeline();
         FailureRepository.giveUp(pipeline,
-            all.stream().filter(one -> !one.item().isEncrypted()).map(one -> deadLetter(cursor, one, null)).toList());
-        for (GivenUp one : all.stream().filter(any -> any.item().isEncrypted()).toList()) {
-            Rows<MessageRow> message = read(pipeline, partition, List.of(one.item()));
+            all.stream().filter(one -> !one.isEncrypted()).map(one -> deadLetter(cursor, one, null)).toList());
+        for (GivenUp one : all.stream().filter(any -> any.isEncrypted()).toList()) {
+            Rows<MessageRow> message = read(pipeline, partition, List.of(one.offset()));
             run(pipeline);
             pipeline = new Pipeline();
             FailureRepository.giveUp(pipeline, message.list().stream().map(row -> deadLetter(cursor, one, row.payload())).toList());
@@ -148,7 +148,7 @@ public class HandOutRepository extends PipelineRepository {
     }
 
     private static DeadLettered deadLetter(CursorKey cursor, GivenUp message, @Nullable String decrypted) {
-        return new DeadLettered(cursor, message.item().offset(), Math.max(0, message.item().attempts() - 1), message.why(), decrypted,
+        return new DeadLettered(cursor, message.offset(), Math.max(0, message.attempts() - 1), message.why(), decrypted,
             null);
     }
 }

@@ -6,6 +6,7 @@ import dev.lockstep.delivery.Claims.MessageRow;
 import dev.lockstep.delivery.HandOutDecision.Item;
 import dev.lockstep.delivery.HandOutRepository.Share;
 import dev.lockstep.delivery.SharedCursorRepository.Locked;
+import dev.lockstep.group.MatchRepository;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -13,9 +14,11 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,6 +36,8 @@ public class HandOuts {
     private LimitRepository limits;
     @Inject
     private AckNotifier notifier;
+    @Inject
+    private MatchRepository matches;
 
     /**
      * Returns a delivery for each pop, and tells it when to look again.
@@ -44,11 +49,8 @@ public class HandOuts {
         Candidate partition = pops.get(0).shared();
         CursorKey cursor = new CursorKey(partition.partitionId(), pops.get(0).request().group());
         long wanted = pops.stream().mapToLong(pop -> Math.min(pop.request().batch(), pop.bytes() / ClaimDecision.BYTES_PER_MESSAGE)).sum();
-        Optional<Locked> locked = cursors.lock(partition, cursor, wanted, together);
-        if (locked.isPresent() && locked.get().state().items().stream().anyMatch(item -> item.isExpired() || !item.isWanted())) {
-            // messages that nobody gets seldom come alone
-            locked = cursors.lock(partition, cursor, wanted + ClaimDecision.LOOK_AHEAD, together);
-        }
+        Optional<Locked> locked = partition.filter() == null ? lock(partition, cursor, wanted, together)
+            : lockFiltered(partition, cursor, wanted, together);
         if (locked.isPresent() && !locked.get().isDrained()) {
             return serve(pops, cursor, locked.get(), together);
         }
@@ -67,13 +69,15 @@ public class HandOuts {
         Optional<Allowance> allowance = decision.first().filter(first -> partition.limits() != null)
             .map(first -> limits.lock(limitKey(partition, cursor, first), partition.limits(), together));
         List<Share> shares = pops.stream().map(pop -> take(pop, cursor, decision, allowance)).toList();
+        notifier.countExpiredAfterCommit(decision.givenUp().stream().filter(one -> one.why().equals(FailureRepository.EXPIRED)).count());
         if (locked.deadLetters()) {
             messages.giveUp(partition, cursor, decision.givenUp());
             notifier.countDeadLettersAfterCommit(decision.givenUp().size());
         }
         Pipeline pipeline = new Pipeline();
         Rows<Optional<Instant>> nextDue = messages.write(pipeline, cursor, locked, decision, shares);
-        Rows<MessageRow> rows = messages.read(pipeline, partition, shares.stream().flatMap(share -> share.items().stream()).toList());
+        Rows<MessageRow> rows = messages.read(pipeline, partition,
+            shares.stream().flatMap(share -> share.items().stream()).map(Item::offset).toList());
         LimitRepository.write(pipeline, allowance.stream().toList());
         messages.run(pipeline);
 
@@ -82,6 +86,34 @@ public class HandOuts {
             .ifPresent(delay -> pops.forEach(pop -> pop.lookAgain(delay)));
         Map<Long, MessageRow> byOffset = rows.list().stream().collect(Collectors.toMap(MessageRow::offset, row -> row));
         return IntStream.range(0, pops.size()).mapToObj(i -> delivery(pops.get(i), shares.get(i), byOffset)).toList();
+    }
+
+    private Optional<Locked> lock(Candidate partition, CursorKey cursor, long wanted, boolean together) {
+        Optional<Locked> locked = cursors.lock(partition, cursor, wanted, together);
+        // messages that nobody gets seldom come alone
+        return locked.isPresent() && locked.get().state().items().stream().anyMatch(item -> item.isExpired() || !item.isWanted())
+            ? cursors.lock(partition, cursor, wanted + ClaimDecision.LOOK_AHEAD, together) : locked;
+    }
+
+    /** Reads further and further, until it has enough matches or has done its share. */
+    private Optional<Locked> lockFiltered(Candidate partition, CursorKey cursor, long wanted, boolean together) {
+        MatchRepository.Judge judge = matches.judge(partition.filteredFor(cursor.group()));
+        Set<Long> judged = new HashSet<>();
+        Set<Long> found = new HashSet<>();
+        for (long most = wanted + 3; ; most *= 4) {
+            Optional<Locked> locked = cursors.lock(partition, cursor, most, together);
+            if (locked.isEmpty()) {
+                return locked;
+            }
+            found.addAll(judge.matching(locked.get().state().items().stream().filter(item -> item.source() != HandOutDecision.Source.OPEN)
+                .map(Item::offset).filter(judged::add).toList()));
+            Locked filtered = locked.get().matching(found);
+            long ready = filtered.state().items().stream()
+                .filter(item -> item.isWanted() && !item.isExpired() && item.priority() >= HandOutDecision.USUAL_PRIORITY).count();
+            if (ready >= wanted || filtered.state().hasAllNext() || most >= Sifter.MAX_PAGE || judge.cost() >= Sifter.MAX_COST) {
+                return Optional.of(filtered);
+            }
+        }
     }
 
     private static Limits.Key limitKey(Candidate partition, CursorKey cursor, Item item) {

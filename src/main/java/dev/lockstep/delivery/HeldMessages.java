@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Claims and completes the message that a worker holds in its transaction. Every method joins the current transaction. */
 @ApplicationScoped
@@ -24,6 +25,8 @@ public class HeldMessages {
     private CandidateRepository partitions;
     @Inject
     private PopRepository pops;
+    @Inject
+    private Sifter sifter;
     @Inject
     private HeldRepository held;
     @Inject
@@ -52,14 +55,20 @@ public class HeldMessages {
      */
     public HoldAttempt hold(WorkQueue queue, long partitionId, int most) {
         PopRequest request = queue.request().withBatch(most);
-        if (most == 1 && queue.isPlain()) {
+        if (most == 1 && queue.isPlain() && request.where() == null) {
             Optional<HoldAttempt> next = fast.holdNext(queue.caller().tenant(), request.group(), partitionId);
             if (next.isPresent()) {
                 return next.get();
             }
         }
-        Candidates candidates = partitions.lockById(queue.caller().tenant(), List.of(request), List.of(partitionId));
+        Supplier<Candidates> load = () -> partitions.lockById(queue.caller().tenant(), List.of(request), List.of(partitionId));
+        Sifter.Sifted sifted = sifter.sift(load.get(), List.of(request), load);
+        Candidates candidates = sifted.candidates();
         queue.setPlain(candidates.byId().values().stream().allMatch(Candidate::isPlain));
+        if (sifted.moved()) {
+            // committed first, so that a failure of the handler does not undo it
+            return HoldAttempt.MOVED;
+        }
         ClaimDecision decision = candidates.decide(request);
         if (decision.claims().stream().anyMatch(claim -> claim.attempt() > 1 || claim.candidate().cap() != null)) {
             decision = candidates.decide(request.withBatch(1));

@@ -56,7 +56,9 @@ public class LimitRepository extends PipelineRepository {
             select c.partition_id, c.consumer_group,
                 case when c.scanned is not null then s.messages
                      when (select g.conflation from lockstep.consumer_group g where g.queue_id = w.queue_id and g.name = c.consumer_group)
-                     then 1 else c.lease_end - greatest(c.committed, c.lease_start - 1) end as messages,
+                     then 1 else coalesce(array_position(c.lease_matches, c.lease_end)
+                         - array_position(c.lease_matches, c.committed + 1) + 1,
+                       c.lease_end - greatest(c.committed, c.lease_start - 1)) end as messages,
                 ceil(extract(epoch from coalesce(s.until, c.lease_until) - n.now) * 1000)::bigint as ends_in
             from (select * from unnest(l.partition_ids, l.groups) as k (partition_id, consumer_group)
                   union all

@@ -16,6 +16,7 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 /**
  * What an operator does to a group that is blocked on a partition. It locks the cursor as an ack does, so one of the two comes first, and the
@@ -54,7 +55,8 @@ public class PartitionControlService {
             throw conflict("the group has leased no message of the partition");
         }
         Lease lease = locked.cursor().lease();
-        long released = lease.end() - Math.max(lease.start() - 1, locked.cursor().committed());
+        long released = LongStream.rangeClosed(Math.max(lease.start(), locked.cursor().committed() + 1), lease.end())
+            .filter(offset -> !lease.isGap(offset)).count();
         locked.changes().put(locked.key(), locked.cursor().released(locked.cursor().committed(), locked.cursor().retriesUsed()));
         write(locked, List.of());
         return released;

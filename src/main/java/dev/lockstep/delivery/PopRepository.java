@@ -3,6 +3,7 @@ package dev.lockstep.delivery;
 import dev.lockstep.delivery.ClaimDecision.Claim;
 import dev.lockstep.delivery.ClaimDecision.Passed;
 import dev.lockstep.delivery.Claims.MessageRow;
+import dev.lockstep.message.AttributesRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
@@ -10,7 +11,6 @@ import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.security.PayloadCipher;
-import dev.lockstep.platform.trace.TraceContext;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Claims what pops deliver, and releases what was not delivered. */
 @ApplicationScoped
@@ -98,12 +99,19 @@ public class PopRepository extends PipelineRepository {
         order by a.partition_id
         returning partition_id""".formatted(CLAIMS);
 
-    private static final String MESSAGES = """
-        select m.partition_id, m.message_offset, m.message_id, m.transaction_id, m.trace_id, m.payload, m.producer_sub, m.created_at,
-            m.trace_context, m.encrypted
+    private static final String MESSAGES = AttributesRepository.DELIVERED.in("""
+        select m.partition_id, m.message_offset, m.message_id, m.transaction_id, m.payload, m.created_at, m.encrypted, :attributes
         from unnest(?, ?, ?) as a (partition_id, first, last)
         join lockstep.message m on m.partition_id = a.partition_id and m.message_offset between a.first and a.last
-        order by m.partition_id, m.message_offset""";
+        order by m.partition_id, m.message_offset""");
+
+    /** Tells acks which messages the leases of a filtered group have. The cursors are locked. */
+    private static final String NOTE_MATCHES = """
+        update lockstep.cursor c
+        set lease_matches = a.matches::bigint[]
+        from (select *, ?::text as consumer_group from unnest(?, ?) as i (partition_id, matches)) a
+        cross join lateral %s newest
+        where c.ctid = newest.place""".formatted(CURSOR);
 
     /** Moves cursors over messages that are not for their group. They are locked. */
     private static final String PASS = """
@@ -181,6 +189,11 @@ public class PopRepository extends PipelineRepository {
         if (claims.any(false)) {
             pipeline.query(first, row -> claimed.add(row.getLong("partition_id")), claims.parameters(false));
         }
+        List<Claim> withGaps = claims.withGaps();
+        if (!withGaps.isEmpty() && !claims.settlesAtOnce()) {
+            pipeline.update(NOTE_MATCHES, claims.group(), SqlArray.bigints(withGaps, Claim::partitionId),
+                SqlArray.texts(withGaps, one -> one.matches().stream().map(String::valueOf).collect(Collectors.joining(",", "{", "}"))));
+        }
         Rows<MessageRow> messages = pipeline.query(MESSAGES, row -> message(row, claims), claims.batches());
         return () -> claims.deliveries(messages.list().stream().filter(message -> claimed.contains(message.partitionId())).toList());
     }
@@ -232,8 +245,8 @@ public class PopRepository extends PipelineRepository {
         UUID id = Columns.uuid(row, "message_id");
         String stored = row.getString("payload");
         return new MessageRow(row.getLong("partition_id"), row.getLong("message_offset"), id, row.getString("transaction_id"),
-            Columns.uuid(row, "trace_id"), row.getBoolean("encrypted") ? decrypt.apply(id, stored) : stored, row.getString("producer_sub"),
-            Columns.instant(row, "created_at"), TraceContext.ofText(row.getString("trace_context")));
+            row.getBoolean("encrypted") ? decrypt.apply(id, stored) : stored, Columns.instant(row, "created_at"),
+            AttributesRepository.read(row));
     }
 
     /** Releases a delivery that no client received. */

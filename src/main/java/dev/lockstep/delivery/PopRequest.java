@@ -1,5 +1,6 @@
 package dev.lockstep.delivery;
 
+import dev.lockstep.filter.WhereParser;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
@@ -12,6 +13,7 @@ import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.step.Ack;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /**
@@ -25,9 +27,19 @@ import java.util.function.UnaryOperator;
  * @param leaseSeconds 0 for the queue's leaseTime
  * @param subscription where the group starts if it is new
  * @param conflation whether the group, if it is new, is delivered only the newest message
+ * @param where the stored form of the filter that the group must have; null for any or none
  */
 public record PopRequest(int batch, int partitions, boolean waits, long timeoutMillis, String group, boolean autoAck,
-                         long leaseSeconds, Subscription subscription, boolean conflation) {
+                         long leaseSeconds, Subscription subscription, boolean conflation, String where, Autopilot autopilot) {
+    /** Whether the client leaves sizes to the server. */
+    public enum Autopilot { OFF, WITH_GIVEN_PARTITIONS, CHOOSES_PARTITIONS }
+
+    /** A pop without a filter that says its sizes. */
+    public PopRequest(int batch, int partitions, boolean waits, long timeoutMillis, String group, boolean autoAck, long leaseSeconds,
+                      Subscription subscription, boolean conflation) {
+        this(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, null, Autopilot.OFF);
+    }
+
     /**
      * Where a new group starts to read.
      *
@@ -39,11 +51,12 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     /** The parameters of all pops. Clients send namespace, task and autopilot unasked. */
     static final KnownNames PARAMETERS = KnownNames.of("parameter of a pop", "batch", "partitions", "wait", "timeout", "consumerGroup",
             "autoAck", "commitOnDelivery", "leaseSeconds", "subscriptionMode", "subscriptionFrom", "conflation", "namespace", "task",
-            "autopilot")
+            "autopilot", "where", "frames")
         .advising("the path names it: /api/v1/pop/queue/{queue}/partition/{partition}", "queue", "partition")
         .advising("use batch", "limit", "count", "max", "batchSize")
         .advising("use leaseSeconds", "leaseTime", "visibilityTimeout");
     static final int DEFAULT_BATCH = 200;
+    static final int AUTOPILOT_BATCH = 100;
     static final int MAX_PARTITIONS = 64;
     static final long MAX_TIMEOUT_MILLIS = 60_000;
     /** The lease of a discovery that names none: it may find queues with different leaseTimes. */
@@ -57,6 +70,10 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
      */
     static PopRequest of(UnaryOperator<String> query, Settings settings) {
         String group = text(query, "consumerGroup");
+        String where = Objects.requireNonNullElse(query.apply("where"), "");
+        if (!where.isBlank() && (group.isEmpty() || group.equals(Ack.QUEUE_MODE))) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, "where needs a consumerGroup: the filter belongs to the group");
+        }
         return new PopRequest(
             (int) number(query, "batch", DEFAULT_BATCH, 1, Integer.MAX_VALUE),
             (int) number(query, "partitions", 1, 1, MAX_PARTITIONS),
@@ -66,7 +83,9 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
             flag(query, "autoAck") || flag(query, "commitOnDelivery"),
             number(query, "leaseSeconds", 0, 0, LeaseId.MAX_SECONDS),
             subscription(query, settings),
-            flag(query, "conflation"));
+            flag(query, "conflation"),
+            WhereParser.storedOrNull(where),
+            Autopilot.OFF);
     }
 
     /** A query parameter as it was sent, empty if it is absent. */
@@ -118,15 +137,35 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
         return Booleans.parse(text).orElse(false);
     }
 
+    /** The same request with the sizes left to the server that the query does not name, if it asks for that. */
+    PopRequest withAutopilot(UnaryOperator<String> query) {
+        return !isTrue(query.apply("autopilot")) ? this : sized(text(query, "batch").isEmpty() ? AUTOPILOT_BATCH : batch, partitions,
+            text(query, "partitions").isEmpty() ? Autopilot.CHOOSES_PARTITIONS : Autopilot.WITH_GIVEN_PARTITIONS);
+    }
+
+    /** The same request for a fair share of the ready partitions. */
+    PopRequest sharing(int ready, int pops) {
+        return sized(batch, Math.max(1, Math.min(MAX_PARTITIONS, (ready + pops - 1) / pops)), autopilot);
+    }
+
     /** The same request for another number of messages. */
     PopRequest withBatch(int messages) {
-        return new PopRequest(messages, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation);
+        return sized(messages, partitions, autopilot);
+    }
+
+    private PopRequest sized(int messages, int claimed, Autopilot by) {
+        return new PopRequest(messages, claimed, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where, by);
+    }
+
+    /** Whether it may get the messages of a group with this filter, which is null for none. */
+    boolean accepts(String filter) {
+        return where == null || where.equals(filter);
     }
 
     /** The same request as a discovery makes it. */
     PopRequest discovering() {
         long seconds = leaseSeconds > 0 ? leaseSeconds : DISCOVERY_LEASE_SECONDS;
-        return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, seconds, subscription, conflation);
+        return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, seconds, subscription, conflation, where, autopilot);
     }
 
     /**
@@ -135,7 +174,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
      */
     PopRequest waitingFrom(Instant start) {
         return subscription.mode() != SubscriptionMode.NEW ? this : new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck,
-            leaseSeconds, new Subscription(SubscriptionMode.NEW, start), conflation);
+            leaseSeconds, new Subscription(SubscriptionMode.NEW, start), conflation, where, autopilot);
     }
 
     /** Why the parameters contradict each other, null if they do not (contract section B.3). */

@@ -6,7 +6,10 @@ import dev.lockstep.platform.Names;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.connection.ClientConnection;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.ReadsQuery;
+import dev.lockstep.platform.rest.ErrorResponse;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.CurrentCaller;
@@ -59,6 +62,8 @@ public class PopResource {
     @Inject
     private Pops pops;
     @Inject
+    private PopGroups groups;
+    @Inject
     private WaitingPops waiting;
     @Inject
     private CurrentCaller caller;
@@ -83,7 +88,7 @@ public class PopResource {
     @GET
     @Path("queue/{queue}")
     public Response pop(@Encoded @PathParam("queue") String queue) {
-        return pop(PopTarget.queue(Names.ofSegment(queue)), request(queue));
+        return pop(PopTarget.queue(Names.ofSegment(queue)), request(queue).withAutopilot(uri.getQueryParameters()::getFirst));
     }
 
     @GET
@@ -95,7 +100,7 @@ public class PopResource {
     @WaitingGet
     @Path("queue/{queue}")
     public void await(@Encoded @PathParam("queue") String queue, @Suspended AsyncResponse response) {
-        await(PopTarget.queue(Names.ofSegment(queue)), request(queue), response);
+        await(PopTarget.queue(Names.ofSegment(queue)), request(queue).withAutopilot(uri.getQueryParameters()::getFirst), response);
     }
 
     @WaitingGet
@@ -120,29 +125,62 @@ public class PopResource {
         if (request.contradiction() != null) {
             return PopRefusal.response(request.contradiction());
         }
-        if (pops.areClosed() || HttpMethod.HEAD.equals(http.getMethod())) {
+        if (HttpMethod.HEAD.equals(http.getMethod())) {
             // a HEAD would take messages and show them to nobody
             return Response.noContent().build();
         }
-        Delivery delivery = pops.attempt(caller.get(), target, request);
-        return response(target, request, pops.received(request, delivery, ClientConnection.of(http)));
+        try {
+            if (pops.areClosed()) {
+                return inMaintenance(target, request);
+            }
+            Delivery delivery = pops.attempt(caller.get(), target, request);
+            return response(target, request, pops.received(request, delivery, ClientConnection.of(http)),
+                groups.marks(caller.get(), target, delivery.decision()));
+        } catch (Refusal e) {
+            return queueNotFound(e);
+        }
+    }
+
+    /** That code has the status of a step that rolled back. Every other refusal is thrown again. */
+    private static Response queueNotFound(Refusal refusal) {
+        if (refusal.code() != ErrorCode.QUEUE_NOT_FOUND) {
+            throw refusal;
+        }
+        return ErrorResponse.response(ErrorCode.BAD_REQUEST, new ErrorResponse(refusal.getMessage(), refusal.code().wireName(), null));
+    }
+
+    private Response inMaintenance(PopTarget target, PopRequest request) {
+        pops.admit(caller.get(), target, request);
+        Delivery nothing = Delivery.nothing(request);
+        return response(target, request, nothing, groups.marks(caller.get(), target, nothing.decision()).inMaintenance());
     }
 
     private void await(PopTarget target, PopRequest request, AsyncResponse response) {
+        try {
+            attemptOrWait(target, request, response);
+        } catch (Refusal e) {
+            response.resume(queueNotFound(e));
+        }
+    }
+
+    private void attemptOrWait(PopTarget target, PopRequest request, AsyncResponse response) {
         if (request.contradiction() != null) {
             response.resume(PopRefusal.response(request.contradiction()));
             return;
         }
         if (pops.areClosed()) {
-            respondAtTimeout(response, () -> response.resume(Response.noContent().build()));
+            Response nothing = inMaintenance(target, request);
+            respondAtTimeout(response, () -> response.resume(nothing));
             response.setTimeout(Math.min(MAINTENANCE_PAUSE_MILLIS, request.timeoutMillis()), TimeUnit.MILLISECONDS);
             return;
         }
         Caller by = caller.get();
         ClientConnection connection = ClientConnection.of(http);
         SpanLinks links = SpanLinks.ofThisCall();
-        Consumer<Delivery> answer = delivery -> answer(target, request, response, connection, links, delivery);
         Delivery delivery = pops.attempt(by, target, request);
+        PopMarks marks = groups.marks(by, target, delivery.decision());
+        Consumer<Delivery> answer = found -> answer(target, request, response, connection, links, found,
+            found.isEmpty() ? marks : PopMarks.of(found.decision()));
         if (!delivery.isEmpty()) {
             answer.accept(delivery);
             return;
@@ -165,13 +203,13 @@ public class PopResource {
 
     /** Answers a waiting pop, from any thread. A delivery that comes after the timeout, or after the client has left, is released. */
     private void answer(PopTarget target, PopRequest request, AsyncResponse response, ClientConnection connection, SpanLinks links,
-                        Delivery delivery) {
+                        Delivery delivery, PopMarks marks) {
         boolean sent = false;
         try {
             boolean present = connection.endWatch();
             Delivery received = present ? delivery : Delivery.nothing(request);
             received.link(links);
-            sent = response.resume(response(target, request, received)) && present;
+            sent = response.resume(response(target, request, received, marks)) && present;
         } finally {
             if (!delivery.isEmpty() && !sent) {
                 pops.release(request, delivery);
@@ -179,9 +217,9 @@ public class PopResource {
         }
     }
 
-    /** An empty delivery is 204, but a conflating group gets an empty list. */
-    private Response response(PopTarget target, PopRequest request, Delivery delivery) {
-        boolean hasBody = !delivery.isEmpty() || delivery.decision().isConflating() || request.conflation();
-        return hasBody ? Response.ok(PopResponse.of(target, request, delivery, pops)).build() : Response.noContent().build();
+    /** An empty delivery is 204, unless the client looks for a mark. */
+    private Response response(PopTarget target, PopRequest request, Delivery delivery, PopMarks marks) {
+        boolean hasBody = !delivery.isEmpty() || marks.needBody();
+        return hasBody ? Response.ok(PopResponse.of(target, request, delivery, marks, pops)).build() : Response.noContent().build();
     }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.delivery;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.lockstep.delivery.UndeliverablePops.WithMessages;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -14,15 +15,20 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public record PopResponse(boolean success, String queue, @Nullable String partition, @Nullable String partitionId, String leaseId,
-        String consumerGroup, List<PoppedMessage> messages, int partitionsClaimed, @JsonIgnore Runnable release) implements WithMessages {
+        String consumerGroup, List<PoppedMessage> messages, int partitionsClaimed, @JsonUnwrapped PopMarks marks,
+        @JsonIgnore Runnable release) implements WithMessages {
     /** @param pops releases the messages if the client cannot be sent the response */
     public static PopResponse of(PopTarget target, PopRequest request, Delivery delivery, Pops pops) {
+        return of(target, request, delivery, PopMarks.of(delivery.decision()), pops);
+    }
+
+    static PopResponse of(PopTarget target, PopRequest request, Delivery delivery, PopMarks marks, Pops pops) {
         String queue = target.isDiscovery() ? "" : target.queue();
         if (delivery.isEmpty()) {
-            return new PopResponse(true, queue, null, null, "", request.group(), List.of(), 0, () -> { });
+            return new PopResponse(true, queue, null, null, "", request.group(), List.of(), 0, marks, () -> { });
         }
         PoppedMessage first = delivery.messages().get(0);
         return new PopResponse(true, queue, first.partition(), first.partitionId(), delivery.leaseId(), request.group(),
-            delivery.messages(), delivery.claims().size(), () -> pops.release(request, delivery));
+            delivery.messages(), delivery.claims().size(), marks, () -> pops.release(request, delivery));
     }
 }

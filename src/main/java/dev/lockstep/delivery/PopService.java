@@ -42,7 +42,8 @@ public class PopService {
         public static final int MAX_MESSAGES_OF_BATCH = 1600;
 
         /** What the pops of one statement have in common; how much each takes, and for how long, is its own. */
-        private record Kind(UUID tenant, String group, boolean autoAck, PopRequest.Subscription subscription, boolean conflation) {
+        private record Kind(UUID tenant, String group, boolean autoAck, PopRequest.Subscription subscription, boolean conflation,
+                            String where) {
         }
 
         private final UUID tenant;
@@ -105,7 +106,7 @@ public class PopService {
 
         @Override
         public Object kind() {
-            return new Kind(tenant, request.group(), request.autoAck(), request.subscription(), request.conflation());
+            return new Kind(tenant, request.group(), request.autoAck(), request.subscription(), request.conflation(), request.where());
         }
     }
 
@@ -120,6 +121,8 @@ public class PopService {
     private PopRepository pops;
     @Inject
     private HandOuts handOuts;
+    @Inject
+    private Sifter sifter;
     @Inject
     private AfterCommit afterCommit;
     @Inject
@@ -172,12 +175,17 @@ public class PopService {
         List<PopRequest> requests = calls.stream().map(PopCall::request).toList();
         Set<Long> locked = new HashSet<>();
         calls.forEach(call -> locked.addAll(call.partitionIds()));
-        Candidates candidates = partitions.lockById(any.tenant(), requests, List.copyOf(locked));
+        Candidates candidates = lockAndSift(any.tenant(), requests, List.copyOf(locked));
         Map<PopCall, ClaimDecision> decisions = new LinkedHashMap<>();
         Iterator<ClaimDecision> decided = candidates.decide(requests, calls.stream().map(PopCall::partitionIds).toList()).iterator();
         calls.forEach(call -> decisions.put(call, decided.next()));
         addMissing(decisions, requests, locked);
         return List.copyOf(decisions.values());
+    }
+
+    private Candidates lockAndSift(UUID tenant, List<PopRequest> requests, List<Long> partitionIds) {
+        Supplier<Candidates> load = () -> partitions.lockById(tenant, requests, partitionIds);
+        return sifter.sift(load.get(), requests, load).candidates();
     }
 
     /** A pop that claims fewer partitions than it asked for goes on with others for a while: its lease cannot grow afterwards. */
@@ -197,7 +205,7 @@ public class PopService {
             // what another call of this transaction has locked is left to it
             List<Long> fresh = added.values().stream().flatMap(List::stream).filter(locked::add).toList();
             if (!fresh.isEmpty()) {
-                Candidates candidates = partitions.lockById(added.keySet().iterator().next().tenant(), requests, fresh);
+                Candidates candidates = lockAndSift(added.keySet().iterator().next().tenant(), requests, fresh);
                 added.forEach((call, more) -> decisions.get(call).add(candidates, more));
             }
             added.forEach((call, more) -> more.stream().filter(id -> !fresh.contains(id)).forEach(decisions.get(call)::leave));
@@ -235,10 +243,11 @@ public class PopService {
         if (any.target().isPinned()) {
             return lockPinned(pipeline, caller, any.request(), any.target());
         }
-        Supplier<Candidates> candidates = partitions.lockById(pipeline, caller.tenant(), ofOneKind.stream().map(StepPop::request).toList(),
-            ofOneKind.stream().flatMap(pop -> pop.call().partitionIds().stream()).distinct().toList());
-        return () -> candidates.get().decide(ofOneKind.stream().map(StepPop::request).toList(),
-            ofOneKind.stream().map(pop -> pop.call().partitionIds()).toList());
+        List<PopRequest> requests = ofOneKind.stream().map(StepPop::request).toList();
+        List<Long> ids = ofOneKind.stream().flatMap(pop -> pop.call().partitionIds().stream()).distinct().toList();
+        Supplier<Candidates> candidates = partitions.lockById(pipeline, caller.tenant(), requests, ids);
+        return () -> sifter.sift(candidates.get(), requests, () -> partitions.lockById(caller.tenant(), requests, ids)).candidates()
+            .decide(requests, ofOneKind.stream().map(pop -> pop.call().partitionIds()).toList());
     }
 
     /**
@@ -257,8 +266,8 @@ public class PopService {
             GrouplessRepository.register(pipeline, caller.tenant(), List.of(target.queue()));
         }
         Supplier<Candidates> candidates = partitions.lockByName(pipeline, caller.tenant(), request, target);
-        return () -> List.of(candidates.get().decide(request,
-            candidate -> pauses.cover(candidate.queueId(), candidate.partitionId(), request.group())));
+        return () -> List.of(sifter.sift(candidates.get(), List.of(request), () -> partitions.lockByName(caller.tenant(), request, target))
+            .candidates().decide(request, candidate -> pauses.cover(candidate.queueId(), candidate.partitionId(), request.group())));
     }
 
     /** Releases what a client did not receive. The attempt does not count. */

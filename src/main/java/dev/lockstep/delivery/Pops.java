@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Claims messages for pops: the readiness index says where to look, the database what there is.
@@ -30,6 +31,8 @@ public class Pops {
     private static final Duration AFTER_FAILURE = Duration.ofMillis(200);
     /** A pop that finds nothing looks at more and more partitions at once, up to so many. */
     private static final int MAX_AT_ONCE = 32;
+    /** For so long a pop passes messages that are not for its group. The next pop goes on from there. */
+    private static final long MAX_SEARCH_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     @Inject
     private PopService service;
@@ -41,6 +44,8 @@ public class Pops {
     private Switches switches;
     @Inject
     private OrderedQueues ordered;
+    @Inject
+    private PopGroups groups;
 
     private final BatchCommitter<PopCall, Delivery> batches = new BatchCommitter<>(
         calls -> service.claimTogether(calls), PopCall.MAX_MESSAGES_OF_BATCH);
@@ -55,7 +60,7 @@ public class Pops {
         if (areClosed()) {
             return Delivery.nothing(request);
         }
-        ordered.requireFor(caller, target, request);
+        admit(caller, target, request);
         if (target.isPinned()) {
             return attemptPinned(caller, target, request);
         }
@@ -64,8 +69,30 @@ public class Pops {
         return delivery.isEmpty() && delivery.decision().mayFindMore() ? attempt(index, request) : delivery;
     }
 
+    /** Refuses a pop that does not fit its queue or its group. */
+    void admit(Caller caller, PopTarget target, PopRequest request) {
+        ordered.requireFor(caller, target, request);
+        groups.requireFilter(caller, target, request);
+    }
+
     private Delivery attempt(ReadinessIndex index, PopRequest request) {
         indexes.prepare(index, request);
+        if (request.autopilot() != PopRequest.Autopilot.CHOOSES_PARTITIONS) {
+            return search(index, request);
+        }
+        try {
+            return search(index, index.beginPiloted(request));
+        } finally {
+            index.endPiloted();
+        }
+    }
+
+    private static boolean hasTime(long start) {
+        return System.nanoTime() - start < MAX_SEARCH_NANOS;
+    }
+
+    private Delivery search(ReadinessIndex index, PopRequest request) {
+        long start = System.nanoTime();
         Selection selection = index.select();
         Delivery delivery = Delivery.nothing(request);
         int limit = request.partitions();
@@ -74,7 +101,7 @@ public class Pops {
             delivery = claim(index, new PopCall(index.tenant(), request, next, selection::next));
             limit = Math.max(limit, Math.min(2 * limit, MAX_AT_ONCE));
             selection.learn(delivery.decision());
-            next = delivery.isEmpty() && !delivery.decision().isUnregistered() ? selection.next(limit) : List.of();
+            next = delivery.isEmpty() && !delivery.decision().isUnregistered() && hasTime(start) ? selection.next(limit) : List.of();
         }
         return delivery;
     }
@@ -87,7 +114,7 @@ public class Pops {
     private Delivery claim(ReadinessIndex index, PopCall call) {
         Set<Long> shared = index.shared(call.partitionIds());
         try {
-            Optional<Delivery> batched = call.fitsBatch() ? batches.commit(call.sharing(shared)) : Optional.empty();
+            Optional<Delivery> batched = call.fitsBatch() && !index.isFiltered() ? batches.commit(call.sharing(shared)) : Optional.empty();
             Delivery delivery = batched.orElseGet(() -> transactions.retry(() -> service.claim(call)));
             index.forgetSharing(shared.stream()
                 .filter(id -> delivery.decision().candidates().stream().noneMatch(found -> found.partitionId() == id)).toList());
@@ -102,9 +129,12 @@ public class Pops {
     /** A pop of one partition needs no index to find it, only to wait for it. */
     private Delivery attemptPinned(Caller caller, PopTarget target, PopRequest request) {
         if (!request.waits()) {
-            Delivery delivery = transactions.retry(() -> service.claimPinned(caller, request, target));
-            return delivery.isEmpty() && delivery.decision().mayFindMore()
-                ? transactions.retry(() -> service.claimPinned(caller, request, target)) : delivery;
+            long start = System.nanoTime();
+            Delivery delivery;
+            do {
+                delivery = transactions.retry(() -> service.claimPinned(caller, request, target));
+            } while (delivery.isEmpty() && delivery.decision().mayFindMore() && hasTime(start));
+            return delivery;
         }
         ReadinessIndex index = indexes.of(caller.tenant(), target, request.group());
         // taken out first, so that an event that arrives meanwhile puts it back
@@ -123,7 +153,7 @@ public class Pops {
         if (areClosed()) {
             return new StepPop(pop.target(), request, null, new PopCall(caller.tenant(), request, List.of(), limit -> List.of()));
         }
-        ordered.requireFor(caller, pop.target(), request);
+        admit(caller, pop.target(), request);
         if (pop.target().isPinned()) {
             return pop;
         }

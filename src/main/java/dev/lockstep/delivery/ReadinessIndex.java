@@ -47,6 +47,10 @@ final class ReadinessIndex {
     /** The partition of a pinned target, once it is known. */
     private Long pinnedTo;
     private int held;
+    /** Pops with autopilot that look for messages at the moment. */
+    private int piloted;
+    private volatile boolean ofPlainGroup;
+    private volatile boolean filtered;
     private long usedAt = now();
 
     ReadinessIndex(UUID tenant, PopTarget target, String group, Paused paused) {
@@ -75,6 +79,31 @@ final class ReadinessIndex {
 
     Refill refill() {
         return refill;
+    }
+
+    void noteGroup(boolean conflates, boolean hasFilter) {
+        ofPlainGroup = !conflates && !hasFilter;
+        filtered = hasFilter;
+    }
+
+    /** Whether the group is known to have neither conflation nor a filter. */
+    boolean isOfPlainGroup() {
+        return ofPlainGroup;
+    }
+
+    /** Whether the group has a filter. Its pops may read for a while, so they share no transaction with other calls. */
+    boolean isFiltered() {
+        return filtered;
+    }
+
+    /** Sizes a pop by the others that are under way. It is one of them until {@link #endPiloted}. */
+    synchronized PopRequest beginPiloted(PopRequest request) {
+        piloted++;
+        return request.sharing(ready(), piloted + woken + waiting.size());
+    }
+
+    synchronized void endPiloted() {
+        piloted--;
     }
 
     /** Nanoseconds since a fixed instant, comparable by {@code <}. */
@@ -250,6 +279,9 @@ final class ReadinessIndex {
         if (decision.isUnregistered()) {
             refill.forgetRegistration();
         }
+        if (decision.isConflating() || decision.isFiltered()) {
+            noteGroup(decision.isConflating(), decision.isFiltered());
+        }
         decision.candidates().forEach(this::learnSharing);
         decision.candidates().stream().filter(candidate -> candidate.limits() != null || !gates.isEmpty()).forEach(this::learnLimit);
         decision.expired().stream().filter(Expired::givenUp).forEach(expired -> gates.goOn(partitions.get(expired.candidate().partitionId())));
@@ -379,7 +411,7 @@ final class ReadinessIndex {
         /** Learns from an attempt. If it got nothing of what it chose, the pop may have what it left for that. */
         void learn(ClaimDecision decision) {
             left += decision.denied().isEmpty() && decision.shared() == null ? 0 : decision.untouched().size();
-            left += decision.sharesMore() ? 1 : 0;
+            left += decision.unsifted() + (decision.sharesMore() ? 1 : 0);
         }
     }
 

@@ -227,7 +227,9 @@ public class ReadinessIndexes implements PeriodicJob {
     private void list(Step step) {
         Refill refill = step.index().refill();
         int changes = refill.changes();
-        refill.list(transactions.call(() -> list(step.index(), step.registering())), changes);
+        List<Queue> queues = transactions.call(() -> list(step.index(), step.registering()));
+        step.index().noteGroup(queues.stream().anyMatch(Queue::conflation), queues.stream().anyMatch(Queue::filtered));
+        refill.list(queues, changes);
     }
 
     private List<Queue> list(ReadinessIndex index, PopRequest registering) {
@@ -260,7 +262,8 @@ public class ReadinessIndexes implements PeriodicJob {
         // a group that was deleted while its consumers went on has missed nothing
         Instant startAt = mode == SubscriptionMode.NEW ? index.refill().registeredUntil() : request.subscription().from();
         groups.register(pipeline, index.tenant(),
-            queues.stream().map(queue -> new Registration(queue, index.group(), mode, startAt, request.conflation())).toList());
+            queues.stream().map(queue -> new Registration(queue, index.group(), mode, startAt, request.conflation(), request.where()))
+                .toList());
     }
 
     private void read(List<Step> steps) {

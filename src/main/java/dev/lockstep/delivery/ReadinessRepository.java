@@ -22,7 +22,10 @@ import java.util.UUID;
 @ApplicationScoped
 public class ReadinessRepository extends PipelineRepository {
     /** @param registered whether the group is registered on the queue, or does not need to be */
-    record Queue(long id, String name, long priority, boolean registered, Instant listedAt) {
+    record Queue(long id, String name, long priority, boolean registered, Instant listedAt, boolean conflation, boolean filtered) {
+        Queue(long id, String name, long priority, boolean registered, Instant listedAt) {
+            this(id, name, priority, registered, listedAt, false, false);
+        }
     }
 
     /**
@@ -60,7 +63,8 @@ public class ReadinessRepository extends PipelineRepository {
     }
 
     private static final String QUEUES = """
-        select q.id, q.name, q.priority, ? or g.queue_id is not null or ? and %s as registered, clock_timestamp() as now
+        select q.id, q.name, q.priority, ? or g.queue_id is not null or ? and %s as registered, clock_timestamp() as now,
+          g.conflation, g.message_filter is not null as filtered
         from lockstep.queue q left join lockstep.consumer_group g on g.queue_id = q.id and g.name = ?
         where q.tenant = ?""".formatted(GrouplessRepository.IS_REGISTERED);
     private static final String QUEUE = QUEUES + " and q.name = ?";
@@ -114,7 +118,7 @@ public class ReadinessRepository extends PipelineRepository {
 
     private static Queue queue(ResultSet row) throws SQLException {
         return new Queue(row.getLong("id"), row.getString("name"), row.getLong("priority"), row.getBoolean("registered"),
-            Columns.instant(row, "now"));
+            Columns.instant(row, "now"), row.getBoolean("conflation"), row.getBoolean("filtered"));
     }
 
     /** Reads at most so many partitions of each section. Returns a page for each, null if the queue is gone. */

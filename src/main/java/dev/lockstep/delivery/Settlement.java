@@ -93,7 +93,7 @@ public record Settlement(CursorState cursor, List<Failed> failed) {
         private boolean settles(long offset, Long lastCompleted) {
             Ack.Status status = acks.get(offset);
             if (status == null) {
-                return lastCompleted != null && lastCompleted > offset;
+                return cursor.lease().isGap(offset) || lastCompleted != null && lastCompleted > offset;
             }
             boolean settles = switch (status) {
                 case COMPLETED, DEAD_LETTER -> true;

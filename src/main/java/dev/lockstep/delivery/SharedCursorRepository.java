@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /** Locks a shared cursor and reads what it may hand out. The cost grows neither with the backlog nor with what waits for a retry. */
@@ -40,7 +41,8 @@ public class SharedCursorRepository extends PipelineRepository {
         cross join lateral %s c
         cross join generate_series(greatest(c.committed + 1, c.lease_start),
             coalesce(c.lease_end, case when c.retries_used > 0 or c.not_before is not null then c.committed + 1 end)) n
-        where c.scanned is null and n < (select p.next_offset from %s p)"""
+        where c.scanned is null and coalesce(n in (c.lease_start, c.lease_end) or n = any (c.lease_matches), true)
+          and n < (select p.next_offset from %s p)"""
         .formatted(HandOutDecision.USUAL_PRIORITY, WANTED, CursorRepository.NEWEST, PARTITION);
 
     private static final String SHARE = """
@@ -60,7 +62,8 @@ public class SharedCursorRepository extends PipelineRepository {
 
     private static final String MESSAGE = """
         m.message_id is not null and coalesce(m.only_group, s.consumer_group) = s.consumer_group as is_wanted,
-        m.expires_at <= s.now as is_expired, m.encrypted, octet_length(m.payload) + octet_length(m.transaction_id) as bytes, m.limit_key""";
+        m.expires_at <= s.now as is_expired, m.encrypted, m.limit_key,
+        octet_length(m.payload) + octet_length(m.transaction_id) + coalesce(octet_length(m.headers), 0) as bytes""";
 
     private static final String FROM_LOG = """
         select '%s', m.message_offset, coalesce(m.priority, %d), case when s.delay > '0' or m.created_at < s.now
@@ -117,6 +120,13 @@ public class SharedCursorRepository extends PipelineRepository {
      * @param isDrained whether its queue is ordered again, and it has nothing left that needs sharing
      */
     record Locked(HandOutDecision.State state, boolean hasDue, long end, boolean deadLetters, boolean isDrained) {
+        /** The same for a group that wants only these of the messages that are not open yet. */
+        Locked matching(Set<Long> offsets) {
+            List<Item> items = state.items().stream()
+                .map(item -> item.source() == Source.OPEN || offsets.contains(item.offset()) ? item : item.unwanted()).toList();
+            return new Locked(new HandOutDecision.State(state.now(), state.committed(), state.scanned(), state.ahead(), state.hasAllNext(),
+                state.maxDeliveries(), items), hasDue, end, deadLetters, isDrained);
+        }
     }
 
     /**

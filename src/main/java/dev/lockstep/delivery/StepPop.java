@@ -51,6 +51,9 @@ public record StepPop(PopTarget target, PopRequest request, ReadinessIndex index
         if (value == null) {
             return null;
         }
+        if (name.equals("where") && value.is(Kind.ARRAY)) {
+            return value.text();
+        }
         return switch (value.kind()) {
             case STRING -> value.string();
             case NUMBER, TRUE, FALSE -> value.text();
@@ -71,7 +74,7 @@ public record StepPop(PopTarget target, PopRequest request, ReadinessIndex index
 
     /** Whether it can share a transaction with other steps. */
     public boolean fitsBatch() {
-        return call != null && call.fitsBatch();
+        return call != null && call.fitsBatch() && (index == null || !index.isFiltered());
     }
 
     /** The cursors that it may move. */

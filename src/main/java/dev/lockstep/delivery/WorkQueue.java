@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,10 +43,12 @@ public final class WorkQueue {
          * @param fromStart where the group starts if it is new: at the first message or at its registration. Null for the server's default
          * @param batch the most messages of a lease
          * @param leaseSeconds 0 for the queue's leaseTime
+         * @param where the stored form of the group's filter, or null
          */
-        public WorkQueue of(Caller caller, String queue, String group, Boolean fromStart, int batch, long leaseSeconds) {
+        public WorkQueue of(Caller caller, String queue, String group, Boolean fromStart, int batch, long leaseSeconds, String where) {
             Subscription subscription = new Subscription(mode(fromStart), null);
-            PopRequest request = new PopRequest(batch, 1, true, 0, group, false, leaseSeconds, subscription, false);
+            PopRequest request = new PopRequest(batch, 1, true, 0, group, false, leaseSeconds, subscription, false, where,
+                PopRequest.Autopilot.OFF);
             return new WorkQueue(pops, waitingPops, indexes, caller, queue, request);
         }
 
@@ -68,6 +71,7 @@ public final class WorkQueue {
      */
     public record HoldAttempt(List<HeldMessage> held, Duration later, boolean needsCursor, boolean moved, boolean mustLease) {
         public static final HoldAttempt MUST_LEASE = new HoldAttempt(List.of(), null, false, false, true);
+        static final HoldAttempt MOVED = new HoldAttempt(List.of(), Duration.ZERO, false, true, false);
 
         /** @param held null if another consumer has the message */
         static HoldAttempt of(HeldMessage held) {
@@ -157,6 +161,8 @@ public final class WorkQueue {
     private volatile boolean limited;
     private volatile boolean plain = true;
     private volatile boolean leasesAhead;
+    /** Until when the filter of the group need not be compared again, by {@link System#nanoTime()}. */
+    private volatile long admittedUntil = System.nanoTime();
     private Set<Long> upcoming = Set.of();
 
     private WorkQueue(Pops pops, WaitingPops waitingPops, ReadinessIndexes indexes, Caller caller, String queue, PopRequest request) {
@@ -179,6 +185,7 @@ public final class WorkQueue {
     /** Creates the queue and registers the group if they are missing. */
     public void open() {
         indexes.prepare(index(), request);
+        admit();
     }
 
     /** Whether pops are in maintenance, and nothing is delivered. */
@@ -190,6 +197,7 @@ public final class WorkQueue {
     public Optional<Long> next() {
         ReadinessIndex index = index();
         indexes.prepare(index, request);
+        admit();
         return index.hold();
     }
 
@@ -200,6 +208,10 @@ public final class WorkQueue {
 
     /** Leases messages, in a transaction of its own. */
     public Optional<LeasedBatch> lease() {
+        if (request.where() != null) {
+            // a pop with a filter creates no queue
+            indexes.prepare(index(), request);
+        }
         return lease(() -> pops.attempt(caller, target, request));
     }
 
@@ -286,5 +298,13 @@ public final class WorkQueue {
 
     private ReadinessIndex index() {
         return indexes.of(caller.tenant(), target, request.group());
+    }
+
+    /** Claims take nothing from a group with another filter. This throws the reason. */
+    private void admit() {
+        if (request.where() != null && System.nanoTime() - admittedUntil >= 0) {
+            pops.admit(caller, target, request);
+            admittedUntil = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+        }
     }
 }

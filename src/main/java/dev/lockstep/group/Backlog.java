@@ -6,7 +6,7 @@ package dev.lockstep.group;
  *
  * <p>It defines two common table expressions: {@code part}, the partitions, and {@code backlog}, a row for each partition and each group
  * that has a cursor or a registration on its queue. Offsets are dense, so a backlog is the difference of two offsets and no message is
- * counted, but for the open ones of {@link SharedCursors}.
+ * counted, but for the open ones of {@link SharedCursors}, and for the matches of a filter that {@link MatchCountJob} has recorded.
  * On a partition without a cursor a group starts where its registration says. Nothing is locked.
  *
  * <p>Columns of {@code backlog}: {@code queue_id}, {@code partition_id}, {@code partition} (its name), {@code consumer_group};
@@ -19,10 +19,38 @@ public final class Backlog {
     public static final String OF_TENANT = "p.queue_id in (select id from lockstep.queue where tenant = ?)";
     public static final String OF_QUEUE = "p.queue_id = ?";
 
+    /** How many unsettled messages the lease of a filtered group's cursor {@code c} has; null if all of its range are for the group. */
+    public static final String LEASED_MATCHES =
+        "array_position(c.lease_matches, c.lease_end) - array_position(c.lease_matches, c.committed + 1) + 1";
+
     /** When the first unsettled message of row {@code b} of {@code backlog} was created; null if all are settled. */
     public static final String OLDEST = """
         case when b.unsettled > 0 then
             (select m.created_at from lockstep.message m where m.partition_id = b.partition_id and m.message_offset = b.next_read) end""";
+
+    /** The first offset of partition {@code p} that lies before a group with the cursor {@code c} and the registration {@code g}. */
+    static final String NEXT_READ = """
+        greatest(p.log_start, coalesce(c.committed + 1,
+          case when g.mode is null or g.mode = 'all' or p.created_at >= g.start_at then p.log_start
+               when p.last_created_at < g.start_at then p.next_offset
+               else lockstep.first_offset_since(p.id, p.log_start, p.next_offset, g.start_at) end))""";
+
+    /**
+     * For a filtered group: how many messages from {@code next_read} on are or may be matches, and the first of them. A shared cursor has
+     * passed those with a priority that it has scanned.
+     */
+    private static final String MATCHES = """
+        select array[p.next_offset - n.next_read - sum(v.end_offset - greatest(v.first_offset, n.next_read) - k.found[1]),
+          case when min(v.first_offset) <= n.next_read then coalesce(min(k.found[2]), max(v.end_offset)) end]::bigint[]
+        from lockstep.filter_verdict v
+        cross join lateral (
+          select case when v.first_offset > greatest(n.next_read, case when c.ahead > 0 then c.scanned end)
+            then array[cardinality(v.matches), v.matches[1]]
+            else (select array[count(*), min(x)] from unnest(v.matches) x
+                  where x >= n.next_read and case when c.ahead > 0 and x <= c.scanned
+                    then (select m.priority is null from lockstep.message m where m.partition_id = p.id and m.message_offset = x)
+                    else true end) end as found offset 0) k
+        where v.queue_id = r.queue_id and v.consumer_group = r.name and v.partition_id = p.id and v.end_offset > n.next_read""";
 
     private static final String PARTITIONS = """
         with part as materialized (
@@ -40,11 +68,13 @@ public final class Backlog {
     private static final String BACKLOG = """
         , backlog as materialized (
             select r.queue_id, r.name as consumer_group, p.id as partition_id, p.name as partition,
-                   least(n.next_read, s.open[3]) as next_read,
-                   greatest(p.next_offset - n.next_read - least(c.ahead, greatest(c.scanned + 1 - n.next_read, 0)), 0)
-                       + coalesce(s.open[1], 0) as unsettled,
+                   least(coalesce(s.matches[2], n.next_read), s.open[3]) as next_read,
+                   greatest(coalesce(s.matches[1],
+                     p.next_offset - n.next_read - least(c.ahead, greatest(c.scanned + 1 - n.next_read, 0))), 0)
+                     + coalesce(s.open[1], 0) as unsettled,
                    case when c.lease_until > clock_timestamp()
-                        then greatest(least(c.lease_end + 1, p.next_offset) - greatest(c.committed + 1, p.log_start), 0)
+                        then least(greatest(least(c.lease_end + 1, p.next_offset) - greatest(c.committed + 1, p.log_start), 0),
+                          s.matches[1], %s)
                         else coalesce(s.open[2], 0) end as leased,
                    coalesce(c.attempt_offset = n.next_read or c.lease_until > clock_timestamp() or s.open[4] > 0, false) as taken,
                    c.committed, case when c.lease_until > clock_timestamp() then c.lease_id end as lease_id,
@@ -54,16 +84,14 @@ public final class Backlog {
             left join lockstep.consumer_group g on g.queue_id = r.queue_id and g.name = r.name
             left join lockstep.cursor c on c.partition_id = p.id and c.consumer_group = r.name
             cross join lateral (
-                select greatest(p.log_start, coalesce(c.committed + 1,
-                           case when g.mode is null or g.mode = 'all' or p.created_at >= g.start_at then p.log_start
-                                when p.last_created_at < g.start_at then p.next_offset
-                                else lockstep.first_offset_since(p.id, p.log_start, p.next_offset, g.start_at) end)) as next_read) n
+                select %s as next_read) n
             cross join lateral (
                 select case when c.scanned is not null then (
                     select array[count(*), count(o.lease_id) filter (where o.due_at > clock_timestamp()), min(o.message_offset), max(o.attempts)]
                     from lockstep.open_message o
-                    where o.partition_id = p.id and o.consumer_group = r.name and o.message_offset >= p.log_start) end as open offset 0) s
-        )""";
+                    where o.partition_id = p.id and o.consumer_group = r.name and o.message_offset >= p.log_start) end as open,
+                    case when g.message_filter is not null then (%s) end as matches offset 0) s
+        )""".formatted(LEASED_MATCHES, NEXT_READ, MATCHES);
 
     private Backlog() {
     }

@@ -23,12 +23,22 @@ public class ConsumerGroup {
     private boolean conflation;
     @Column(name = "registered_at", nullable = false)
     private Instant registeredAt;
+    /** In its stored form; null if the group gets all messages. */
+    private String messageFilter;
 
     protected ConsumerGroup() {
     }
 
     long queueId() {
         return key.queueId;
+    }
+
+    String filter() {
+        return messageFilter;
+    }
+
+    void filter(String other) {
+        messageFilter = other;
     }
 
     /** From now on the group starts at the first message created at or after this instant. */

@@ -1,6 +1,8 @@
 package dev.lockstep.group;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.lockstep.filter.WhereParser;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -27,7 +29,7 @@ public class GroupBrowseRepository extends PipelineRepository {
     private static final String DETAIL = Backlog.ofGroup("""
         p.queue_id in (select q.id from lockstep.queue q where q.tenant = ? and exists (
             select from lockstep.partition k join lockstep.cursor c on c.partition_id = k.id and c.consumer_group = ? where k.queue_id = q.id))""") + """
-        select q.name as queue, coalesce(g.conflation, false) as conflation, b.partition, b.lease_id, b.last_consumed_at,
+        select q.name as queue, coalesce(g.conflation, false) as conflation, g.message_filter, b.partition, b.lease_id, b.last_consumed_at,
                coalesce(b.total_consumed, 0) as total_consumed, b.unsettled, b.leased,
                round(coalesce(extract(epoch from clock_timestamp() - (""" + Backlog.OLDEST + """
             )), 0))::bigint as time_lag,
@@ -55,7 +57,7 @@ public class GroupBrowseRepository extends PipelineRepository {
         select s.consumer_group, q.name as queue, s.members, s.with_lag, s.offset_lag,
                round(coalesce(extract(epoch from clock_timestamp() - s.oldest), 0))::bigint as time_lag, s.total_consumed,
                g.mode, case when g.mode = 'timestamp' then g.start_at end as subscribed_from, g.registered_at,
-               coalesce(g.conflation, false) as conflation
+               coalesce(g.conflation, false) as conflation, g.message_filter
         from summed s
         join lockstep.queue q on q.id = s.queue_id
         left join lockstep.consumer_group g on g.queue_id = s.queue_id and g.name = s.consumer_group
@@ -84,7 +86,8 @@ public class GroupBrowseRepository extends PipelineRepository {
      */
     public record Group(String name, List<String> topics, String queueName, long members, long partitionsWithLag, long totalLag,
                         long maxTimeLag, String state, String storage, String kind, String subscriptionMode, String subscriptionTimestamp,
-                        String subscriptionCreatedAt, boolean conflation) {
+                        String subscriptionCreatedAt, boolean conflation, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean filtered,
+                        @JsonInclude(JsonInclude.Include.NON_NULL) String where) {
         /** The same as {@code members}: clients read both. */
         @JsonProperty
         public long partitionCursors() {
@@ -93,7 +96,8 @@ public class GroupBrowseRepository extends PipelineRepository {
     }
 
     /** A group's partitions of one queue. */
-    public record Detail(boolean conflation, String kind, List<Partition> partitions) {
+    public record Detail(boolean conflation, String kind, List<Partition> partitions,
+                         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean filtered) {
     }
 
     /**
@@ -124,7 +128,7 @@ public class GroupBrowseRepository extends PipelineRepository {
         }
     }
 
-    private record DetailRow(String queue, boolean conflation, Partition partition) {
+    private record DetailRow(String queue, boolean conflation, boolean filtered, Partition partition) {
     }
 
     /** Each group on each queue, sorted by group and queue. */
@@ -134,19 +138,21 @@ public class GroupBrowseRepository extends PipelineRepository {
 
     private static Group group(ResultSet row) throws SQLException {
         String queue = row.getString("queue");
+        String filter = row.getString("message_filter");
         long timeLag = row.getLong("time_lag");
         String state = timeLag > LAGGING_SECONDS ? "Lagging" : row.getLong("total_consumed") > 0 ? "Stable" : "Dead";
         return new Group(row.getString("consumer_group"), List.of(queue), queue, row.getLong("members"), row.getLong("with_lag"),
             row.getLong("offset_lag"), timeLag, state, "segments", KIND, row.getString("mode"),
             WireTime.micros(Columns.instant(row, "subscribed_from")), WireTime.micros(Columns.instant(row, "registered_at")),
-            row.getBoolean("conflation"));
+            row.getBoolean("conflation"), filter != null, filter == null ? null : WhereParser.ofStored(filter).text());
     }
 
     /** The group's partitions by queue, sorted by name; empty if the group has no cursor. */
     Map<String, Detail> detail(UUID tenant, String group) {
         Map<String, Detail> byQueue = new LinkedHashMap<>();
         for (DetailRow row : read(DETAIL, GroupBrowseRepository::detailRow, tenant, group, group, MAX_ROWS)) {
-            byQueue.computeIfAbsent(row.queue(), queue -> new Detail(row.conflation(), KIND, new ArrayList<>())).partitions()
+            byQueue.computeIfAbsent(row.queue(), queue ->
+                new Detail(row.conflation(), KIND, new ArrayList<>(), row.filtered())).partitions()
                 .add(row.partition());
         }
         return byQueue;
@@ -154,7 +160,8 @@ public class GroupBrowseRepository extends PipelineRepository {
 
     private static DetailRow detailRow(ResultSet row) throws SQLException {
         String lease = row.getString("lease_id");
-        return new DetailRow(row.getString("queue"), row.getBoolean("conflation"), new Partition(row.getString("partition"), lease,
+        return new DetailRow(row.getString("queue"), row.getBoolean("conflation"), row.getString("message_filter") != null,
+            new Partition(row.getString("partition"), lease,
             WireTime.micros(Columns.instant(row, "last_consumed_at")), row.getLong("total_consumed"), row.getLong("unsettled"),
             row.getLong("time_lag"), lease != null || row.getLong("leased") > 0, row.getString("last_error")));
     }

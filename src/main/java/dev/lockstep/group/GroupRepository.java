@@ -9,6 +9,7 @@ import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.LimitRefusal;
+import dev.lockstep.platform.upgrade.OlderNodes;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
@@ -31,9 +32,9 @@ public class GroupRepository extends PipelineRepository {
      * is skipped instead of causing an error. Sorted, because each row waits for a concurrent registration of the same group.
      */
     private static final String REGISTER = """
-        insert into lockstep.consumer_group (queue_id, name, mode, start_at, conflation)
-        select q.id, a.name, a.mode, coalesce(a.start_at, clock_timestamp()), a.conflation
-        from unnest(?, ?, ?, ?, ?) as a (queue, name, mode, start_at, conflation)
+        insert into lockstep.consumer_group (queue_id, name, mode, start_at, conflation, message_filter)
+        select q.id, a.name, a.mode, coalesce(a.start_at, clock_timestamp()), a.conflation, a.message_filter
+        from unnest(?, ?, ?, ?, ?, ?) as a (queue, name, mode, start_at, conflation, message_filter)
         cross join lateral (
             select o.id from lockstep.queue o
             where o.tenant = ? and o.name = a.queue
@@ -172,13 +173,19 @@ public class GroupRepository extends PipelineRepository {
 
     @Inject
     private TenantLimitRepository limits;
+    @Inject
+    private OlderNodes olderNodes;
 
     /** Adds the statement that registers groups. In the lock order it comes after the cursors and before the partitions. */
     public void register(Pipeline pipeline, UUID tenant, Collection<Registration> registrations) {
+        if (registrations.stream().anyMatch(registration -> registration.filter() != null)) {
+            olderNodes.requireNone("filtered groups");
+        }
         limits.insertGroups(pipeline, tenant, REGISTER,
             SqlArray.texts(registrations, Registration::queue), SqlArray.texts(registrations, Registration::group),
             SqlArray.texts(registrations, registration -> registration.mode().wireName()),
-            SqlArray.instants(registrations, Registration::startAt), SqlArray.booleans(registrations, Registration::conflation), tenant);
+            SqlArray.instants(registrations, Registration::startAt), SqlArray.booleans(registrations, Registration::conflation),
+            SqlArray.texts(registrations, Registration::filter), tenant);
     }
 
     /**

@@ -42,6 +42,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
@@ -72,6 +73,10 @@ public class GroupResource {
     private Transactions transactions;
     @Inject
     private RequestReader requests;
+    @Inject
+    private GroupTraitsRepository traits;
+    @Inject
+    private MatchCountJob matches;
 
     /** Where a group starts on partitions that it has not read yet. */
     record Subscription(@NotNull(message = "subscriptionTimestamp is required") String subscriptionTimestamp) {
@@ -118,6 +123,7 @@ public class GroupResource {
     @GET
     public List<Group> list() {
         Caller asking = caller.get();
+        matches.catchUp(asking.tenant(), null);
         return transactions.call(() -> browse.list(asking.tenant()));
     }
 
@@ -126,6 +132,7 @@ public class GroupResource {
     public List<Lagging> lagging(@QueryParam("minLagSeconds") String minLagSeconds) {
         Caller asking = caller.get();
         long seconds = minLag(minLagSeconds);
+        matches.catchUp(asking.tenant(), null);
         return transactions.call(() -> browse.lagging(asking.tenant(), seconds));
     }
 
@@ -142,6 +149,7 @@ public class GroupResource {
     public Response detail(@Encoded @PathParam("group") String group) {
         Caller asking = caller.get();
         String name = Names.ofSegment(group);
+        matches.catchUp(asking.tenant(), null);
         Map<String, Detail> byQueue = transactions.call(() -> browse.detail(asking.tenant(), name));
         return byQueue.isEmpty() ? ErrorResponse.of(ErrorCode.NOT_FOUND, "Consumer group not found") : Response.ok(byQueue).build();
     }
@@ -168,8 +176,20 @@ public class GroupResource {
     @Destructive
     @Path("{group: [^/]+}/subscription")
     @RequiredLevel(AccessLevel.READ_WRITE)
-    public Subscribed subscribe(@Encoded @PathParam("group") String group, byte[] body) {
+    public Response subscribe(@Encoded @PathParam("group") String group, byte[] body) {
         String name = Names.ofSegment(group);
+        return FilterChange.parse(body).map(change -> changeFilter(name, change)).orElseGet(() -> Response.ok(startAt(name, body)).build());
+    }
+
+    private Response changeFilter(String group, FilterChange change) {
+        UUID tenant = caller.get().tenant();
+        return transactions.call(() -> traits.changeFilter(tenant, change.queue(), group, change.where().stored()))
+            ? Response.ok(new FilterChange.Changed(true, group, change.queue(), change.where().text())).build()
+            : ErrorResponse.response(ErrorCode.NOT_FOUND,
+                new SeekRefused(false, "the group has no filter on this queue", ErrorCode.NOT_FOUND.wireName()));
+    }
+
+    private Subscribed startAt(String name, byte[] body) {
         Instant from = requests.read(body, Subscription.class).from();
         int registrations = transactions.retry(() -> service.subscribe(caller.get(), name, from));
         return new Subscribed(true, name, WireTime.micros(from), registrations);

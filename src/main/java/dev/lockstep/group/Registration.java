@@ -7,6 +7,10 @@ import java.time.Instant;
  *
  * @param startAt the instant of mode {@code timestamp}; otherwise null, which stands for the moment of the registration
  * @param conflation whether the group gets only the newest message of a partition
+ * @param filter in its stored form; null for none
  */
-public record Registration(String queue, String group, SubscriptionMode mode, Instant startAt, boolean conflation) {
+public record Registration(String queue, String group, SubscriptionMode mode, Instant startAt, boolean conflation, String filter) {
+    public Registration(String queue, String group, SubscriptionMode mode, Instant startAt, boolean conflation) {
+        this(queue, group, mode, startAt, conflation, null);
+    }
 }

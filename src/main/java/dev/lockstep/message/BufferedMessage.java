@@ -20,6 +20,10 @@ public class BufferedMessage {
     private UUID traceId;
     private String producerSub;
     private String traceContext;
+    private String headers;
+    private Short priority;
+    private Instant expiresAt;
+    private Instant dueAt;
     private boolean encrypted;
     private String payload;
     private Instant bufferedAt;

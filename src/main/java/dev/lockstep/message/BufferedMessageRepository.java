@@ -1,6 +1,5 @@
 package dev.lockstep.message;
 
-import dev.lockstep.message.NewMessage.Encryption;
 import dev.lockstep.message.NewMessage.StoredPayload;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
@@ -8,7 +7,6 @@ import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.security.PayloadCipher;
-import dev.lockstep.platform.trace.TraceContext;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -28,14 +26,13 @@ public class BufferedMessageRepository extends PipelineRepository {
         select q.name from lockstep.queue q where q.tenant = ? and q.name = any (?) and q.encryption_enabled""";
 
     /** The ids, which are the order, are assigned in the order of the arrays. */
-    private static final String ADD = """
-        insert into lockstep.buffered_message (tenant, queue_name, partition_name, message_id, transaction_id, trace_id, producer_sub, payload,
-            encrypted, trace_context)
-        select ?, a.queue_name, a.partition_name, a.message_id, a.transaction_id, a.trace_id, a.producer_sub, a.payload, a.encrypted,
-            a.trace_context
-        from unnest(?, ?, ?, ?, ?, ?, ?, ?, ?) with ordinality as a (queue_name, partition_name, message_id, transaction_id, trace_id,
-            producer_sub, payload, encrypted, trace_context, place)
-        order by a.place""";
+    private static final String ADD = AttributesRepository.WAITING.in("""
+        insert into lockstep.buffered_message (tenant, queue_name, partition_name, message_id, transaction_id, payload, encrypted,
+          :attributes)
+        select ?, a.queue_name, a.partition_name, a.message_id, a.transaction_id, a.payload, a.encrypted, :values
+        from unnest(?, ?, ?, ?, ?, ?, :parameters) with ordinality
+          as a (queue_name, partition_name, message_id, transaction_id, payload, encrypted, :attributes, place)
+        order by a.place""");
 
     /** Locks the switch of push maintenance: one node at a time stores buffered messages, and the switch stays as it is until then. */
     private static final String TAKE_TOKEN = """
@@ -52,7 +49,7 @@ public class BufferedMessageRepository extends PipelineRepository {
 
     /** The first rows of a selection that together have at most so many bytes of payload, but at least one row. */
     private static final String BATCH = """
-        select id, queue_name, partition_name, message_id, transaction_id, trace_id, producer_sub, payload, encrypted, trace_context
+        select *, statement_timestamp() as now
         from (select s.*, sum(octet_length(s.payload)) over (order by s.id) as bytes, row_number() over (order by s.id) as place
               from (%s) s) counted
         where place = 1 or bytes <= ?
@@ -107,11 +104,10 @@ public class BufferedMessageRepository extends PipelineRepository {
         List<StoredPayload> payloads = messages.stream()
             .map(message -> message.storedPayload(tenant, message.messageId(), encryptingQueues.contains(message.queue()), cipher))
             .toList();
-        pipeline.update(ADD, tenant, SqlArray.texts(messages, NewMessage::queue), SqlArray.texts(messages, NewMessage::partition),
-            SqlArray.uuids(messages, NewMessage::messageId), SqlArray.texts(messages, NewMessage::transactionId),
-            SqlArray.uuids(messages, NewMessage::traceId), SqlArray.texts(messages, NewMessage::producerSub),
-            SqlArray.texts(payloads, StoredPayload::text), SqlArray.booleans(payloads, StoredPayload::encrypted),
-            SqlArray.texts(messages, NewMessage::traceText));
+        pipeline.update(ADD, AttributesRepository.WAITING.parameters(messages, tenant, SqlArray.texts(messages, NewMessage::queue),
+            SqlArray.texts(messages, NewMessage::partition), SqlArray.uuids(messages, NewMessage::messageId),
+            SqlArray.texts(messages, NewMessage::transactionId), SqlArray.texts(payloads, StoredPayload::text),
+            SqlArray.booleans(payloads, StoredPayload::encrypted)));
     }
 
     /** The tenants that have buffered messages. */
@@ -143,13 +139,8 @@ public class BufferedMessageRepository extends PipelineRepository {
     }
 
     private static Buffered buffered(ResultSet row) throws SQLException {
-        UUID messageId = Columns.uuid(row, "message_id");
-        String transactionId = row.getString("transaction_id");
-        // without a transactionId of its own the message is no duplicate, and needs no search for one
-        return new Buffered(row.getLong("id"), new NewMessage(messageId, row.getString("queue_name"), row.getString("partition_name"),
-            transactionId.equals(messageId.toString()) ? null : transactionId, Columns.uuid(row, "trace_id"), row.getString("producer_sub"),
-            row.getString("payload"), TraceContext.ofText(row.getString("trace_context")),
-            row.getBoolean("encrypted") ? Encryption.DONE : Encryption.AS_QUEUE));
+        return new Buffered(row.getLong("id"),
+            AttributesRepository.waiting(row, new PartitionName(row.getString("queue_name"), row.getString("partition_name"))));
     }
 
     /** Adds the statement that counts how many of these messages still exist. */

@@ -31,6 +31,9 @@ public record ConfigureRequest(String queue, boolean replace, Map<String, Object
         String queue = queue(body);
         boolean replace = isReplace(body.fieldOrNull("mode"));
         JsonValue options = options(body);
+        if (body.fieldOrNull("from") != null || options.fieldOrNull("from") != null) {
+            throw refused("from is not supported: no queue reads other queues. Pop the source with a consumerGroup and where instead");
+        }
         ConfigureRequest request = new ConfigureRequest(queue, replace, QueueOptions.parse(options),
             label("namespace", body, options), label("task", body, options));
         Names.requireFit(queue, "");

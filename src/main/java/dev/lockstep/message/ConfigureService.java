@@ -47,6 +47,9 @@ public class ConfigureService {
         if (before.ordered() && !after.ordered()) {
             olderNodes.requireNone("work queues");
         }
+        if (before.maxBacklog() == 0 && after.maxBacklog() > 0) {
+            olderNodes.requireNone("maxBacklog");
+        }
         if (after.ordered() && !before.ordered() && queues.hasMessagesInWork(queue.id())) {
             throw new Refusal(ErrorCode.CONFLICT, "ordered cannot become true while messages are leased or wait for a retry");
         }

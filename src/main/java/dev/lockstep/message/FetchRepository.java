@@ -33,14 +33,14 @@ public class FetchRepository extends PipelineRepository {
     /** The size of a payload is known without reading it. The first message is returned whatever its size. */
     private static final String READ = """
         select asked.place, q.id as queue_id, coalesce(p.next_offset, 0) as next_offset, coalesce(p.log_start, 0) as log_start,
-               m.message_offset, m.message_id, m.transaction_id, m.payload, m.encrypted, m.created_at
+               m.message_offset, m.message_id, m.transaction_id, m.payload, m.headers, m.encrypted, m.created_at
         from unnest(?, ?, ?, ?) with ordinality as asked (queue, partition, from_offset, bytes, place)
         """ + PARTITIONS + """
 
         left join lateral (
             select s.*
-            from (select n.*, sum(octet_length(n.payload)) over (order by n.message_offset rows between unbounded preceding and 1 preceding)
-                         as before
+            from (select n.*, sum(octet_length(n.payload) + coalesce(octet_length(n.headers), 0))
+                    over (order by n.message_offset rows between unbounded preceding and 1 preceding) as before
                   from lockstep.message n
                   where n.partition_id = p.id and n.message_offset >= asked.from_offset and asked.from_offset >= p.log_start
                   order by n.message_offset
@@ -84,7 +84,7 @@ public class FetchRepository extends PipelineRepository {
         order by asked.place, p.name""";
 
     /** @param payload JSON text */
-    record Message(long offset, String transactionId, String payload, Instant createdAt) {
+    record Message(long offset, String transactionId, String payload, Instant createdAt, String headers) {
     }
 
     /**
@@ -141,7 +141,8 @@ public class FetchRepository extends PipelineRepository {
         String stored = row.getString("payload");
         String payload = row.getBoolean("encrypted") ? cipher.decryptJson(stored,
             new PayloadCipher.Place(tenant, read.queue(), read.partition(), Columns.uuid(row, "message_id"))) : stored;
-        return new Message(row.getLong("message_offset"), row.getString("transaction_id"), payload, Columns.instant(row, "created_at"));
+        return new Message(row.getLong("message_offset"), row.getString("transaction_id"), payload, Columns.instant(row, "created_at"),
+            row.getString("headers"));
     }
 
     /** Returns one result for each lookup, in order. */

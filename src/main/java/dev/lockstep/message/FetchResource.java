@@ -53,7 +53,8 @@ public class FetchResource {
     }
 
     /** @param ts when it was pushed */
-    record Message(long offset, String transactionId, @JsonRawValue String payload, String ts) {
+    record Message(long offset, String transactionId, @JsonRawValue String payload, String ts,
+                   @JsonInclude(JsonInclude.Include.NON_NULL) @JsonRawValue String headers) {
     }
 
     /**
@@ -68,7 +69,8 @@ public class FetchResource {
         static Fetched of(Read read, PartitionRead found) {
             boolean inLog = read.offset() >= found.logStart() && read.offset() <= found.nextOffset();
             return new Fetched(read.queue(), read.partition(), found.messages().stream()
-                .map(message -> new Message(message.offset(), message.transactionId(), message.payload(), WireTime.micros(message.createdAt())))
+                .map(message -> new Message(message.offset(), message.transactionId(), message.payload(),
+                    WireTime.micros(message.createdAt()), message.headers()))
                 .toList(), found.nextOffset(), found.logStart(), found.queueId() == null ? NO_QUEUE : inLog ? null : NOT_IN_LOG);
         }
     }

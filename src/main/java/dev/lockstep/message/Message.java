@@ -23,6 +23,7 @@ public class Message {
     private UUID traceId;
     private String producerSub;
     private String traceContext;
+    private String headers;
     private boolean encrypted;
     private Instant createdAt;
     /** The group that gets the message; null for all. */

@@ -15,6 +15,7 @@ import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.database.TransactionIds;
 import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.platform.upgrade.OlderNodes;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -41,7 +42,7 @@ public class MessageRepository extends PipelineRepository {
             select t.*
             from unnest(?, ?) as a (queue, partition)
             cross join lateral (
-                select p.place, p.id, q.name as queue, p.name as partition, q.encryption_enabled as encrypts,
+                select p.place, p.id, q.name as queue, p.name as partition, q.encryption_enabled as encrypts, q.max_backlog,
                     lockstep.retention_age(q.retention_enabled, q.retention_seconds, q.completed_retention_seconds, q.max_wait_time_seconds)
                         is not null as expires,
                     case when q.limit_key like '/%%' then q.limit_key end as limit_field,
@@ -52,7 +53,7 @@ public class MessageRepository extends PipelineRepository {
                 where q.tenant = ? and q.name = a.queue
                 offset 0) t)
         select p.id, p.queue_id, p.next_offset, a.queue, a.partition, a.encrypts, a.expires and p.next_offset = p.log_start as expires,
-            a.is_buffered, a.limit_field,
+            a.is_buffered, a.limit_field, a.max_backlog,
             (extract(epoch from greatest(clock_timestamp(), p.last_created_at + interval '1 microsecond')) * 1000000)::bigint
                 as next_created_at
         """.formatted(Newest.of("lockstep.partition", BY_NAME, "q.id, a.partition"));
@@ -77,14 +78,14 @@ public class MessageRepository extends PipelineRepository {
     /**
      * The stored or removed messages, inside the dedup window, whose transactionIds a push repeats; the lowest offset of each. A transactionId
      * names its partition by the place in the arrays of partitions, from 1. The lowest offset is chosen from all messages that were found,
-     * which are few: choosing in each lookup took a third of the statement's time.
+     * which are few: choosing in each lookup took a third of the statement's time. A delayed message counts as long as it waits.
      */
     private static final String STORED = """
         with target as materialized (
-            select a.place, p.id, p.log_start, p.dedup_window_seconds
+            select a.place, p.id, p.log_start, p.has_delayed, p.dedup_window_seconds
             from unnest(?, ?) with ordinality as a (queue, partition, place)
             cross join lateral (
-                select p.id, p.log_start, q.dedup_window_seconds
+                select p.id, p.log_start, p.has_delayed, q.dedup_window_seconds
                 from lockstep.queue q
                 cross join lateral %s p
                 where q.tenant = ? and q.name = a.queue and q.dedup_window_seconds > 0
@@ -98,6 +99,10 @@ public class MessageRepository extends PipelineRepository {
             where %s and s.only_group is null
               and s.created_at > clock_timestamp() - make_interval(secs => least(t.dedup_window_seconds, 100000000000))
             union all
+            select d.transaction_id, d.message_id, -1
+            from lockstep.delayed_message d
+            where t.has_delayed and %s
+            union all
             select r.transaction_id, r.message_id, r.message_offset
             from lockstep.removed_message r
             where t.log_start > 0 and %s
@@ -105,7 +110,7 @@ public class MessageRepository extends PipelineRepository {
             offset 0) m
         order by t.id, m.transaction_id, m.message_offset""".formatted(
             Newest.of("lockstep.partition", BY_NAME, "q.id, a.partition"), TransactionIds.same("s", "t.id", "a.transaction_id"),
-            TransactionIds.same("r", "t.id", "a.transaction_id"));
+            TransactionIds.same("d", "t.id", "a.transaction_id"), TransactionIds.same("r", "t.id", "a.transaction_id"));
 
     /** The column defaults are the options. Concurrent calls create queues in the order of their names. */
     private static final String CREATE_QUEUES = """
@@ -134,14 +139,21 @@ public class MessageRepository extends PipelineRepository {
      * times.
      */
     private static final String APPEND = """
-        insert into lockstep.message (partition_id, message_offset, created_at, message_id, transaction_id, trace_id, producer_sub, payload,
-            trace_context, encrypted, limit_key, only_group)
+        insert into lockstep.message (partition_id, message_offset, created_at, message_id, transaction_id, payload, encrypted, limit_key,
+          only_group, :attributes)
         select a.partition_id, a.message_offset, timestamptz 'epoch' + a.created_at * interval '1 microsecond', a.message_id,
-            a.transaction_id, a.trace_id, a.producer_sub, convert_from(a.payload, 'UTF8'), a.trace_context, a.encrypted,
-            a.limit_key, ?::text
-        from unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
-            as a (partition_id, message_offset, created_at, message_id, transaction_id, trace_id, producer_sub, payload, trace_context,
-                encrypted, limit_key)""";
+          a.transaction_id, convert_from(a.payload, 'UTF8'), a.encrypted, a.limit_key, ?::text, :values
+        from unnest(?, ?, ?, ?, ?, ?, ?, ?, :parameters)
+          as a (partition_id, message_offset, created_at, message_id, transaction_id, payload, encrypted, limit_key, :attributes)""";
+    private static final String APPEND_BASIC = AttributesRepository.BASIC.in(APPEND);
+    private static final String APPEND_ANY = AttributesRepository.STORED.in(APPEND);
+
+    /** The partitions are locked, and have grown by messages with a time to live. */
+    private static final String MARK_EXPIRING = """
+        update lockstep.partition p
+        set expiring_end = p.next_offset
+        from unnest(?) as a (id) cross join lateral %s newest
+        where p.ctid = newest.place""".formatted(Newest.of("lockstep.partition", BY_ID, "a.id"));
 
     /** The partitions are locked. Retention takes the same lock before it stops checking an empty partition. */
     private static final String EXPECT_EXPIRY = """
@@ -165,6 +177,8 @@ public class MessageRepository extends PipelineRepository {
     private PayloadCipher cipher;
     @Inject
     private TenantLimitRepository limits;
+    @Inject
+    private OlderNodes olderNodes;
 
     /**
      * Adds the statements that lock the partitions of these messages and load what the push is decided on.
@@ -175,6 +189,13 @@ public class MessageRepository extends PipelineRepository {
     public Supplier<PushState> lockAndLoad(Pipeline pipeline, UUID tenant, List<NewMessage> messages) {
         List<PartitionName> targets = targets(messages);
         return load(pipeline, tenant, messages, targets, () -> createAndLoad(tenant, messages, targets));
+    }
+
+    /** Runs the pipeline, and locks partitions behind its statements: all of them, or none if one is missing. */
+    PushState lockExisting(Pipeline pipeline, UUID tenant, List<PartitionName> targets) {
+        Supplier<PushState> state = load(pipeline, tenant, List.of(), targets, () -> new PushState(Map.of(), Map.of()));
+        run(pipeline);
+        return state.get();
     }
 
     private PushState createAndLoad(UUID tenant, List<NewMessage> messages, List<PartitionName> targets) {
@@ -216,7 +237,7 @@ public class MessageRepository extends PipelineRepository {
         return new PartitionRow(new PartitionName(row.getString("queue"), row.getString("partition")),
             new LockedPartition(row.getLong("id"), row.getLong("queue_id"), row.getLong("next_offset"), row.getLong("next_created_at"),
                 row.getBoolean("encrypts"), row.getBoolean("expires"), row.getBoolean("is_buffered"),
-                row.getString("limit_field")));
+                row.getString("limit_field"), row.getLong("max_backlog")));
     }
 
     private static Rows<StoredRow> stored(Pipeline pipeline, UUID tenant, List<NewMessage> messages) {
@@ -257,6 +278,10 @@ public class MessageRepository extends PipelineRepository {
 
     /** The same for messages that one group alone gets. Later pushes of their transactionIds are no duplicates of them. */
     public void write(Pipeline pipeline, UUID tenant, PushDecision decision, String onlyGroup) {
+        if (!decision.delayed().isEmpty()) {
+            olderNodes.requireNone("delayMs");
+            DelayedMessageRepository.add(pipeline, tenant, decision.delayed(), cipher);
+        }
         List<Append> appends = decision.appends();
         if (appends.isEmpty()) {
             return;
@@ -269,16 +294,36 @@ public class MessageRepository extends PipelineRepository {
             SqlArray.bigints(decision.tails(), Tail::partitionId), SqlArray.bigints(decision.tails(), Tail::nextOffset),
             SqlArray.bigints(decision.tails(), Tail::lastCreatedAt),
             SqlArray.bigints(decision.tails(), tail -> largest.get(tail.partitionId())));
-        pipeline.update(APPEND, onlyGroup,
+        List<NewMessage> messages = appends.stream().map(Append::message).toList();
+        boolean areBasic = messages.stream().allMatch(message -> message.attributes().isBasic());
+        AttributesRepository attributes = areBasic ? AttributesRepository.BASIC : AttributesRepository.STORED;
+        pipeline.update(areBasic ? APPEND_BASIC : APPEND_ANY, attributes.parameters(messages, onlyGroup,
             SqlArray.bigints(appends, append -> append.partition().id()), SqlArray.bigints(appends, Append::offset),
             SqlArray.bigints(appends, Append::createdAt), SqlArray.uuids(appends, Append::messageId),
-            SqlArray.texts(appends, Append::transactionId), SqlArray.uuids(appends, append -> append.message().traceId()),
-            SqlArray.texts(appends, append -> append.message().producerSub()), SqlArray.bytes(texts, text -> text),
-            SqlArray.texts(appends, append -> append.message().traceText()), SqlArray.booleans(payloads, StoredPayload::encrypted),
-            SqlArray.uuids(appends, append -> limitKey(tenant, append)));
+            SqlArray.texts(appends, Append::transactionId), SqlArray.bytes(texts, text -> text),
+            SqlArray.booleans(payloads, StoredPayload::encrypted), SqlArray.uuids(appends, append -> limitKey(tenant, append))));
+        if (!areBasic) {
+            requireKnownToAllNodes(messages);
+            markExpiring(pipeline, appends);
+        }
         List<Long> expiring = decision.expiring();
         if (!expiring.isEmpty()) {
             pipeline.update(EXPECT_EXPIRY, SqlArray.bigints(expiring));
+        }
+    }
+
+    /** Refuses messages with attributes that older nodes would lose. */
+    void requireKnownToAllNodes(List<NewMessage> messages) {
+        if (!messages.stream().allMatch(message -> message.attributes().isBasic())) {
+            olderNodes.requireNone("headers, delayMs, priority and ttlMs");
+        }
+    }
+
+    private static void markExpiring(Pipeline pipeline, List<Append> appends) {
+        List<Long> partitionIds = appends.stream().filter(append -> append.message().attributes().ttlMillis() != null)
+            .map(append -> append.partition().id()).distinct().toList();
+        if (!partitionIds.isEmpty()) {
+            pipeline.update(MARK_EXPIRING, SqlArray.bigints(partitionIds));
         }
     }
 
@@ -292,7 +337,8 @@ public class MessageRepository extends PipelineRepository {
         Map<Long, Long> largest = new HashMap<>();
         for (int i = 0; i < appends.size(); i++) {
             String transactionId = appends.get(i).message().transactionId();
-            long bytes = payloads.get(i).length + (transactionId == null ? 0 : transactionId.length());
+            long bytes = payloads.get(i).length + (transactionId == null ? 0 : transactionId.length())
+                + appends.get(i).message().attributes().bytes();
             largest.merge(appends.get(i).partition().id(), bytes, Math::max);
         }
         return largest;

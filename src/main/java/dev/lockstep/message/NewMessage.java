@@ -19,10 +19,9 @@ import java.util.stream.Collectors;
  * @param messageId null unless a client knows the id already: {@link PushDecision} creates it
  * @param transactionId the deduplication key inside the partition; null for the message's id
  * @param payload JSON text
- * @param trace the trace that the message continues, or null
  */
-public record NewMessage(UUID messageId, String queue, String partition, String transactionId, UUID traceId, String producerSub,
-                         String payload, TraceContext trace, Encryption encryption) {
+public record NewMessage(UUID messageId, String queue, String partition, String transactionId, MessageAttributes attributes,
+                         String payload, Encryption encryption) {
     /** Whether the payload is encrypted when it is stored. */
     public enum Encryption {
         /** Encrypted if the queue's option says so at that moment. */
@@ -35,23 +34,22 @@ public record NewMessage(UUID messageId, String queue, String partition, String 
 
     /** A message that gets its id when it is stored, and is encrypted if its queue says so. */
     public static NewMessage of(Push push, String producerSub, TraceContext trace) {
-        return new NewMessage(null, push.queue(), push.partition(), push.transactionId(), push.traceId(), producerSub,
-            push.payload().text(), trace, Encryption.AS_QUEUE);
+        return new NewMessage(null, push.queue(), push.partition(), push.transactionId(), MessageAttributes.of(push, producerSub, trace),
+            push.payload().text(), Encryption.AS_QUEUE);
     }
 
     /** The same message with an id, which it keeps. */
     NewMessage identified() {
-        UUID id = messageId == null ? MessageIds.ahead(0) : messageId;
-        return new NewMessage(id, queue, partition, transactionId == null ? id.toString() : transactionId, traceId, producerSub, payload,
-            trace, encryption);
+        UUID id = messageId == null ? MessageIds.ahead(isDelayed() ? attributes.delayMillis() * 1000 : 0) : messageId;
+        return new NewMessage(id, queue, partition, transactionId == null ? id.toString() : transactionId, attributes, payload, encryption);
     }
 
     public PartitionName target() {
         return new PartitionName(queue, partition);
     }
 
-    String traceText() {
-        return trace == null ? null : trace.text();
+    boolean isDelayed() {
+        return attributes.delayMillis() != null;
     }
 
     /**
@@ -111,6 +109,6 @@ public record NewMessage(UUID messageId, String queue, String partition, String 
 
     private long size() {
         int transactionIdBytes = transactionId == null ? 36 : transactionId.getBytes(StandardCharsets.UTF_8).length;
-        return (long) payload.getBytes(StandardCharsets.UTF_8).length + transactionIdBytes;
+        return (long) payload.getBytes(StandardCharsets.UTF_8).length + transactionIdBytes + attributes.bytes();
     }
 }

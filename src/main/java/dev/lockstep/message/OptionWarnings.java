@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 /** Tells the caller of configure which of its options do nothing, and what to use instead. */
 @NullMarked
 final class OptionWarnings {
-    private static final String NO_MAX_SIZE = "a queue has no size limit; retentionEnabled with retentionSeconds removes old messages";
+    private static final String NO_MAX_SIZE = "use maxBacklog; retentionEnabled with retentionSeconds removes old messages";
     private static final String NO_SINK = "there are no sinks; completedRetentionSeconds keeps messages until all groups have them";
 
     /** The options, and what other brokers call them. */
@@ -26,7 +26,7 @@ final class OptionWarnings {
     /** Options that are only stored, because clients send them. */
     private static final Map<String, String> WITHOUT_EFFECT = Map.of(
         "retryDelay", "use retryBackoff, or delayMs in the ack",
-        "ttl", "use retentionEnabled with retentionSeconds, or maxWaitTimeSeconds",
+        "ttl", "use retentionEnabled with retentionSeconds, or maxWaitTimeSeconds, or ttlMs of a message",
         "maxSize", NO_MAX_SIZE,
         "minPopWaitTime", "use windowBuffer to let messages gather",
         "retentionSinkHold", NO_SINK,

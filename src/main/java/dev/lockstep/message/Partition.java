@@ -24,6 +24,10 @@ public class Partition {
     private long largestMessage;
     /** Behind the last message that is for one group alone. */
     private long onlyGroupEnd;
+    /** Behind the last message that has a time to live. */
+    private long expiringEnd;
+    /** Whether it ever had a delayed message. */
+    private boolean hasDelayed;
     private Instant createdAt;
     /** How often the row was updated; a trigger counts. */
     private long changes;

@@ -44,7 +44,8 @@ public record PushCall(UUID tenant, List<NewMessage> messages, Set<PartitionName
     boolean fitsBatch() {
         int items = fitting().size();
         return items > 0 && items <= MAX_BATCHED_ITEMS
-            && messages.stream().mapToLong(message -> message.payload().length()).sum() <= MAX_BATCHED_CHARACTERS;
+            && messages.stream().mapToLong(message -> message.payload().length() + message.attributes().bytes()).sum()
+                <= MAX_BATCHED_CHARACTERS;
     }
 
     @Override

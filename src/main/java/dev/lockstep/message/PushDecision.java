@@ -47,6 +47,10 @@ public final class PushDecision {
         }
     }
 
+    /** A message that is appended when it is due. It has its id. */
+    record Delayed(LockedPartition partition, NewMessage message) {
+    }
+
     /** The end of a partition, which moves with each message that is appended. */
     static final class Tail {
         private final LockedPartition partition;
@@ -110,6 +114,7 @@ public final class PushDecision {
 
     private final List<Result> results = new ArrayList<>();
     private final List<Append> appends = new ArrayList<>();
+    private final List<Delayed> delayed = new ArrayList<>();
     private final Map<Long, Tail> tails = new LinkedHashMap<>();
     private final Map<StoredKey, Original> seen = new HashMap<>();
     private final long random = RANDOM.nextLong();
@@ -132,6 +137,15 @@ public final class PushDecision {
         return decision;
     }
 
+    /** Appends messages whose delay has ended. None of them is a duplicate. */
+    static PushDecision ofDue(List<NewMessage> messages, PushState state) {
+        PushDecision decision = new PushDecision();
+        for (NewMessage message : messages) {
+            decision.results.add(new Result(message, Status.QUEUED, decision.append(message, state.partitions().get(message.target()), 0)));
+        }
+        return decision;
+    }
+
     private void decide(NewMessage message, int call, PushState state) {
         LockedPartition partition = state.partitions().get(message.target());
         if (message.transactionId() == null) {
@@ -148,6 +162,11 @@ public final class PushDecision {
     }
 
     private Original append(NewMessage message, LockedPartition partition, int call) {
+        if (message.isDelayed()) {
+            NewMessage identified = message.identified();
+            delayed.add(new Delayed(partition, identified));
+            return new Original(identified.messageId(), -1);
+        }
         Append append = tails.computeIfAbsent(partition.id(), id -> new Tail(partition)).append(message, call, appends.size(), random);
         appends.add(append);
         return new Original(append.messageId(), append.offset());
@@ -161,6 +180,10 @@ public final class PushDecision {
     /** The first message whose transactionId was stored before the call. */
     public Optional<Result> firstDuplicate() {
         return results.stream().filter(result -> result.status() == Status.DUPLICATE).findFirst();
+    }
+
+    List<Delayed> delayed() {
+        return delayed;
     }
 
     List<Append> appends() {

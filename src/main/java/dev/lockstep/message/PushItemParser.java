@@ -8,9 +8,12 @@ import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
+import dev.lockstep.step.Ack;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.function.Function;
 
 /** Reads pushed messages from JSON, and checks those of Java callers by the same rules (contract sections A.1 and B.1). */
 public final class PushItemParser {
@@ -18,9 +21,14 @@ public final class PushItemParser {
     public static final int MAX_TRANSACTION_ID_BYTES = 65_535;
     /** The fields of a message. */
     public static final KnownNames FIELDS = KnownNames.of("field of a message", "queue", "partition", "payload", "transactionId", "traceId")
-        .advising("a timer pushes a message later", "delay", "delayMs", "delaySeconds", "deliverAt", "runAt")
+        .and("headers", "delayMs", "priority", "ttlMs")
+        .advising("use ttlMs", "ttl", "ttlSeconds", "expiresAt", "expiration")
+        .advising("use delayMs", "delay", "delaySeconds", "deliverAt", "runAt")
         .advising("transactionId keeps a message from being stored twice", "id", "messageId", "dedupKey", "idempotencyKey")
         .advising("use partition", "key", "partitionKey");
+
+    private static final int MAX_PRIORITY = 9;
+    private static final long MAX_MILLIS = Ack.MAX_DELAY.toMillis();
 
     private final ErrorCode onFailure;
 
@@ -47,9 +55,17 @@ public final class PushItemParser {
             throw new Refusal(onFailure, where + ": payload is required");
         }
         JsonValue traceId = item.field("traceId");
+        Long delay = number(item, "delayMs", 0, MAX_MILLIS, where);
+        Long priority = number(item, "priority", 0, MAX_PRIORITY, where);
+        Long ttl = number(item, "ttlMs", 1, MAX_MILLIS, where);
+        if (delay != null && ttl != null && ttl <= delay) {
+            Warnings.add("ttlMs counts from the push, so the message expires before its delayMs has ended");
+        }
         Push push = new Push(queue, text(item, "partition", where), text(item, "transactionId", where),
-            traceId == null ? null : traceId.uuidOrNull(), Json.checked(payload.text()));
-        check(push, where);
+            traceId == null ? null : traceId.uuidOrNull(), Json.checked(payload.text()),
+            MessageHeaders.parse(item.field("headers"), refusalOfHeaders(where)), delay == null ? null : Duration.ofMillis(delay),
+            priority == null ? Push.DEFAULT_PRIORITY : priority.intValue(), ttl == null ? null : Duration.ofMillis(ttl));
+        checkNames(push, where);
         if (push.traceId() == null && item.fieldOrNull("traceId") != null) {
             Warnings.add("traceId is no UUID and was ignored");
         }
@@ -58,6 +74,16 @@ public final class PushItemParser {
 
     /** Checks a message of a Java caller. Throws the same refusals as {@link #parse}. */
     public void check(Push push, String where) {
+        checkNames(push, where);
+        MessageHeaders.check(push.headers(), refusalOfHeaders(where));
+        requireTime(push.delay(), "delayMs", 0, where);
+        requireTime(push.ttl(), "ttlMs", 1, where);
+        if (push.priority() < 0 || push.priority() > MAX_PRIORITY) {
+            throw outOfRange("priority", 0, MAX_PRIORITY, where);
+        }
+    }
+
+    private void checkNames(Push push, String where) {
         requireQueue(push.queue(), where);
         requireText(push.queue(), "queue", where);
         requireText(push.partition(), "partition", where);
@@ -93,5 +119,27 @@ public final class PushItemParser {
             throw new Refusal(onFailure, where + ": " + field + " must be a string");
         }
         return value == null ? null : value.string();
+    }
+
+    private Long number(JsonValue item, String field, long least, long most, String where) {
+        JsonValue value = item.fieldOrNull(field);
+        if (value != null && (!value.isLong() || value.asLong() < least || value.asLong() > most)) {
+            throw outOfRange(field, least, most, where);
+        }
+        return value == null ? null : (Long) value.asLong();
+    }
+
+    private void requireTime(Duration time, String field, long leastMillis, String where) {
+        if (time != null && (time.compareTo(Duration.ofMillis(leastMillis)) < 0 || time.compareTo(Ack.MAX_DELAY) > 0)) {
+            throw outOfRange(field, leastMillis, MAX_MILLIS, where);
+        }
+    }
+
+    private Refusal outOfRange(String field, long least, long most, String where) {
+        return new Refusal(onFailure, where + ": " + field + " must be an integer from " + least + " to " + most);
+    }
+
+    private Function<String, Refusal> refusalOfHeaders(String where) {
+        return why -> new MessageHeaders.Refused(onFailure, where + ": " + why);
     }
 }

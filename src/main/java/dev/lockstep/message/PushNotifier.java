@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 public class PushNotifier {
     /** The values of the metric's label. */
-    private enum Outcome { QUEUED, DUPLICATE, BUFFERED, ERROR }
+    private enum Outcome { QUEUED, DUPLICATE, BUFFERED, DELAYED, ERROR }
 
     @Inject
     private AfterCommit afterCommit;
@@ -44,6 +44,10 @@ public class PushNotifier {
         Map<String, List<Append>> byQueue = decision.appends().stream().collect(Collectors.groupingBy(append -> append.message().queue()));
         afterCommit.fire(byQueue.values().stream().map(appends -> ready(tenant, appends)).toList());
         afterCommit.run(() -> decision.results().forEach(this::count));
+        if (!decision.delayed().isEmpty()) {
+            afterCommit.fire(List.of(new DelayedMessage.Added(
+                decision.delayed().stream().mapToLong(one -> one.message().attributes().delayMillis()).min().orElseThrow())));
+        }
     }
 
     private static PartitionsReady ready(UUID tenant, List<Append> appends) {
@@ -53,7 +57,7 @@ public class PushNotifier {
     }
 
     private void count(Result result) {
-        pushed.add(result.status() == Status.QUEUED ? Outcome.QUEUED : Outcome.DUPLICATE);
+        pushed.add(result.status() != Status.QUEUED ? Outcome.DUPLICATE : result.original().isDelayed() ? Outcome.DELAYED : Outcome.QUEUED);
     }
 
     /** Counts when the current transaction has committed: a batch that fails is repeated, call by call. */

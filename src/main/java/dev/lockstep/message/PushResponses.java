@@ -17,7 +17,7 @@ public final class PushResponses {
      * The result of one item.
      *
      * @param messageId the stored message's id: that of the original if the status is {@code duplicate}
-     * @param offset absent if the status is {@code error} or {@code buffered}
+     * @param offset absent if the status is {@code error} or {@code buffered}, and while the message is delayed
      * @param error why the item was not stored, otherwise absent
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -35,7 +35,7 @@ public final class PushResponses {
 
         private static ItemResponse stored(int index, Result result, String status) {
             return new ItemResponse(index, result.original().messageId(), result.transactionId(), result.message().queue(), status,
-                result.original().offset(), null);
+                result.original().isDelayed() ? null : Long.valueOf(result.original().offset()), null);
         }
 
         static ItemResponse tooLarge(int index, NewMessage message) {

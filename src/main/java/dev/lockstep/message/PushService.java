@@ -6,6 +6,7 @@ import dev.lockstep.message.PushResponses.ItemResponse;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.maintenance.Switch;
 import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.platform.security.Caller;
@@ -15,6 +16,7 @@ import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,10 @@ public class PushService {
     private Settings settings;
     @Inject
     private Switches switches;
+    @Inject
+    private QueueRepository queues;
+    @Inject
+    private FullQueues full;
 
     /** The result of each push, in order. */
     public List<ItemResponse> push(Caller caller, TraceContext trace, List<Push> pushes) {
@@ -49,27 +55,46 @@ public class PushService {
 
     /** The result of each item of the call, in order. */
     public List<ItemResponse> push(PushCall call) {
+        return push(call, true);
+    }
+
+    /** The same for the runs of schedules. Like timers, they are not refused by a full queue. */
+    public List<ItemResponse> pushDue(PushCall call) {
+        return push(call, false);
+    }
+
+    private List<ItemResponse> push(PushCall call, boolean isBounded) {
         List<NewMessage> messages = call.fitting();
         if (messages.isEmpty()) {
             return responses(call, Map.of());
         }
         if (switches.isOn(Switch.PUSH_MAINTENANCE)) {
+            if (isBounded) {
+                refusalByName(call.tenant(), messages).ifPresent(PushService::refuse);
+            }
             return responses(call, buffer(call.tenant(), messages));
         }
         Pipeline load = new Pipeline();
         Supplier<PushState> state = repository.lockAndLoad(load, call.tenant(), messages);
         repository.run(load);
-        return responses(call, store(call.tenant(), List.of(messages), state.get()));
+        PushState locked = state.get();
+        if (isBounded) {
+            full.refusal(messages, locked, queue -> false).ifPresent(PushService::refuse);
+        }
+        return responses(call, store(call.tenant(), List.of(messages), locked));
     }
 
     /**
      * The results of a batch of calls of one tenant. It waits for no lock: a call whose partition is locked or missing has no result, and
-     * nothing of it is stored.
+     * nothing of it is stored. The same holds for a call to a full queue.
      */
     public List<Optional<List<ItemResponse>>> pushTogether(List<PushCall> calls) {
         UUID tenant = calls.get(0).tenant();
         List<NewMessage> messages = calls.stream().flatMap(call -> call.fitting().stream()).toList();
         if (switches.isOn(Switch.PUSH_MAINTENANCE)) {
+            if (refusalByName(tenant, messages).isPresent()) {
+                return Collections.nCopies(calls.size(), Optional.empty());
+            }
             Map<NewMessage, Result> results = buffer(tenant, messages);
             return calls.stream().map(call -> Optional.of(responses(call, results))).toList();
         }
@@ -77,9 +102,11 @@ public class PushService {
         Supplier<PushState> loaded = repository.lockFreeAndLoad(load, tenant, messages);
         repository.run(load);
         PushState state = loaded.get();
-        Map<NewMessage, Result> results = store(tenant, calls.stream().map(PushCall::fitting).filter(state::holds).toList(), state);
+        Map<NewMessage, Result> results = store(tenant, calls.stream().map(PushCall::fitting)
+            .filter(own -> state.holds(own) && full.refusal(own, state, queue -> false).isEmpty()).toList(), state);
         return calls.stream()
-            .map(call -> Optional.of(call).filter(held -> state.holds(held.fitting())).map(held -> responses(held, results))).toList();
+            .map(call -> Optional.of(call).filter(held -> results.keySet().containsAll(held.fitting()))
+                .map(held -> responses(held, results))).toList();
     }
 
     private List<ItemResponse> responses(PushCall call, Map<NewMessage, Result> results) {
@@ -110,10 +137,21 @@ public class PushService {
     }
 
     private Map<NewMessage, Result> buffer(Pipeline write, UUID tenant, List<NewMessage> messages, Set<String> encryptingQueues) {
+        repository.requireKnownToAllNodes(messages);
         Map<NewMessage, Result> results = new IdentityHashMap<>();
         messages.forEach(message -> results.put(message, new Result(message.identified(), Status.BUFFERED, null)));
         buffered.add(write, tenant, messages.stream().map(message -> results.get(message).message()).toList(), encryptingQueues);
         notifier.countBufferedAfterCommit(messages.size());
         return results;
+    }
+
+    /** For a full queue, where no partition is locked. */
+    private Optional<Refusal> refusalByName(UUID tenant, List<NewMessage> messages) {
+        return queues.bounds(tenant, messages.stream().map(NewMessage::queue).distinct().toList()).stream()
+            .flatMap(bound -> full.refusal(bound).stream()).findFirst();
+    }
+
+    private static void refuse(Refusal refusal) {
+        throw refusal;
     }
 }

@@ -17,9 +17,10 @@ public record PushState(Map<PartitionName, LockedPartition> partitions, Map<Stor
      * @param expires whether its queue removes messages by age and the partition has none, so that retention does not check it yet
      * @param isBuffered whether messages are buffered for it, which a push must not overtake
      * @param limitField the field of the payload that the limits of its queue go by, a JSON Pointer; null if they go by none
+     * @param maxBacklog of its queue; 0 for none
      */
     public record LockedPartition(long id, long queueId, long nextOffset, long nextCreatedAt, boolean encrypts, boolean expires,
-                                  boolean isBuffered, String limitField) {
+                                  boolean isBuffered, String limitField, long maxBacklog) {
     }
 
     /** A transactionId that is stored in a partition, inside the queue's deduplication window. */
@@ -28,6 +29,10 @@ public record PushState(Map<PartitionName, LockedPartition> partitions, Map<Stor
 
     /** The message that a duplicate repeats. */
     public record Original(UUID messageId, long offset) {
+        /** Whether it has no offset yet. */
+        public boolean isDelayed() {
+            return offset < 0;
+        }
     }
 
     /** Whether the partitions of all these messages are locked. */

@@ -86,6 +86,9 @@ public class QueueOptions {
     /** How long a failed message waits; null = not at all. */
     @jakarta.persistence.Convert(converter = RetryBackoff.AsText.class)
     private RetryBackoff retryBackoff;
+    /** Pushes are refused while the slowest reader has so many unsettled messages; 0 = never. */
+    @Accepts(refuses = true)
+    private long maxBacklog;
 
     /** What configure accepts for an option; without it any text, any boolean, or any integer; a negative one counts as 0. */
     @Retention(RetentionPolicy.RUNTIME)
@@ -208,6 +211,10 @@ public class QueueOptions {
 
     public boolean ordered() {
         return ordered;
+    }
+
+    long maxBacklog() {
+        return maxBacklog;
     }
 
     boolean encryptionEnabled() {

@@ -3,6 +3,7 @@ package dev.lockstep.message;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.step.Push;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -80,5 +81,16 @@ public class QueueRepository extends PipelineRepository {
         Pipeline pipeline = new Pipeline();
         pipeline.update(CHECK_RETENTION, queueId);
         run(pipeline);
+    }
+
+    /** Those of the queues that have a {@code maxBacklog}. */
+    List<FullQueues.Bound> bounds(UUID tenant, List<String> names) {
+        Pipeline pipeline = new Pipeline();
+        Rows<FullQueues.Bound> bounds = pipeline.query(
+            "select id, name, max_backlog from lockstep.queue where tenant = ? and name = any (?) and max_backlog > 0",
+            row -> new FullQueues.Bound(row.getLong("id"), row.getString("name"), row.getLong("max_backlog")), tenant,
+            SqlArray.texts(names));
+        run(pipeline);
+        return bounds.list();
     }
 }

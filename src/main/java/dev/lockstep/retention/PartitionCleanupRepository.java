@@ -18,6 +18,7 @@ public class PartitionCleanupRepository extends PipelineRepository {
           and not exists (select from lockstep.cursor c where c.partition_id = p.id and c.lease_until > clock_timestamp())
           and not exists (select from lockstep.dead_letter d where d.partition_id = p.id and d.message_offset >= 0)
           and not exists (select from lockstep.dead_letter d where d.partition_id = p.id and d.message_offset < 0)
+          and not exists (select from lockstep.delayed_message w where w.partition_id = p.id)
           and not exists (select from lockstep.stream_state s where s.partition_id + 0 = p.id)
           and not exists (select from lockstep.pause z where z.partition_id = p.id and coalesce(z.until > clock_timestamp(), true))"""
         .formatted(RemovedMessageRepository.WINDOW);

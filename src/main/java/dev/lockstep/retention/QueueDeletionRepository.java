@@ -1,6 +1,7 @@
 package dev.lockstep.retention;
 
 import dev.lockstep.message.BufferedMessageRepository;
+import dev.lockstep.message.DelayedMessageRepository;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -86,6 +87,7 @@ public class QueueDeletionRepository extends PipelineRepository {
 
     void delete(LockedQueue queue) {
         Pipeline pipeline = new Pipeline();
+        DelayedMessageRepository.deleteOfPartitions(pipeline, queue.partitionIds());
         pipeline.update(DROP_PARTITIONS, SqlArray.bigints(queue.partitionIds()));
         pipeline.update(DELETE_CURSORS, SqlArray.bigints(queue.cursors(), LockedCursor::partitionId),
             SqlArray.texts(queue.cursors(), LockedCursor::group));

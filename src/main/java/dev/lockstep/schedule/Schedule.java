@@ -1,5 +1,6 @@
 package dev.lockstep.schedule;
 
+import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.WireTime;
@@ -35,6 +36,7 @@ public class Schedule {
     private String queueName;
     private String partitionName;
     private String payload;
+    private String headers;
     private boolean overlap;
     private String consumerGroup;
     private int missed;
@@ -75,6 +77,7 @@ public class Schedule {
         queueName = definition.message().queue();
         partitionName = definition.message().partition();
         payload = definition.message().payload().text();
+        headers = MessageHeaders.text(definition.message().headers());
         overlap = definition.overlap();
         consumerGroup = definition.consumerGroup();
         missed = definition.missed();
@@ -128,7 +131,7 @@ public class Schedule {
         lastRunAt = run;
         lastTransactionId = name + "@" + run;
         lastError = null;
-        return new Push(queueName, partitionName, lastTransactionId, null, Json.checked(payload));
+        return new Push(queueName, partitionName, lastTransactionId, null, Json.checked(payload)).headers(MessageHeaders.ofText(headers));
     }
 
     /** Tries the current run again later. */
@@ -189,7 +192,7 @@ public class Schedule {
         return new ScheduleView(name, cron, everySeconds, cron == null ? null : timeZone, queueName, partitionName, payload,
             WireTime.micros(runsFrom), WireTime.micros(runsUntil), overlap, consumerGroup, missed, paused,
             runs.limit(SHOWN_RUNS).map(WireTime::micros).toList(), WireTime.micros(lastRunAt), lastTransactionId, attempts, lastError, declaredBy,
-            WireTime.micros(createdAt), WireTime.micros(updatedAt), timing().description(), WireTime.micros(leftOutSince()));
+            WireTime.micros(createdAt), WireTime.micros(updatedAt), timing().description(), WireTime.micros(leftOutSince()), headers);
     }
 
     /** The first run since the last message, and since the last change, that has passed without a push; null if there is none. */

@@ -32,7 +32,7 @@ public record ScheduleDefinition(String name, Timing timing, Push message, boole
     static final int MAX_PAYLOAD_BYTES = 65_536;
     static final int MAX_MISSED = 1000;
     private static final Set<String> FIELDS = Set.of("cron", "everySeconds", "timeZone", "from", "until", "queue", "partition", "payload", "overlap",
-        "consumerGroup", "missed", "paused");
+        "consumerGroup", "missed", "paused", "headers");
 
     /** @throws Refusal if something is invalid or too long */
     public ScheduleDefinition {

@@ -74,6 +74,9 @@ public class ScheduleService {
         if (definition.timing().needsNewNodes()) {
             olderNodes.requireNone("cron with a nickname or such steps");
         }
+        if (!definition.message().headers().isEmpty()) {
+            olderNodes.requireNone("headers");
+        }
         Schedule schedule = save(caller, definition, null, mayReplace);
         if (!definition.overlap() && !readers.hasReader(schedule)) {
             Warnings.add((definition.consumerGroup().equals(Ack.QUEUE_MODE) ? "consumerGroup is missing, and nobody reads the queue without"
@@ -160,7 +163,7 @@ public class ScheduleService {
     }
 
     private List<ItemResponse> push(UUID tenant, List<NewMessage> messages) {
-        List<ItemResponse> pushed = pushes.push(new PushCall(tenant, messages,
+        List<ItemResponse> pushed = pushes.pushDue(new PushCall(tenant, messages,
             NewMessage.partitionsOver(settings.number(Setting.ENTRY_MAX_BYTES), messages), null));
         pushed.stream().filter(message -> message.error() != null).findFirst().ifPresent(refused -> {
             throw new Refusal(ErrorCode.TOO_LARGE, refused.error());

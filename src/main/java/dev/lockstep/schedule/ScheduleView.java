@@ -1,5 +1,6 @@
 package dev.lockstep.schedule;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -22,5 +23,6 @@ public record ScheduleView(String name, @Nullable String cron, @Nullable Long ev
         String partition, @JsonRawValue String payload, @Nullable String from, @Nullable String until, boolean overlap,
         @Nullable String consumerGroup, int missed, boolean paused, List<String> nextRuns, @Nullable String lastRunAt,
         @Nullable String lastTransactionId, int attempts, @Nullable String lastError, @Nullable String declaredBy, String createdAt,
-        String updatedAt, String description, @Nullable String leftOutSince) {
+        String updatedAt, String description, @Nullable String leftOutSince,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @JsonRawValue @Nullable String headers) {
 }

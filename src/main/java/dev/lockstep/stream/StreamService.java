@@ -4,6 +4,7 @@ import dev.lockstep.delivery.AckNotifier;
 import dev.lockstep.delivery.AckState;
 import dev.lockstep.delivery.AckState.AckedPartition;
 import dev.lockstep.delivery.CursorRepository;
+import dev.lockstep.message.FullQueues;
 import dev.lockstep.message.MessageRepository;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.message.PushDecision;
@@ -54,6 +55,8 @@ public class StreamService {
     private AckNotifier ackNotifier;
     @Inject
     private Settings settings;
+    @Inject
+    private FullQueues full;
 
     /** What a registration found. */
     public enum Outcome {
@@ -126,10 +129,17 @@ public class StreamService {
         if (!decision.applies()) {
             return CycleResponse.passedBy(cycle, source.queue());
         }
-        PushDecision pushes = pushed.isEmpty() ? null : PushDecision.of(pushed, partitions.get());
+        PushDecision pushes = pushed.isEmpty() ? null : decide(pushed, partitions.get(), source.queue());
         write(tenant, cycle, decision, pushes);
         ackNotifier.notifyAfterCommit(decision.acks(), List.of(decision.cursors()), state.partitions());
         return CycleResponse.applied(cycle, source.queue(), pushes == null ? List.of() : responses(pushes), decision.response());
+    }
+
+    private PushDecision decide(List<NewMessage> pushed, PushState state, String source) {
+        full.refusal(pushed, state, source::equals).ifPresent(refusal -> {
+            throw refusal;
+        });
+        return PushDecision.of(pushed, state);
     }
 
     private static void requireOrder(boolean isOrdered) {

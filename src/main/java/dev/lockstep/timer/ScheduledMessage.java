@@ -38,6 +38,7 @@ public class ScheduledMessage {
     private boolean encrypted;
     @Column(name = "producer_sub")
     private String producerSub;
+    private String headers;
     private int attempts;
     @Column(name = "last_error")
     private String lastError;
@@ -52,6 +53,11 @@ public class ScheduledMessage {
     /** The payload as it is stored: decoded and decompressed. */
     byte[] payload() {
         return payload;
+    }
+
+    /** JSON text; null without any. */
+    String headers() {
+        return headers;
     }
 
     /** Everything but the payload. */

@@ -1,6 +1,7 @@
 package dev.lockstep.timer;
 
 import com.github.f4b6a3.uuid.UuidCreator;
+import dev.lockstep.message.MessageAttributes;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.message.NewMessage.Encryption;
 import dev.lockstep.message.PartitionName;
@@ -29,7 +30,7 @@ public class TimerFiringRepository extends PipelineRepository {
     private static final String LIMIT_LOCK_WAIT = "select set_config('lock_timeout', '500', true)";
 
     private static final String COLUMNS = """
-        tenant, queue_name, timer_key, partition_name, transaction_id, message_id, payload, encrypted, producer_sub, attempts,
+        tenant, queue_name, timer_key, partition_name, transaction_id, message_id, payload, encrypted, producer_sub, headers, attempts,
             (extract(epoch from clock_timestamp() - deliver_at) * 1000000)::bigint as late_micros""";
 
     /** Only the next second and a half, because the search is repeated each second. */
@@ -83,8 +84,8 @@ public class TimerFiringRepository extends PipelineRepository {
 
     private static final String ADD_DEAD_LETTER = """
         insert into lockstep.dead_letter (id, queue_id, partition_id, message_offset, consumer_group, message_id, transaction_id, producer_sub,
-            payload, message_created_at, error, retry_count)
-        select ?, ?, ?, -1, '__timer__', t.message_id, t.transaction_id, t.producer_sub, ?, t.deliver_at, ?, t.attempts + 1
+            payload, message_created_at, error, retry_count, headers)
+        select ?, ?, ?, -1, '__timer__', t.message_id, t.transaction_id, t.producer_sub, ?, t.deliver_at, ?, t.attempts + 1, t.headers
         from lockstep.timer t
         where t.tenant = ? and t.queue_name = ? and t.timer_key = ?""";
 
@@ -100,14 +101,14 @@ public class TimerFiringRepository extends PipelineRepository {
      * @param lateMicros how long ago it was to be delivered
      */
     public record DueTimer(UUID tenant, TimerKey key, String partition, String transactionId, UUID messageId, byte[] payload,
-                           Encryption encryption, String producerSub, int attempts, long lateMicros) {
+                           Encryption encryption, MessageAttributes attributes, int attempts, long lateMicros) {
         PartitionName destination() {
             return new PartitionName(key.queue(), partition);
         }
 
         NewMessage message() {
-            return new NewMessage(messageId, key.queue(), partition, transactionId, null, producerSub, TimerPayload.ofMessage(payload),
-                null, encryption);
+            return new NewMessage(messageId, key.queue(), partition, transactionId, attributes, TimerPayload.ofMessage(payload),
+                encryption);
         }
     }
 
@@ -172,7 +173,8 @@ public class TimerFiringRepository extends PipelineRepository {
         Encryption encryption = !isEncrypted ? Encryption.AS_QUEUE
             : decrypted.isPresent() ? Encryption.ALWAYS : Encryption.DONE;
         return new DueTimer(tenant, key, partition, row.getString("transaction_id"), messageId, decrypted.orElse(stored), encryption,
-            row.getString("producer_sub"), row.getInt("attempts"), row.getLong("late_micros"));
+            MessageAttributes.of(row.getString("producer_sub"), row.getString("headers")), row.getInt("attempts"),
+            row.getLong("late_micros"));
     }
 
     /** Adds the statement that deletes locked timers of one tenant. */

@@ -1,5 +1,6 @@
 package dev.lockstep.timer;
 
+import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.message.MessageIds;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
@@ -8,6 +9,7 @@ import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.platform.upgrade.OlderNodes;
 import dev.lockstep.step.StepResult.TimerSet;
 import dev.lockstep.step.StepResult.TimerStatus;
 import dev.lockstep.step.Timer;
@@ -53,12 +55,12 @@ public class TimerRepository extends PipelineRepository {
     private static final String SCHEDULE = """
         with moment as materialized (select clock_timestamp() as now)
         insert into lockstep.timer as t (tenant, queue_name, timer_key, partition_name, deliver_at, due_at, transaction_id, message_id, payload,
-            encrypted, producer_sub, created_at, updated_at)
+            encrypted, headers, producer_sub, created_at, updated_at)
         select ?::uuid, a.queue_name, a.timer_key, a.partition_name, d.at, d.at, a.transaction_id, a.message_id, a.payload,
-            a.encrypted, ?::text, m.now, m.now
-        from unnest(?::text[], ?::text[], ?::text[], ?::bigint[], ?::text[], ?::uuid[], ?::bytea[], ?::boolean[])
-            as a (queue_name, timer_key, partition_name, delay, transaction_id, message_id, payload, encrypted)
-        cross join moment m
+            a.encrypted, a.headers, ?::text, m.now, m.now
+        from unnest(?::text[], ?::text[], ?::text[], ?::bigint[], ?::text[], ?::uuid[], ?::bytea[], ?::boolean[], ?::text[])
+            as a (queue_name, timer_key, partition_name, delay, transaction_id, message_id, payload, encrypted, headers)
+          cross join moment m
         cross join lateral (
             select least(m.now + a.delay * interval '1 microsecond', timestamptz '9999-12-31 23:59:59.999999+00')) as d (at)
         order by a.queue_name collate "C", a.timer_key collate "C"
@@ -66,7 +68,7 @@ public class TimerRepository extends PipelineRepository {
         set partition_name = excluded.partition_name, deliver_at = excluded.deliver_at, due_at = excluded.due_at,
             transaction_id = excluded.transaction_id, message_id = excluded.message_id, payload = excluded.payload,
             encrypted = excluded.encrypted, producer_sub = excluded.producer_sub, attempts = 0, last_error = null,
-            updated_at = excluded.updated_at
+            headers = excluded.headers, updated_at = excluded.updated_at
         returning t.queue_name, t.timer_key, t.deliver_at, t.message_id, t.xmax <> 0 as replaced,
             (extract(epoch from t.due_at - t.updated_at) * 1000000)::bigint as micros_left""";
 
@@ -99,6 +101,8 @@ public class TimerRepository extends PipelineRepository {
     private TimerFiring firing;
     @Inject
     private PayloadCipher cipher;
+    @Inject
+    private OlderNodes olderNodes;
 
     /** @param dueNanos when the timer is due, on this server's {@link System#nanoTime()} */
     private record Scheduled(TimerKey key, Instant deliverAt, UUID messageId, boolean replaced, long dueNanos) {
@@ -161,13 +165,17 @@ public class TimerRepository extends PipelineRepository {
     }
 
     private Rows<Scheduled> schedule(Pipeline pipeline, Caller caller, List<Schedule> schedules, Set<String> encryptingQueues) {
+        if (schedules.stream().anyMatch(schedule -> !schedule.headers().isEmpty())) {
+            olderNodes.requireNone("headers");
+        }
         List<Payload> payloads = schedules.stream().map(schedule -> stored(caller.tenant(), schedule, encryptingQueues)).toList();
         return pipeline.query(SCHEDULE, TimerRepository::scheduled, caller.tenant(), caller.producerSub(),
             SqlArray.texts(schedules, Schedule::queue), SqlArray.texts(schedules, Schedule::timerKey),
             SqlArray.texts(schedules, Schedule::partition), SqlArray.bigints(schedules, schedule -> micros(schedule.delay())),
             SqlArray.texts(schedules, Schedule::transactionId),
             SqlArray.uuids(payloads, Payload::messageId),
-            SqlArray.bytes(payloads, Payload::bytes), SqlArray.booleans(payloads, Payload::isEncrypted));
+            SqlArray.bytes(payloads, Payload::bytes), SqlArray.booleans(payloads, Payload::isEncrypted),
+            SqlArray.texts(schedules, schedule -> MessageHeaders.text(schedule.headers())));
     }
 
     private Payload stored(UUID tenant, Schedule schedule, Set<String> encryptingQueues) {

@@ -1,5 +1,7 @@
 package dev.lockstep.timer;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.audit.Audited;
@@ -78,7 +80,8 @@ public class TimerResource {
     }
 
     /** A timer. {@code payload} is base64 of the stored bytes. */
-    record Found(boolean found, @JsonUnwrapped TimerRow row, @Payload byte[] payload) {
+    record Found(boolean found, @JsonUnwrapped TimerRow row, @Payload byte[] payload,
+                 @JsonInclude(JsonInclude.Include.NON_NULL) @JsonRawValue String headers) {
     }
 
     /** The timer does not exist, has fired or was cancelled. */
@@ -204,7 +207,7 @@ public class TimerResource {
         TimerKey key = key(uri.getRequestUri());
         UUID tenant = caller.get().tenant();
         return Response.ok(transactions.call(() -> repository.find(tenant, key))
-            .<Object>map(timer -> new Found(true, timer.row(), timer.payload()))
+            .<Object>map(timer -> new Found(true, timer.row(), timer.payload(), timer.headers()))
             .orElseGet(() -> new Missing(false, key.queue(), key.timerKey()))).build();
     }
 

@@ -111,7 +111,8 @@ record StepDecision(StepCall call, CursorChanges cursors, AckDecision acks, KvDe
         decision.firstDuplicate().ifPresent(duplicate -> {
             NewMessage message = duplicate.message();
             throw new StepRefusedException(ErrorCode.DUPLICATE.wireName(), "QDUP a pushed message to " + message.queue() + "/" + message.partition()
-                + " is a duplicate (original offset " + duplicate.original().offset() + ")" + ROLLED_BACK);
+                + " is a duplicate (original " + (duplicate.original().isDelayed() ? "delayed" : "offset " + duplicate.original().offset())
+                + ")" + ROLLED_BACK);
         });
     }
 

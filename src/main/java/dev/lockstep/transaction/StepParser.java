@@ -3,6 +3,7 @@ package dev.lockstep.transaction;
 import dev.lockstep.delivery.AckParser;
 import dev.lockstep.kv.KvLimits;
 import dev.lockstep.kv.KvParser;
+import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.message.PushItemParser;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.error.ErrorCode;
@@ -231,7 +232,7 @@ public final class StepParser {
         (items == null ? INLINE_PUSH_FIELDS : PUSH_FIELDS).check(element);
         if (items == null) {
             requireInlinePush(element, where);
-            step.push(PUSHES.parse(element, where));
+            step.push(message(element, where));
             return;
         }
         if (!items.is(Kind.ARRAY)) {
@@ -240,7 +241,16 @@ public final class StepParser {
         int i = 0;
         for (JsonValue item : items.elements()) {
             PushItemParser.FIELDS.check(item);
-            step.push(PUSHES.parse(item, where + ", item at index " + i++));
+            step.push(message(item, where + ", item at index " + i++));
+        }
+    }
+
+    /** Wrong headers get a 200 with a reason. */
+    private static Push message(JsonValue item, String where) {
+        try {
+            return PUSHES.parse(item, where);
+        } catch (MessageHeaders.Refused e) {
+            throw new StepRefusedException(e.code().wireName(), e.getMessage());
         }
     }
 

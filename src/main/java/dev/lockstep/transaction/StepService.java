@@ -11,6 +11,7 @@ import dev.lockstep.delivery.StepPop;
 import dev.lockstep.kv.KvDecision;
 import dev.lockstep.kv.KvKey;
 import dev.lockstep.kv.KvRepository;
+import dev.lockstep.message.FullQueues;
 import dev.lockstep.message.MessageRepository;
 import dev.lockstep.message.PushDecision;
 import dev.lockstep.message.PushNotifier;
@@ -73,6 +74,8 @@ public class StepService {
     private StepHistoryRepository history;
     @Inject
     private Settings settings;
+    @Inject
+    private FullQueues full;
 
     /**
      * The outcome of a step.
@@ -117,7 +120,7 @@ public class StepService {
             throw new StepRefusedException(ErrorCode.REJECTED_ACK.wireName(),
                 call.held().get(0).isShared() ? "the lease is lost" : "the handler ended its transaction, or settled its message, by itself");
         }
-        StepDecision decision = StepDecision.of(call, state, settings.number(Setting.ENTRY_MAX_BYTES));
+        StepDecision decision = decide(call, state);
         return write(new Pipeline(), List.of(decision), state, false).get(0);
     }
 
@@ -161,12 +164,28 @@ public class StepService {
         }
     }
 
+    /** A full queue comes last, so that a step that was applied before learns that. */
+    private StepDecision decide(StepCall call, State state) {
+        StepDecision decision = StepDecision.of(call, state, settings.number(Setting.ENTRY_MAX_BYTES));
+        if (!call.messages().isEmpty()) {
+            full.refusal(call.messages(), state.pushes(), queue -> acks(call, state, queue)).ifPresent(refusal -> {
+                throw new StepRefusedException(refusal.code().wireName(), refusal.getMessage());
+            });
+        }
+        return decision;
+    }
+
+    private static boolean acks(StepCall call, State state, String queue) {
+        return call.held().stream().anyMatch(held -> held.message().queue().equals(queue))
+            || call.acks().stream().anyMatch(ack -> state.cursors().partitions().get(ack.partitionId()).queue().equals(queue));
+    }
+
     private Attempt attempt(StepCall call, State state) {
         if (!state.holds(call)) {
             return new Attempt(call, null, null);
         }
         try {
-            return new Attempt(call, StepDecision.of(call, state, settings.number(Setting.ENTRY_MAX_BYTES)), null);
+            return new Attempt(call, decide(call, state), null);
         } catch (StepRefusedException e) {
             return new Attempt(call, null, e);
         }

@@ -101,7 +101,8 @@ public class TransactionResource {
             return refused(e);
         } catch (StepRefusedException e) {
             warnOfAckWithoutGroup(step, e);
-            return ok(StepResponse.refused(step, e));
+            StepResponse refused = StepResponse.refused(step, e);
+            return e.code().equals(ErrorCode.QUEUE_FULL.wireName()) ? ErrorResponse.response(ErrorCode.QUEUE_FULL, refused) : ok(refused);
         } catch (RuntimeException e) {
             if (DatabaseFailure.of(e) == DatabaseFailure.LOCKED) {
                 return ok(StepResponse.refused(ErrorCode.RESERVED, DatabaseFailure.LOCKED.message() + "; the transaction rolled back"));

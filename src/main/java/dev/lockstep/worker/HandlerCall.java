@@ -2,6 +2,7 @@ package dev.lockstep.worker;
 
 import dev.lockstep.delivery.HeldMessage;
 import dev.lockstep.delivery.PoppedMessage;
+import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.Caller;
@@ -56,7 +57,7 @@ final class HandlerCall {
         PoppedMessage popped = held.message();
         this.message = new Message(popped.id(), popped.transactionId(), popped.traceId(), popped.queue(), popped.partition(),
             held.partitionId(), popped.offset(), popped.data(), popped.producerSub(), WireTime.parse(popped.createdAt()).orElseThrow(),
-            popped.traceparent());
+            popped.traceparent(), MessageHeaders.ofText(popped.headers()));
         this.output = new HandlerOutput(popped.traceparent() == null ? null : new TraceContext(popped.traceparent(), popped.tracestate()));
     }
 

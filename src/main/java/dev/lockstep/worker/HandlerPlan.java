@@ -1,5 +1,6 @@
 package dev.lockstep.worker;
 
+import dev.lockstep.filter.WhereParser;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.error.Refusal;
@@ -28,9 +29,10 @@ import java.util.List;
  * @param batch the most messages in a lease, or in transactional mode in a transaction
  * @param leaseSeconds 0 for the queue's leaseTime
  * @param timeoutSeconds the transaction timeout, 0 for the server's default
+ * @param where the stored form of the filter, or null
  */
 record HandlerPlan(String name, String queue, String group, Boolean fromStart, Mode mode, int concurrency, int batch, long leaseSeconds,
-                   int timeoutSeconds, RetryRule retry, boolean startsOnDeployment) {
+                   int timeoutSeconds, RetryRule retry, boolean startsOnDeployment, String where) {
     static final int MAX_CONCURRENCY = 1000;
     private static final int SPARE_CONNECTIONS = 2;
     static final int MAX_IN_FLIGHT = 100_000;
@@ -75,6 +77,7 @@ record HandlerPlan(String name, String queue, String group, Boolean fromStart, M
         require(!options.queue().isEmpty() && options.queue().indexOf('\0') < 0, "queue", "a name");
         require(group.indexOf('\0') < 0, "group", "a name");
         Names.requireFit(options.queue(), group);
+        require(options.where().isBlank() || !group.equals(Ack.QUEUE_MODE), "where", "empty without a group");
         requireConcurrency(options.concurrency());
         int inFlight = options.maxInFlight() == 0 ? options.concurrency() : options.maxInFlight();
         require(isWithin(inFlight, options.concurrency(), MAX_IN_FLIGHT), "maxInFlight", "0, or from the concurrency to " + MAX_IN_FLIGHT);
@@ -85,7 +88,8 @@ record HandlerPlan(String name, String queue, String group, Boolean fromStart, M
             "messagesPerTransaction", "1 to " + MAX_PER_TRANSACTION + ", and 1 in regular mode");
         int batch = options.mode() == Mode.TRANSACTIONAL ? options.messagesPerTransaction() : inFlight / options.concurrency();
         return new HandlerPlan(type.getName(), options.queue(), group, fromStart, options.mode(), options.concurrency(), batch,
-            options.leaseSeconds(), options.timeoutSeconds(), RetryRule.of(options.retry()), options.startOnDeployment());
+            options.leaseSeconds(), options.timeoutSeconds(), RetryRule.of(options.retry()), options.startOnDeployment(),
+            WhereParser.storedOrNull(options.where()));
     }
 
     private static void requireConcurrency(int concurrency) {
@@ -95,7 +99,8 @@ record HandlerPlan(String name, String queue, String group, Boolean fromStart, M
     /** @throws IllegalArgumentException if the number is out of range */
     HandlerPlan withConcurrency(int other) {
         requireConcurrency(other);
-        return new HandlerPlan(name, queue, group, fromStart, mode, other, batch, leaseSeconds, timeoutSeconds, retry, startsOnDeployment);
+        return new HandlerPlan(name, queue, group, fromStart, mode, other, batch, leaseSeconds, timeoutSeconds, retry, startsOnDeployment,
+            where);
     }
 
     private static Boolean fromStart(Subscribe subscribe) {

@@ -102,7 +102,8 @@ public class WorkerRuntime extends HandlerHost {
         List<Worker> workers = handlers.stream().map(handler -> {
             HandlerPlan plan = HandlerPlan.of(handler.type(), handler.options());
             return new Worker(handler, plan,
-                queues.of(Caller.ANONYMOUS, plan.queue(), plan.group(), plan.fromStart(), plan.batch(), plan.leaseSeconds()), services);
+                queues.of(Caller.ANONYMOUS, plan.queue(), plan.group(), plan.fromStart(), plan.batch(), plan.leaseSeconds(), plan.where()),
+                services);
         }).toList();
         List<ScheduleDefinition> schedules = handlers.stream().filter(handler -> handler.schedule() != null).map(HandlerPlan::schedule).toList();
         List<Worker> starting = workers.stream().filter(worker -> worker.plan().startsOnDeployment()).toList();

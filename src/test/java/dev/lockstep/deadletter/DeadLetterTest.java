@@ -29,22 +29,22 @@ class DeadLetterTest {
     @Test
     void makesANewMessageWhoseTransactionIdNamesTheDeadLetter() {
         UUID trace = UUID.randomUUID();
-        Stored deadLetter = new Stored(ID, "orders", "p", "billing", "t 1", trace, "svc", "{\"n\": 1}");
+        Stored deadLetter = new Stored(ID, "orders", "p", "billing", "t 1", trace, "svc", "{\"n\": 1}", null, null);
         NewMessage message = ReplayService.message(deadLetter, Target.origin(false), false);
 
         assertEquals("orders/p", message.queue() + "/" + message.partition());
         assertEquals("dlq:" + ID, message.transactionId());
         assertEquals("t 1", ReplayService.message(deadLetter, Target.origin(true), true).transactionId());
         assertEquals("{\"n\": 1}", message.payload());
-        assertEquals(trace, message.traceId());
-        assertEquals("svc", message.producerSub());
+        assertEquals(trace, message.attributes().traceId());
+        assertEquals("svc", message.attributes().producerSub());
         assertEquals("other", ReplayService.message(deadLetter, new Target("other", null, false, null), false).queue());
         assertEquals("p", ReplayService.message(deadLetter, new Target("other", null, false, null), false).partition());
     }
 
     @Test
     void usesTheDefaultPartitionWhenTheOriginIsGone() {
-        Stored deadLetter = new Stored(ID, "orders", null, "billing", "t", null, null, "1");
+        Stored deadLetter = new Stored(ID, "orders", null, "billing", "t", null, null, "1", null, null);
         assertEquals("Default", ReplayService.message(deadLetter, Target.origin(false), false).partition());
     }
 

@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.lockstep.delivery.ClaimDecision.Claim;
 import dev.lockstep.delivery.Claims.MessageRow;
 import dev.lockstep.delivery.DeliverySamples.Partition;
+import dev.lockstep.message.MessageAttributes;
 import dev.lockstep.platform.database.SqlArray;
 import java.util.List;
 import java.util.UUID;
@@ -104,7 +105,8 @@ class ClaimsTest {
     }
 
     private static MessageRow row(long partitionId, long offset) {
-        return new MessageRow(partitionId, offset, new UUID(partitionId, offset), partitionId + ":" + offset, null, "1", null, NOW, null);
+        return new MessageRow(partitionId, offset, new UUID(partitionId, offset), partitionId + ":" + offset, "1", NOW,
+            MessageAttributes.NONE);
     }
 
     private static List<String> names(Delivery delivery) {

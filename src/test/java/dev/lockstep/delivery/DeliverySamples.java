@@ -353,7 +353,7 @@ final class DeliverySamples {
 
         Candidate build() {
             return new Candidate(id, "p" + id, 1, "q", TENANT, logStart, nextOffset, NOW, leaseTime, registered, hasCursor,
-                locked, nextRead, ripeEnd, ripeAt, quietAt, conflation, aging, lease, notBefore, attemptOffset, attemptCount, largestMessage, measured, notForGroup, cap, limits, limitValue, null);
+                locked, nextRead, ripeEnd, ripeAt, quietAt, conflation, aging, lease, notBefore, attemptOffset, attemptCount, largestMessage, measured, notForGroup, cap, limits, limitValue, null, null);
         }
     }
 }

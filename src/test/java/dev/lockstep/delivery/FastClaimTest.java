@@ -22,7 +22,7 @@ class FastClaimTest {
 
     @Test
     void knowsEveryOptionOfAGroup() {
-        assertEquals(Set.of("key", "mode", "startAt", "conflation", "registeredAt"),
+        assertEquals(Set.of("key", "mode", "startAt", "conflation", "registeredAt", "messageFilter"),
             Arrays.stream(ConsumerGroup.class.getDeclaredFields()).map(Field::getName).collect(Collectors.toSet()),
             "the fast claim must leave groups with a new option to the general one");
     }

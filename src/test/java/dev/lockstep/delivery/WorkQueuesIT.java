@@ -86,11 +86,6 @@ class WorkQueuesIT {
             where q.name = ? order by 1""", queue);
     }
 
-    private void set(String assignment, String payloads) {
-        database.execute("update lockstep.message set " + assignment + " where payload ~ ? and partition_id in"
-            + " (select p.id from lockstep.partition p join lockstep.queue q on q.id = p.queue_id where q.name = ?)", payloads, queue);
-    }
-
     @Test
     void concurrentPopsEachGetAMessageOfTheirOwn() {
         push(IntStream.range(0, 60).toArray());
@@ -174,10 +169,12 @@ class WorkQueuesIT {
 
     @Test
     void aHigherPriorityComesFirstAndAnExpiredMessageNever() {
-        push(0, 1, 2, 3, 4, 5, 6);
-        set("priority = 0", "0");
-        set("priority = 9", "3|6");
-        set("expires_at = now()", "1|6");
+        List<Map<String, Object>> items = IntStream.range(0, 7).mapToObj(n -> Broker.item(queue, null, "m" + n, n)).toList();
+        Map.of(0, 0, 3, 9, 4, 4, 6, 9).forEach((n, priority) -> items.get(n).put("priority", priority));
+        List.of(1, 6).forEach(n -> items.get(n).put("ttlMs", 1));
+        assertEquals(201, broker.push(items).status());
+        Awaitility.await().until(() -> database.number("select count(*) from lockstep.message where expires_at > clock_timestamp()"
+            + " and expires_at < clock_timestamp() + interval '1 second'") == 0);
         assertTrue(ack(one(), "completed"));
         assertEquals(4, depth());
         assertEquals(List.of(2, 4, 5, 0), data(List.of(one(), one(), one(), one())));
@@ -272,5 +269,11 @@ class WorkQueuesIT {
         assertTrue(stream.status() == 400 && stream.text().contains("needs order"), stream.text());
         push(0, 1);
         assertEquals(List.of(0, 1), data(pop("")));
+    }
+
+    @Test
+    void aBatchIsFullAlsoOfMessagesWithoutATransactionId() {
+        broker.push(IntStream.range(0, 3).mapToObj(n -> Broker.item(queue, null, null, n)).toList());
+        assertEquals(List.of(0, 1, 2), data(pop("batch=3")));
     }
 }

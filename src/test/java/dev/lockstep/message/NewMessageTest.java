@@ -29,7 +29,7 @@ class NewMessageTest {
     private static final PartitionName B = new PartitionName("q", "b");
 
     private static StoredPayload stored(Encryption encryption, boolean queueEncrypts, PayloadCipher cipher) {
-        return new NewMessage(null, "q", "p", "t", null, null, "{\"a\":1}", null, encryption)
+        return new NewMessage(null, "q", "p", "t", MessageAttributes.NONE, "{\"a\":1}", encryption)
             .storedPayload(TENANT, ID, queueEncrypts, cipher);
     }
 
@@ -47,8 +47,8 @@ class NewMessageTest {
     void takesTheProducerFromTheToken() {
         UUID traceId = UUID.randomUUID();
         NewMessage message = NewMessage.of(new Push("q", "a", "t", traceId, Json.checked("{}")), "sub", null);
-        assertEquals("sub", message.producerSub());
-        assertEquals(traceId, message.traceId());
+        assertEquals("sub", message.attributes().producerSub());
+        assertEquals(traceId, message.attributes().traceId());
     }
 
     @Test
@@ -83,7 +83,7 @@ class NewMessageTest {
     @Test
     void countsForTheValueOfAFieldAlsoIfItIsEncrypted() {
         StoredPayload buffered = stored(Encryption.AS_QUEUE, true, KEY);
-        NewMessage encrypted = new NewMessage(ID, "q", "p", "t", null, null, buffered.text(), null, Encryption.DONE);
+        NewMessage encrypted = new NewMessage(ID, "q", "p", "t", MessageAttributes.NONE, buffered.text(), Encryption.DONE);
         NewMessage plain = message("q", "a", "t", "{\"a\":\"1\"}");
         assertEquals(plain.limitKey("/a", TENANT, ID, KEY), encrypted.limitKey("/a", TENANT, ID, KEY));
         assertNotEquals(plain.limitKey("/a", TENANT, ID, KEY), message("q", "a", "t", "{\"a\":2}").limitKey("/a", TENANT, ID, KEY));

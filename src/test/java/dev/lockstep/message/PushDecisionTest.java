@@ -61,8 +61,8 @@ class PushDecisionTest {
     @Test
     void makesRetentionCheckAPartitionThatGetsItsFirstMessage() {
         NewMessage[] messages = {message("a", "0"), message("b", "1"), message("a", "2")};
-        PushState state = new PushState(Map.of(messages[0].target(), new LockedPartition(10, 1, 5, NOW, false, true, false, null),
-            messages[1].target(), new LockedPartition(11, 1, 5, NOW, false, false, false, null)), Map.of());
+        PushState state = new PushState(Map.of(messages[0].target(), new LockedPartition(10, 1, 5, NOW, false, true, false, null, 0),
+            messages[1].target(), new LockedPartition(11, 1, 5, NOW, false, false, false, null, 0)), Map.of());
         assertEquals(List.of(10L), PushDecision.of(List.of(messages), state).expiring());
     }
 
@@ -158,7 +158,7 @@ class PushDecisionTest {
     void messagesWithEarlierIdsSortAsTheirOffsetsToo() {
         List<NewMessage> scheduled = IntStream.of(5, 1, 2, 9, 3, 3, 8).mapToObj(delay -> {
             NewMessage message = message("a", "t" + Math.random());
-            return new NewMessage(MessageIds.ahead(delay * 1_000_000L), "q", "a", message.transactionId(), null, null, "1", null,
+            return new NewMessage(MessageIds.ahead(delay * 1_000_000L), "q", "a", message.transactionId(), MessageAttributes.NONE, "1",
                 Encryption.AS_QUEUE);
         }).toList();
         PushDecision decision = PushDecision.of(scheduled, empty().build());

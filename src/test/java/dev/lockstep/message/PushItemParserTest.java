@@ -67,7 +67,7 @@ class PushItemParserTest {
     @Test
     void ignoresUnknownFields() {
         assertEquals(new Push("q", "Default", null, null, Json.checked("1")),
-            parse("{'queue':'q','payload':1,'producerSub':'mallory','priority':[],'x':{}}"));
+            parse("{'queue':'q','payload':1,'producerSub':'mallory','colour':[],'x':{}}"));
     }
 
     @ParameterizedTest

@@ -48,7 +48,8 @@ class QueueOptionsTest {
             "windowBuffer":0,"retentionEnabled":false,"retentionSeconds":0,"completedRetentionSeconds":0,"maxWaitTimeSeconds":0,\
             "encryptionEnabled":false,"priority":0,"retryDelay":1000,"ttl":3600,"maxSize":0,"minPopWaitTime":0,"retentionSinkHold":"",\
             "retentionSinkHoldMaxSeconds":604800,"maxDeliveries":0,"maxLeased":0,"rateLimit":0,\
-            "rateInterval":1,"limitKey":"queue","sharedLimits":false,"ordered":true,"retryBackoff":null,"maxQueueSize":0}""", Json.write(new QueueOptions()));
+            "rateInterval":1,"limitKey":"queue","sharedLimits":false,"ordered":true,"retryBackoff":null,"maxBacklog":0,\
+            "maxQueueSize":0}""", Json.write(new QueueOptions()));
     }
 
     /** The document lists each option as {@code name: {type: …, default: …}}. */

@@ -77,8 +77,9 @@ class StatisticsTest {
 
     @Test
     void countsOneMessagePerPartitionForAConflatingGroup() {
-        assertEquals(new Depth("q", "g", 5, 2, 3, 2, 1, false, 5, 3, List.of()), Depth.of("q", "g", 5, 2, 2, 1, false, List.of()));
-        assertEquals(new Depth("q", "g", 5, 2, 3, 2, 1, true, 2, 1, List.of()), Depth.of("q", "g", 5, 2, 2, 1, true, List.of()));
+        assertEquals(new Depth("q", "g", 5, 2, 3, 2, 1, false, 5, 3, List.of(), 0, false),
+            Depth.of("q", "g", 5, 2, 2, 1, false, List.of()));
+        assertEquals(new Depth("q", "g", 5, 2, 3, 2, 1, true, 2, 1, List.of(), 0, false), Depth.of("q", "g", 5, 2, 2, 1, true, List.of()));
     }
 
     @Test

@@ -54,7 +54,7 @@ class TimerResourceTest {
         isJson("{'found':true,'queue':'q','timerKey':'k','partition':'p','deliverAt':'1970-01-01T00:00:00.000000Z','txn':'t','messageId':'" + ID
             + "','payloadZstd':false,'encrypted':false,'producerSub':null,'attempts':0,'lastError':null,'claimed':false,"
             + "'createdAt':'1970-01-01T00:00:00.000000Z','updatedAt':'1970-01-01T00:00:00.000000Z','payload':'MQ=='}",
-            new TimerResource.Found(true, row("k"), new byte[] {'1'}));
+            new TimerResource.Found(true, row("k"), new byte[] {'1'}, null));
         isJson("{'found':false,'queue':'q','timerKey':'k'}", new TimerResource.Missing(false, "q", "k"));
     }
 

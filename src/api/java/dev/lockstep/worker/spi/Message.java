@@ -3,6 +3,7 @@ package dev.lockstep.worker.spi;
 import dev.lockstep.step.Json;
 import java.lang.reflect.Type;
 import java.time.Instant;
+import java.util.Map;
 import java.util.UUID;
 
 /**
@@ -17,9 +18,20 @@ import java.util.UUID;
  * @param producer the subject of the token that it was pushed with, or null
  * @param createdAt by the database's clock
  * @param traceparent the W3C trace context that it was pushed with, or null
+ * @param headers empty if it was pushed without any
  */
 public record Message(UUID id, String transactionId, UUID traceId, String queue, String partition, long partitionId, long offset,
-                      String payload, String producer, Instant createdAt, String traceparent) {
+                      String payload, String producer, Instant createdAt, String traceparent, Map<String, String> headers) {
+    public Message {
+        headers = headers == null ? Map.of() : Map.copyOf(headers);
+    }
+
+    /** A message without headers. */
+    public Message(UUID id, String transactionId, UUID traceId, String queue, String partition, long partitionId, long offset,
+                   String payload, String producer, Instant createdAt, String traceparent) {
+        this(id, transactionId, traceId, queue, partition, partitionId, offset, payload, producer, createdAt, traceparent, null);
+    }
+
     /**
      * The payload as an object that Jackson reads from it.
      *

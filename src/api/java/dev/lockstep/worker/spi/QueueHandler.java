@@ -25,6 +25,12 @@ public @interface QueueHandler {
     /** The consumer group. Without one the handler shares the queue with all other consumers that name no group. */
     String group() default "";
 
+    /**
+     * The filter of the group, such as {@code headers.region = 'north' and data.weight >= 2.5}. It needs a {@link #group}. If the group
+     * reads the queue with another filter or without one, the handler gets no message, and the log says why.
+     */
+    String where() default "";
+
     /** Where a new group starts. Without a group, always at the first message. */
     Subscribe subscription() default Subscribe.DEFAULT;
 

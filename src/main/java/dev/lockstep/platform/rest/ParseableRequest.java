@@ -22,6 +22,8 @@ import java.util.regex.Pattern;
  * JSON: an {@code Accept} or {@code Content-Type} that the server might fail to parse, or refuse, is hidden.
  */
 final class ParseableRequest extends HttpServletRequestWrapper {
+    /** The one type that is kept, so that its refusal can name the client's option. */
+    static final String BINARY_PUSH = "application/x-queen-push";
     /** Browsers resolve the names . and .. in a path, however they are encoded. With this header they can send $. and $.. instead. */
     private static final String DOTS = "x-lockstep-dots";
     private static final Pattern ESCAPED_DOTS = Pattern.compile("(?<=/)\\$(\\.{1,2})(?=/|$)");
@@ -157,7 +159,8 @@ final class ParseableRequest extends HttpServletRequestWrapper {
 
     @Override
     public String getContentType() {
-        return super.getContentType() == null ? null : MediaType.APPLICATION_JSON;
+        String sent = super.getContentType();
+        return sent == null || sent.equals(BINARY_PUSH) ? sent : MediaType.APPLICATION_JSON;
     }
 
     @Override

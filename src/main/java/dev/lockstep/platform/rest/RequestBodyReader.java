@@ -68,6 +68,9 @@ public class RequestBodyReader implements MessageBodyReader<byte[]> {
             if (body.length > limit) {
                 throw tooLarge(limit);
             }
+            if (body.length > 0 && body[0] != '{' && ParseableRequest.BINARY_PUSH.equals(headers.getFirst(HttpHeaders.CONTENT_TYPE))) {
+                throw new Refusal(ErrorCode.BAD_BODY, "binary bodies are not supported: turn the client's option binaryPush off");
+            }
             return body;
         } catch (IOException clientHungUp) {
             throw endedEarly();

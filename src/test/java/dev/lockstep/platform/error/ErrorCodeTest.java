@@ -42,7 +42,7 @@ class ErrorCodeTest {
     void knowsWhichRequestsMaySucceedLater() {
         Set<String> retryable = Arrays.stream(ErrorCode.values()).filter(ErrorCode::retryable).map(ErrorCode::wireName).collect(Collectors.toSet());
         assertEquals(Set.of("reserved", "unavailable", "overloaded", "retry", "timeout", "outcome_unknown",
-            "kv_disabled", "timers_disabled"), retryable);
+            "kv_disabled", "timers_disabled", "queue_full"), retryable);
     }
 
     @ParameterizedTest

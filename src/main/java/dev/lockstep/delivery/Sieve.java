@@ -1,0 +1,26 @@
+package dev.lockstep.delivery;
+
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says that the next messages of a partition must be looked at before they are claimed, and what {@link Sifter} has found.
+ *
+ * @param filter of the group, in its stored form
+ * @param mayExpire whether some of the messages have a time to live
+ * @param deadLetters whether the queue keeps dead letters
+ * @param end the first offset that may not be claimed; 0 as long as nobody has looked
+ * @param matches of the filter, in order
+ */
+@NullMarked
+record Sieve(@Nullable String filter, boolean mayExpire, boolean deadLetters, long end, List<Long> matches) {
+    /** Null if all messages can be claimed unseen. */
+    static @Nullable Sieve of(@Nullable String filter, boolean mayExpire, boolean deadLetters) {
+        return filter == null && !mayExpire ? null : new Sieve(filter, mayExpire, deadLetters, 0, List.of());
+    }
+
+    Sieve found(long newEnd, List<Long> newMatches) {
+        return new Sieve(filter, mayExpire, deadLetters, newEnd, newMatches);
+    }
+}

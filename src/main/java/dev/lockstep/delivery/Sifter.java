@@ -1,0 +1,172 @@
+package dev.lockstep.delivery;
+
+import dev.lockstep.delivery.ClaimDecision.Candidate;
+import dev.lockstep.delivery.ClaimDecision.Candidates;
+import dev.lockstep.group.MatchRepository;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Prepares ordered partitions for a claim where the group has a filter or messages may expire: moves the cursor to the first message that
+ * can be delivered, makes dead letters of the expired ones before it, and tells {@link ClaimDecision} what follows. It costs other
+ * partitions nothing.
+ */
+@NullMarked
+@ApplicationScoped
+public class Sifter {
+    /** After so much {@link MatchRepository.Judge#cost reading} a transaction leaves the rest to the next. */
+    static final long MAX_COST = 8L * 1024 * 1024;
+    /** The most messages that are judged at once. */
+    static final long MAX_PAGE = 2000;
+
+    /**
+     * The candidates as they are afterwards.
+     *
+     * @param moved whether cursors were written
+     */
+    record Sifted(Candidates candidates, boolean moved) {
+    }
+
+    /** The next messages for the group, and the first offset that was not looked at. */
+    private record Next(List<Long> offsets, long end) {
+    }
+
+    @Inject
+    private MatchRepository matches;
+    @Inject
+    private SieveRepository sieves;
+    @Inject
+    private HandOutRepository messages;
+    @Inject
+    private AckNotifier notifier;
+
+    /**
+     * Sifts the candidates of pops of one kind, in their transaction.
+     *
+     * @param reload locks and loads the same candidates again
+     */
+    Sifted sift(Candidates loaded, List<PopRequest> requests, Supplier<Candidates> reload) {
+        if (loaded.byId().values().stream().allMatch(candidate -> candidate.sieve() == null)) {
+            return new Sifted(loaded, false);
+        }
+        PopRequest request = Collections.max(requests, Comparator.comparingInt(PopRequest::batch));
+        List<Candidate> unread = toSift(loaded, request).filter(candidate -> !candidate.hasCursor()).toList();
+        if (!unread.isEmpty()) {
+            sieves.createCursors(request.group(), unread);
+        }
+        Candidates locked = unread.isEmpty() ? loaded : reload.get();
+        Turn turn = new Turn(request);
+        toSift(locked, request).filter(Candidate::locked).forEach(turn::sift);
+        sieves.pass(request.group(), turn.passed);
+        Candidates after = turn.passed.isEmpty() ? locked : reload.get();
+        Map<Long, Candidate> byId = new HashMap<>(after.byId());
+        turn.found.forEach((id, sieve) -> byId.computeIfPresent(id, (same, candidate) -> candidate.with(sieve)));
+        return new Sifted(new Candidates(after.now(), byId), !unread.isEmpty() || !turn.passed.isEmpty());
+    }
+
+    private static Stream<Candidate> toSift(Candidates all, PopRequest request) {
+        return all.byId().values().stream().filter(candidate -> candidate.sieve() != null && candidate.sharing() == null
+            && candidate.registered() && request.accepts(candidate.filter()) && candidate.next() < candidate.nextOffset()
+            && !candidate.isHeldAt(all.now()));
+    }
+
+    /** The work of one transaction. */
+    private final class Turn {
+        private final PopRequest request;
+        private final Map<Long, Sieve> found = new HashMap<>();
+        /** The new {@code committed} by partition. */
+        private final Map<Long, Long> passed = new TreeMap<>();
+        private long cost;
+
+        Turn(PopRequest request) {
+            this.request = request;
+        }
+
+        void sift(Candidate candidate) {
+            if (cost >= MAX_COST) {
+                return;
+            }
+            long wanted = Math.min(request.batch(), ClaimDecision.MAX_BYTES / ClaimDecision.BYTES_PER_MESSAGE);
+            Next next = next(candidate, wanted);
+            Map<Long, Boolean> expired = sieves.expired(candidate, next.offsets());
+            if (!candidate.conflation() && !expired.isEmpty() && expired.containsKey(next.offsets().get(0))) {
+                // expired messages seldom come alone
+                next = next(candidate, wanted + ClaimDecision.LOOK_AHEAD);
+                expired = sieves.expired(candidate, next.offsets());
+            }
+            giveUp(candidate, next.offsets().stream().takeWhile(expired::containsKey).toList(), expired);
+            List<Long> live = next.offsets().stream().dropWhile(expired::containsKey).takeWhile(Predicate.not(expired::containsKey))
+                .toList();
+            long start = live.isEmpty() ? next.end() : live.get(0);
+            boolean mayHaveNewer = candidate.conflation() && next.end() < candidate.newestEnd() && start > candidate.next();
+            // the lease of a conflating group covers what lies before its message
+            if (start > candidate.next() && (!candidate.conflation() || live.isEmpty() || mayHaveNewer)) {
+                passed.put(candidate.partitionId(), start - 1);
+            }
+            if (!live.isEmpty() && !mayHaveNewer) {
+                found.put(candidate.partitionId(), candidate.sieve().found(live.get(live.size() - 1) + 1, live));
+            }
+        }
+
+        /** For a conflating group only the last of them. */
+        private Next next(Candidate candidate, long wanted) {
+            long first = candidate.next();
+            long end = Math.max(first, candidate.conflation() ? candidate.newestEnd() : candidate.nextOffset());
+            if (candidate.filter() != null) {
+                return nextMatches(candidate, end, candidate.conflation() ? MAX_PAGE : wanted);
+            }
+            return candidate.conflation() ? new Next(range(Math.max(first, end - 1), end), end)
+                : new Next(range(first, Math.min(end, first + wanted)), Math.min(end, first + wanted));
+        }
+
+        /** Pages grow, so that little is read beyond the last match that is wanted. */
+        private Next nextMatches(Candidate candidate, long end, long wanted) {
+            MatchRepository.Judge judge = matches.judge(candidate.filteredFor(request.group()));
+            List<Long> offsets = new ArrayList<>();
+            long at = candidate.next();
+            long page = Math.max(4, Math.min(wanted, MAX_COST / (candidate.largestMessage() + 1)));
+            do {
+                long pageEnd = Math.min(end, at + Math.min(page, MAX_PAGE));
+                offsets.addAll(judge.matching(range(at, pageEnd)));
+                if (candidate.conflation() && offsets.size() > 1) {
+                    offsets.subList(0, offsets.size() - 1).clear();
+                }
+                page = 2 * (pageEnd - at);
+                at = pageEnd;
+            } while (at < end && offsets.size() < wanted && (cost + judge.cost() < MAX_COST || isStuck(candidate, offsets)));
+            cost += judge.cost();
+            return new Next(offsets, at);
+        }
+
+        private void giveUp(Candidate candidate, List<Long> offsets, Map<Long, Boolean> isEncrypted) {
+            cost += (long) offsets.size() * ClaimDecision.BYTES_PER_MESSAGE;
+            notifier.countExpiredAfterCommit(offsets.size());
+            if (!offsets.isEmpty() && candidate.sieve().deadLetters()) {
+                messages.giveUp(candidate, new CursorKey(candidate.partitionId(), request.group()), offsets.stream().map(offset ->
+                    new HandOutDecision.GivenUp(offset, isEncrypted.getOrDefault(offset, false), 0, FailureRepository.EXPIRED)).toList());
+                notifier.countDeadLettersAfterCommit(offsets.size());
+            }
+        }
+    }
+
+    /** A conflating group can neither get nor pass its next message before it is known whether a newer one matches. */
+    private static boolean isStuck(Candidate candidate, List<Long> matches) {
+        return candidate.conflation() && matches.contains(candidate.next());
+    }
+
+    private static List<Long> range(long first, long end) {
+        return LongStream.range(first, end).boxed().toList();
+    }
+}

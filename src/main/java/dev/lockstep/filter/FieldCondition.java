@@ -1,0 +1,95 @@
+package dev.lockstep.filter;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Compares a field of a message with a value of {@link FilterValues}. */
+@NullMarked
+record FieldCondition(String field, Operator operator, JsonNode operand) {
+    static final String HEADERS = "headers.";
+
+    /** The first spelling is the one that responses show. */
+    enum Operator {
+        EQUAL("=", "=="), UNEQUAL("!=", "<>"), LESS("<"), AT_MOST("<="), GREATER(">"), AT_LEAST(">="), IN("in"), EXISTS("exists"),
+        PREFIX("prefix"), NO_PREFIX("!prefix");
+
+        private final List<String> spellings;
+
+        Operator(String... spellings) {
+            this.spellings = List.of(spellings);
+        }
+
+        static Optional<Operator> of(String text) {
+            return Stream.of(values()).filter(operator -> operator.spellings.contains(text.toLowerCase(Locale.ROOT))).findFirst();
+        }
+
+        String text() {
+            return spellings.get(0);
+        }
+    }
+
+    boolean readsPayload() {
+        return field.equals("data") || field.startsWith("data.");
+    }
+
+    boolean holds(MessageFilter.Subject message) {
+        if (readsPayload()) {
+            String payload = message.payload();
+            List<String> steps = List.of(field.split("\\."));
+            // to pass over a payload that cannot be decrypted might lose a match for good
+            return payload == null || holdsFor(FilterValues.at(payload, steps.subList(1, steps.size())));
+        }
+        String text = switch (field) {
+            case "queue" -> message.queue();
+            case "partition" -> message.partition();
+            case "transactionId" -> message.transactionId();
+            default -> message.headers().get(field.substring(HEADERS.length()));
+        };
+        return text != null && holdsFor(TextNode.valueOf(text));
+    }
+
+    private boolean holdsFor(JsonNode value) {
+        boolean isAlike = value.getNodeType() == operand.getNodeType();
+        return !value.isMissingNode() && switch (operator) {
+            case EQUAL -> operand.equals(value);
+            case UNEQUAL -> !operand.equals(value);
+            case LESS -> isAlike && compare(value) < 0;
+            case AT_MOST -> isAlike && compare(value) <= 0;
+            case GREATER -> isAlike && compare(value) > 0;
+            case AT_LEAST -> isAlike && compare(value) >= 0;
+            case IN -> FilterValues.elements(operand).anyMatch(value::equals);
+            case EXISTS -> true;
+            case PREFIX -> isAlike && value.textValue().startsWith(operand.textValue());
+            case NO_PREFIX -> isAlike && !value.textValue().startsWith(operand.textValue());
+        };
+    }
+
+    private int compare(JsonNode value) {
+        return value.isNumber() ? Double.compare(value.doubleValue(), operand.doubleValue()) : Arrays.compareUnsigned(
+            value.textValue().getBytes(StandardCharsets.UTF_8), operand.textValue().getBytes(StandardCharsets.UTF_8));
+    }
+
+    String json() {
+        return "[" + TextNode.valueOf(field) + ",\"" + operator.text() + "\"," + FilterValues.json(operand) + "]";
+    }
+
+    String text() {
+        return field + " " + operator.text() + switch (operator) {
+            case EXISTS -> "";
+            case IN -> FilterValues.elements(operand).map(FieldCondition::literal).collect(Collectors.joining(", ", " (", ")"));
+            default -> " " + literal(operand);
+        };
+    }
+
+    private static String literal(JsonNode value) {
+        return value.isTextual() ? "'" + value.textValue().replace("\\", "\\\\").replace("'", "''") + "'" : FilterValues.json(value);
+    }
+}

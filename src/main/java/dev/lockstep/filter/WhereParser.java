@@ -1,0 +1,80 @@
+package dev.lockstep.filter;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.lockstep.filter.FieldCondition.Operator;
+import dev.lockstep.message.MessageHeaders;
+import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Warnings;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a filter in either of its forms, and checks its conditions. Everything that is wrong is a {@link Refusal} with bad_where. */
+@NullMarked
+public final class WhereParser {
+    static final int MAX_CHARACTERS = 16_384;
+    static final int MAX_CONDITIONS = 16;
+    static final int MAX_STEPS = 16;
+    static final int MAX_IN = 64;
+
+    private static final Pattern FIELD = Pattern.compile("queue|partition|transactionId|data(\\.[^.]++){0," + MAX_STEPS + "}");
+    private static final List<String> PARTS = List.of("field", "op", "value");
+
+    private WhereParser() {
+    }
+
+    /** Reads the filter of a caller. */
+    public static Where parse(String filter) {
+        require(filter.length() <= MAX_CHARACTERS, "a filter has at most " + MAX_CHARACTERS + " characters");
+        Where where = ofStored(filter);
+        require(StandardCharsets.UTF_8.newEncoder().canEncode(where.stored()), "it holds half of a surrogate pair");
+        return where;
+    }
+
+    /** The {@link Where#stored stored form} of an option; null if that is blank. */
+    public static @Nullable String storedOrNull(String option) {
+        return option.isBlank() ? null : parse(option).stored();
+    }
+
+    /** Reads the stored form, which may be longer than what the caller wrote. */
+    public static Where ofStored(String filter) {
+        JsonNode json = FilterValues.at(filter, List.of());
+        JsonNode list = json.isArray() ? json : WhereText.toList(filter);
+        require(list.size() <= MAX_CONDITIONS, "a filter has at most " + MAX_CONDITIONS + " conditions");
+        require(FilterValues.isWritable(list), "a number is too large, or it has more than " + FilterValues.MAX_DEPTH + " levels");
+        return new Where(FilterValues.elements(list).map(WhereParser::condition).toList());
+    }
+
+    private static FieldCondition condition(JsonNode element) {
+        List<JsonNode> parts = PARTS.stream().map(name -> element.isArray() ? element.path(PARTS.indexOf(name)) : element.path(name))
+            .toList();
+        require(parts.get(0).isTextual() && parts.get(1).isTextual() && element.size() == (parts.get(2).isMissingNode() ? 2 : 3),
+            "a condition is [field, op, value], or an object with these three keys");
+        String field = parts.get(0).textValue();
+        require(field.startsWith(FieldCondition.HEADERS) ? MessageHeaders.isName(field.substring(FieldCondition.HEADERS.length()))
+            : FIELD.matcher(field).matches(), "there is no field '" + Warnings.shown(field) + "'; use queue, partition, transactionId, "
+            + "headers.<name in lower case>, or data with a path of at most " + MAX_STEPS + " steps");
+        Operator operator = Operator.of(parts.get(1).textValue())
+            .orElseThrow(() -> WhereText.refusal("there is no operator '" + Warnings.shown(parts.get(1).textValue()) + "'"));
+        JsonNode none = JsonNodeFactory.instance.nullNode();
+        JsonNode operand = parts.get(2).isMissingNode() ? none : parts.get(2);
+        switch (operator) {
+            case EQUAL, UNEQUAL -> { }
+            case LESS, AT_MOST, GREATER, AT_LEAST ->
+                require(operand.isNumber() || operand.isTextual(), operator.text() + " needs a number or a string");
+            case IN -> require(operand.isArray() && operand.size() <= MAX_IN, "in needs a list of at most " + MAX_IN + " values");
+            case EXISTS -> require(operand.isNull() || operand.booleanValue(), "exists takes no value");
+            case PREFIX, NO_PREFIX -> require(operand.isTextual(), operator.text() + " needs a string");
+        }
+        return new FieldCondition(field, operator, operator == Operator.EXISTS ? none : operand);
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw WhereText.refusal(otherwise);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package dev.lockstep.group;
+
+import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.job.PeriodicJob;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the lag of filtered groups exact. A message that it has not judged yet counts as a match. */
+@NullMarked
+@ApplicationScoped
+public class MatchCountJob implements PeriodicJob {
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration WITHOUT_FILTERS = Duration.ofSeconds(30);
+    private static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    @Inject
+    private MatchCountRepository counts;
+    @Inject
+    private Transactions transactions;
+
+    private volatile boolean hasFilters = true;
+    private volatile @Nullable Run latest;
+
+    @Override
+    public String name() {
+        return "filter-matches";
+    }
+
+    @Override
+    public Duration pause() {
+        return hasFilters ? PAUSE : WITHOUT_FILTERS;
+    }
+
+    /** A filtered group is in use. */
+    public void wake() {
+        Run run = latest;
+        if (!hasFilters && run != null) {
+            run.repeat();
+        }
+    }
+
+    @Override
+    public void run(Run run) {
+        latest = run;
+        hasFilters = transactions.call(counts::hasFilters);
+        if (hasFilters) {
+            catchUp(null, null);
+        }
+    }
+
+    /** Judges what is new, for about a second at most. Null stands for all. Must not be called inside a transaction. */
+    public void catchUp(@Nullable UUID tenant, @Nullable String queue) {
+        Deque<FilteredPartition> outdated = new ArrayDeque<>(transactions.call(() -> counts.outdated(tenant, queue)));
+        long start = System.nanoTime();
+        while (!outdated.isEmpty() && System.nanoTime() - start < TURN_NANOS) {
+            FilteredPartition next = outdated.remove();
+            if (transactions.call(() -> counts.recordNext(next))) {
+                outdated.add(next);
+            }
+        }
+    }
+}

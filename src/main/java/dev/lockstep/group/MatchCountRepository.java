@@ -1,0 +1,103 @@
+package dev.lockstep.group;
+
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Records which messages that lie before a filtered group match its filter, so that {@link Backlog} can count them. */
+@NullMarked
+@ApplicationScoped
+public class MatchCountRepository extends PipelineRepository {
+    /** What one transaction reads. */
+    private static final long MAX_MESSAGES = 2000;
+    private static final long MIN_MESSAGES = 16;
+    private static final long MAX_BYTES = 64L * 1024 * 1024;
+
+    /** Partitions with messages that have no verdict, or with verdicts that the group has passed. After a seek back it begins anew. */
+    private static final String OUTDATED = """
+        select q.tenant, g.queue_id, q.name as queue, p.id, p.name as partition, g.name as consumer_group, g.message_filter,
+          p.next_offset, p.largest_message,
+          case when v.first > n.next_read then n.next_read else greatest(v.last_end, n.next_read) end as first,
+          case when v.first > n.next_read then v.last_end else n.next_read end as useless_end
+        from lockstep.consumer_group g
+        join lockstep.queue q on q.id = g.queue_id
+        join lockstep.partition p on p.queue_id = q.id
+        left join lockstep.cursor c on c.partition_id = p.id and c.consumer_group = g.name
+        cross join lateral (select %s as next_read offset 0) n
+        cross join lateral (
+          select min(first_offset) as first, min(end_offset) as first_end, max(end_offset) as last_end from lockstep.filter_verdict
+          where queue_id = g.queue_id and consumer_group = g.name and partition_id = p.id) v
+        where g.message_filter is not null
+          and (greatest(v.last_end, n.next_read) < p.next_offset or v.first > n.next_read or v.first_end <= n.next_read)
+        """.formatted(Backlog.NEXT_READ);
+    /** By chance, so that busy partitions do not keep others from their turn. */
+    private static final String SOME = OUTDATED + """
+        and coalesce(q.tenant = ?::uuid, true) and coalesce(q.name = ?::text, true) order by random() limit 1000""";
+    private static final String ONE = OUTDATED + "and g.queue_id = ? and g.name = ? and p.id = ?";
+    private static final String LOCK_GROUP = "select from lockstep.consumer_group where queue_id = ? and name = ? for no key update";
+    private static final String FORGET =
+        "delete from lockstep.filter_verdict where queue_id = ? and consumer_group = ? and partition_id = ? and end_offset <= ?";
+    private static final String RECORD = """
+        insert into lockstep.filter_verdict (queue_id, consumer_group, partition_id, first_offset, end_offset, matches)
+        values (?, ?, ?, ?, ?, ?)""";
+
+    private record Outdated(FilteredPartition place, long uselessEnd, long first, long end, boolean hasMore) {
+    }
+
+    @Inject
+    private MatchRepository matches;
+
+    boolean hasFilters() {
+        return !entities.createQuery("select 1 from ConsumerGroup g where g.messageFilter is not null", Integer.class).setMaxResults(1)
+            .getResultList().isEmpty();
+    }
+
+    /** Some of the partitions whose verdicts are not up to date. Null stands for all tenants, and for all queues. */
+    List<FilteredPartition> outdated(@Nullable UUID tenant, @Nullable String queue) {
+        Pipeline pipeline = Pipeline.ofSearches();
+        Rows<FilteredPartition> some = pipeline.query(SOME, MatchCountRepository::place, tenant, queue);
+        run(pipeline);
+        return some.list();
+    }
+
+    /** Records the next verdicts, under the lock of the group's registration. Returns whether more are missing. */
+    boolean recordNext(FilteredPartition place) {
+        Pipeline reading = Pipeline.ofSearches();
+        reading.query(LOCK_GROUP, row -> true, place.queueId(), place.group());
+        Rows<Outdated> found = reading.query(ONE, row -> {
+            long most = Math.max(MIN_MESSAGES, Math.min(MAX_MESSAGES, MAX_BYTES / (row.getLong("largest_message") + 1)));
+            long end = Math.min(row.getLong("next_offset") - most, row.getLong("first")) + most;
+            return new Outdated(place(row), row.getLong("useless_end"), row.getLong("first"), end, end < row.getLong("next_offset"));
+        }, place.queueId(), place.group(), place.partitionId());
+        run(reading);
+        found.first().ifPresent(this::write);
+        return found.first().filter(Outdated::hasMore).isPresent();
+    }
+
+    private void write(Outdated next) {
+        FilteredPartition place = next.place();
+        Pipeline pipeline = new Pipeline();
+        pipeline.update(FORGET, place.queueId(), place.group(), place.partitionId(), next.uselessEnd());
+        if (next.first() < next.end()) {
+            pipeline.update(RECORD, place.queueId(), place.group(), place.partitionId(), next.first(), next.end(),
+                SqlArray.bigints(matches.judge(place).matching(LongStream.range(next.first(), next.end()).boxed().toList())));
+        }
+        run(pipeline);
+    }
+
+    private static FilteredPartition place(ResultSet row) throws SQLException {
+        return new FilteredPartition(Columns.uuid(row, "tenant"), row.getLong("queue_id"), row.getString("queue"), row.getLong("id"),
+            row.getString("partition"), row.getString("consumer_group"), row.getString("message_filter"));
+    }
+}

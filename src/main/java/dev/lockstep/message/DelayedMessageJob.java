@@ -1,0 +1,127 @@
+package dev.lockstep.message;
+
+import dev.lockstep.message.DelayedMessageRepository.Upcoming;
+import dev.lockstep.platform.database.DatabaseFailure;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.job.PeriodicJob;
+import dev.lockstep.platform.job.Polled;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Appends the delayed messages that are due, then sleeps until the next one is. If a transaction fails, each of its partitions gets its
+ * own. One that fails again is left alone for a moment, so it does not stop the others.
+ */
+@NullMarked
+@ApplicationScoped
+public class DelayedMessageJob implements PeriodicJob, Polled {
+    private static final long MAX_PAUSE_MILLIS = 60_000;
+    private static final long RETRY_MILLIS = 2000;
+    /** Time measured twice differs by less. */
+    private static final long TOLERANCE_MILLIS = 20;
+
+    @Inject
+    private DelayedMessageService service;
+    @Inject
+    private DelayedMessageRepository repository;
+    @Inject
+    private Transactions transactions;
+
+    /** Instants are of {@link System#nanoTime()}. */
+    private final Map<Long, Long> skippedUntil = new ConcurrentHashMap<>();
+    private volatile long wakesAt = System.nanoTime();
+    private volatile long pauseMillis = RETRY_MILLIS;
+    private volatile @Nullable Run latest;
+
+    @Override
+    public String name() {
+        return "delayed-messages";
+    }
+
+    @Override
+    public Duration pause() {
+        return Duration.ofMillis(pauseMillis);
+    }
+
+    void follow(@Observes DelayedMessage.Added added) {
+        wakeWithin(added.millis());
+    }
+
+    /** Finds the messages of other nodes, which may have died since. */
+    @Override
+    public Runnable read(Pipeline pipeline) {
+        Rows<Upcoming> first = repository.first(pipeline, 1, List.copyOf(skippedUntil.keySet()));
+        return () -> first.first().ifPresent(next -> wakeWithin(next.millis()));
+    }
+
+    private void wakeWithin(long millis) {
+        Run run = latest;
+        if (run != null && millis + TOLERANCE_MILLIS < TimeUnit.NANOSECONDS.toMillis(wakesAt - System.nanoTime())) {
+            run.repeat();
+        }
+    }
+
+    @Override
+    public void run(Run run) {
+        latest = run;
+        pauseMillis = RETRY_MILLIS; // if this run fails
+        wakesAt = after(MAX_PAUSE_MILLIS); // so that what is pushed during this run starts another
+        long untilNext = appendAll(run);
+        pauseMillis = Math.min(untilNext, skippedUntil.isEmpty() ? MAX_PAUSE_MILLIS : RETRY_MILLIS);
+        wakesAt = after(pauseMillis);
+    }
+
+    private static long after(long millis) {
+        return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
+    /** Returns the milliseconds until the next message is due. */
+    private long appendAll(Run run) {
+        while (run.continues()) {
+            skippedUntil.values().removeIf(until -> until - System.nanoTime() <= 0);
+            List<Upcoming> first = transactions.call(this::first);
+            if (first.isEmpty() || first.get(0).millis() > 0) {
+                return first.isEmpty() ? MAX_PAUSE_MILLIS : first.get(0).millis();
+            }
+            first.stream().filter(one -> one.millis() <= 0).collect(Collectors.groupingBy(Upcoming::tenant)).values()
+                .forEach(ofTenant -> append(ofTenant, run));
+        }
+        return MAX_PAUSE_MILLIS;
+    }
+
+    private List<Upcoming> first() {
+        Pipeline pipeline = new Pipeline();
+        Rows<Upcoming> first = repository.first(pipeline, DelayedMessageRepository.MAX_MESSAGES, List.copyOf(skippedUntil.keySet()));
+        repository.run(pipeline);
+        return first.list();
+    }
+
+    private void append(List<Upcoming> due, Run run) {
+        try {
+            transactions.retry(() -> service.append(due.get(0).tenant(), due.stream().map(Upcoming::name).toList()));
+        } catch (RuntimeException e) {
+            if (DatabaseFailure.of(e).isOutage()) {
+                throw e;
+            }
+            if (due.size() > 1) {
+                due.forEach(one -> append(List.of(one), run));
+                return;
+            }
+            skippedUntil.put(due.get(0).partitionId(), after(RETRY_MILLIS));
+            if (DatabaseFailure.of(e) != DatabaseFailure.LOCKED) {
+                run.failed("delayed messages of queue " + due.get(0).name().queue() + " could not be stored", e);
+            }
+        }
+    }
+}

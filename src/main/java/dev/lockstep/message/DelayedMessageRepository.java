@@ -1,0 +1,118 @@
+package dev.lockstep.message;
+
+import dev.lockstep.message.NewMessage.StoredPayload;
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.platform.security.PayloadCipher;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.DELETE;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** Messages that wait for the end of their delay. Their rows need no locks: whoever writes them has locked their partition. */
+@NullMarked
+@ApplicationScoped
+public class DelayedMessageRepository extends PipelineRepository {
+    /** What one transaction takes, unless a single message has more bytes. */
+    static final int MAX_MESSAGES = 500;
+    private static final long MAX_BYTES = 8L * 1024 * 1024;
+
+    private static final String ADD = AttributesRepository.WAITING.in("""
+        insert into lockstep.delayed_message (partition_id, message_id, transaction_id, payload, encrypted, :attributes)
+        select a.partition_id, a.message_id, a.transaction_id, convert_from(a.payload, 'UTF8'), a.encrypted, :values
+        from unnest(?, ?, ?, ?, ?, :parameters) as a (partition_id, message_id, transaction_id, payload, encrypted, :attributes)""");
+    private static final String MARK = """
+        update lockstep.partition p
+        set has_delayed = true
+        from unnest(?) as a (id) cross join lateral %s newest
+        where p.ctid = newest.place and not p.has_delayed""".formatted(Newest.of("lockstep.partition", "id", "a.id"));
+    private static final String FIRST = """
+        select p.id, q.tenant, q.name as queue, p.name as partition,
+          ceil(extract(epoch from f.due_at - statement_timestamp()) * 1000)::bigint as millis
+        from (select partition_id, min(due_at) as due_at
+              from (select d.partition_id, d.due_at from lockstep.delayed_message d where d.partition_id <> all (?)
+                    order by d.due_at at time zone 'UTC' limit ?) d
+              group by partition_id) f
+        cross join lateral %s p
+        cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
+        order by f.due_at""".formatted(Newest.of("lockstep.partition", "id", "f.partition_id"));
+    private static final String DUE = """
+        select *, statement_timestamp() as now
+        from (select d.*, sum(octet_length(d.payload)) over (order by d.due_at, d.message_id) - octet_length(d.payload) as before
+              from unnest(?) as a (id)
+              cross join lateral (select * from lockstep.delayed_message where partition_id = a.id and due_at <= statement_timestamp()
+                                  order by due_at, message_id limit ?) d) counted
+        where before < ?
+        order by due_at, message_id""";
+    private static final String DELETE = """
+        delete from lockstep.delayed_message d
+        using unnest(?, ?, ?) as a (partition_id, due_at, message_id)
+        cross join lateral (select k.ctid as place from lockstep.delayed_message k
+          where k.partition_id = a.partition_id and k.due_at = a.due_at and k.message_id = a.message_id offset 0) found
+        where d.ctid = found.place""";
+    private static final String DELETE_OF_PARTITIONS = "delete from lockstep.delayed_message where partition_id = any (?)";
+
+    /** A partition whose first delayed message is due in so many milliseconds. */
+    record Upcoming(long partitionId, UUID tenant, PartitionName name, long millis) {
+    }
+
+    /** A message whose delay has ended. */
+    record Due(long partitionId, Instant dueAt, NewMessage message) {
+    }
+
+    /** Adds the statements that keep messages until they are due. */
+    static void add(Pipeline pipeline, UUID tenant, List<PushDecision.Delayed> all, PayloadCipher cipher) {
+        List<NewMessage> messages = all.stream().map(PushDecision.Delayed::message).toList();
+        List<StoredPayload> payloads = all.stream()
+            .map(one -> one.message().storedPayload(tenant, one.message().messageId(), one.partition().encrypts(), cipher)).toList();
+        pipeline.update(MARK, SqlArray.bigints(all.stream().map(one -> one.partition().id()).distinct().toList()));
+        pipeline.update(ADD, AttributesRepository.WAITING.parameters(messages, SqlArray.bigints(all, one -> one.partition().id()),
+            SqlArray.uuids(messages, NewMessage::messageId), SqlArray.texts(messages, NewMessage::transactionId),
+            SqlArray.bytes(payloads, StoredPayload::utf8), SqlArray.booleans(payloads, StoredPayload::encrypted)));
+    }
+
+    /** Adds the statement that finds the partitions of the messages that are due first, in that order. */
+    Rows<Upcoming> first(Pipeline pipeline, int messages, List<Long> skipped) {
+        return pipeline.query(FIRST, row -> new Upcoming(row.getLong("id"), Columns.uuid(row, "tenant"),
+            new PartitionName(row.getString("queue"), row.getString("partition")), row.getLong("millis")),
+            SqlArray.bigints(skipped), messages);
+    }
+
+    /** The first messages of locked partitions that are due, in order. */
+    List<Due> due(PushState locked) {
+        Map<Long, PartitionName> names = new HashMap<>();
+        locked.partitions().forEach((name, partition) -> names.put(partition.id(), name));
+        Pipeline pipeline = new Pipeline();
+        Rows<Due> due = pipeline.query(DUE, row -> new Due(row.getLong("partition_id"), Columns.instant(row, "due_at"),
+            AttributesRepository.waiting(row, Objects.requireNonNull(names.get(row.getLong("partition_id"))))),
+            SqlArray.bigints(names.keySet()), 1 + MAX_MESSAGES / Math.max(1, names.size()), MAX_BYTES);
+        run(pipeline);
+        return due.list();
+    }
+
+    void delete(Pipeline pipeline, List<Due> all) {
+        pipeline.update(DELETE, SqlArray.bigints(all, Due::partitionId), SqlArray.instants(all, Due::dueAt),
+            SqlArray.uuids(all, due -> due.message().messageId()));
+    }
+
+    /** Adds the statement that deletes all delayed messages of locked partitions. */
+    public static void deleteOfPartitions(Pipeline pipeline, List<Long> partitionIds) {
+        pipeline.update(DELETE_OF_PARTITIONS, SqlArray.bigints(partitionIds));
+    }
+
+    /** How many messages of a queue are delayed. */
+    public long count(long queueId) {
+        return entities.createQuery("""
+            select count(d) from Partition p join DelayedMessage d on d.partitionId = p.id
+            where p.queueId = :queue and p.hasDelayed = true""", Long.class).setParameter("queue", queueId).getSingleResult();
+    }
+}

@@ -1,0 +1,42 @@
+package dev.lockstep.message;
+
+import dev.lockstep.platform.database.Pipeline;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** Appends delayed messages to their partitions when they are due. They were checked for duplicates when they were pushed. */
+@NullMarked
+@Stateless
+@TransactionAttribute(TransactionAttributeType.REQUIRED)
+public class DelayedMessageService {
+    /** A partition that is locked for long must not delay the messages of others. */
+    private static final Duration LOCK_WAIT = Duration.ofMillis(500);
+
+    @Inject
+    private DelayedMessageRepository delayed;
+    @Inject
+    private MessageRepository messages;
+    @Inject
+    private PushNotifier notifier;
+
+    /** Appends the first due messages of these partitions, and returns their number. Does nothing if one of the partitions is gone. */
+    public int append(UUID tenant, List<PartitionName> partitions) {
+        Pipeline locking = new Pipeline();
+        locking.waitAtMost(LOCK_WAIT);
+        PushState locked = messages.lockExisting(locking, tenant, partitions);
+        List<DelayedMessageRepository.Due> due = delayed.due(locked);
+        PushDecision decision = PushDecision.ofDue(due.stream().map(DelayedMessageRepository.Due::message).toList(), locked);
+        Pipeline writing = new Pipeline();
+        messages.write(writing, tenant, decision);
+        delayed.delete(writing, due);
+        delayed.run(writing);
+        notifier.notifyAfterCommit(tenant, decision);
+        return due.size();
+    }
+}

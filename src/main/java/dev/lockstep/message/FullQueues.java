@@ -1,0 +1,73 @@
+package dev.lockstep.message;
+
+import dev.lockstep.message.PushState.LockedPartition;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+
+/** Tells which queues have reached their {@code maxBacklog}. It counts in the caller's transaction, once a second for each queue. */
+@NullMarked
+@ApplicationScoped
+public class FullQueues {
+    private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Counts backlogs. */
+    public interface Readers {
+        /** The unsettled messages of the slowest reader; all messages if nobody reads the queue. */
+        long largestBacklog(long queueId);
+    }
+
+    /** A queue with its {@code maxBacklog}, which is not 0. */
+    record Bound(long queueId, String queue, long most) {
+    }
+
+    private record Count(long messages, long countedAt) {
+        boolean isStale() {
+            return System.nanoTime() - countedAt > FRESH_NANOS;
+        }
+    }
+
+    @Inject
+    private Readers readers;
+
+    private final Map<Long, Count> counts = new ConcurrentHashMap<>();
+
+    /**
+     * The refusal {@code queue_full} for the first of these messages whose queue is full.
+     *
+     * @param isAcked whether the call also acks a message of a queue. That queue takes any push, or its consumers could never empty it
+     */
+    public Optional<Refusal> refusal(List<NewMessage> messages, PushState state, Predicate<String> isAcked) {
+        for (Map.Entry<PartitionName, LockedPartition> locked : state.partitions().entrySet()) {
+            LockedPartition partition = locked.getValue();
+            String queue = locked.getKey().queue();
+            if (partition.maxBacklog() > 0 && !isAcked.test(queue) && messages.stream().anyMatch(one -> one.queue().equals(queue))) {
+                Optional<Refusal> refusal = refusal(new Bound(partition.queueId(), queue, partition.maxBacklog()));
+                if (refusal.isPresent()) {
+                    return refusal;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    Optional<Refusal> refusal(Bound bound) {
+        Count count = counts.get(bound.queueId());
+        if (count == null || count.isStale()) {
+            counts.values().removeIf(Count::isStale);
+            count = new Count(readers.largestBacklog(bound.queueId()), System.nanoTime());
+            counts.put(bound.queueId(), count);
+        }
+        return count.messages() < bound.most() ? Optional.empty() : Optional.of(new Refusal(ErrorCode.QUEUE_FULL,
+            "the queue %s is full: its slowest reader has %d unsettled messages, and maxBacklog is %d"
+                .formatted(bound.queue(), count.messages(), bound.most())));
+    }
+}

@@ -1,0 +1,45 @@
+package dev.lockstep.message;
+
+import dev.lockstep.platform.trace.TraceContext;
+import dev.lockstep.step.Push;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a message carries beside its names and its payload. {@link AttributesRepository} maps it to columns.
+ *
+ * @param trace the trace that the message continues
+ * @param headers as {@link MessageHeaders#text} writes them
+ * @param priority null for the usual one
+ * @param ttlMillis from the moment at which it is written until it expires; negative if it has
+ * @param delayMillis from that moment until it is due; null if it is due
+ */
+@NullMarked
+public record MessageAttributes(@Nullable UUID traceId, @Nullable String producerSub, @Nullable TraceContext trace,
+                                @Nullable String headers, @Nullable Long priority, @Nullable Long ttlMillis, @Nullable Long delayMillis) {
+    public static final MessageAttributes NONE = of(null, null);
+
+    /** Those of a timer's message. */
+    public static MessageAttributes of(@Nullable String producerSub, @Nullable String headers) {
+        return new MessageAttributes(null, producerSub, null, headers, null, null, null);
+    }
+
+    static MessageAttributes of(Push push, @Nullable String producerSub, @Nullable TraceContext trace) {
+        return new MessageAttributes(push.traceId(), producerSub, trace, MessageHeaders.text(push.headers()),
+            push.priority() == Push.DEFAULT_PRIORITY ? null : Long.valueOf(push.priority()),
+            push.ttl() == null ? null : Long.valueOf(push.ttl().toMillis()),
+            push.delay().isZero() ? null : Long.valueOf(push.delay().plusNanos(999_999).toMillis()));
+    }
+
+    /** Whether it has no more than most messages have, and nodes of data format 2 know. */
+    boolean isBasic() {
+        return headers == null && priority == null && ttlMillis == null && delayMillis == null;
+    }
+
+    /** What it adds to the size of the message. */
+    int bytes() {
+        return headers == null ? 0 : headers.getBytes(StandardCharsets.UTF_8).length;
+    }
+}
