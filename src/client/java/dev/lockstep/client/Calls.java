@@ -2,55 +2,107 @@ package dev.lockstep.client;
 
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/** The HTTP calls of a client. */
+/** The HTTP calls of a client. They go to one of its servers, and to the next one when that fails. */
 final class Calls {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Set<Integer> UNAVAILABLE = Set.of(502, 503, 504);
 
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(10)).build();
-    private final String server;
+    private final HttpClient http;
+    private final List<String> servers;
+    private final AtomicInteger current = new AtomicInteger();
+    private final Duration timeout;
     private final Supplier<String> token;
     private final Duration patience;
     /** Keys of a client grow, so those of calls at one time are together in the server's index. */
     private final String keyPrefix = UUID.randomUUID() + "-";
     private final AtomicLong keys = new AtomicLong();
 
-    Calls(URI server, Supplier<String> token, Duration patience) {
-        this.server = server.toString().replaceFirst("/$", "");
+    Calls(HttpClient http, List<URI> servers, Supplier<String> token, Duration timeout, Duration patience) {
+        this.http = http;
+        this.servers = servers.stream().map(server -> server.toString().replaceFirst("/$", "")).toList();
+        this.timeout = timeout;
         this.token = token;
         this.patience = patience;
     }
 
     Calls with(Duration otherPatience) {
-        return new Calls(URI.create(server), token, otherPatience);
+        return new Calls(http, servers.stream().map(URI::create).toList(), token, timeout, otherPatience);
     }
 
     String server() {
-        return server;
+        return String.join(" or ", servers);
     }
 
-    /** For how long a step is repeated after its first failure. */
-    Duration patience() {
-        return patience;
+    /** Waits before a failed call is repeated. False if the patience has ended, or the thread is interrupted. */
+    boolean awaitRepetition(int failures, long firstFailureNanos) {
+        if (Duration.ofNanos(System.nanoTime() - firstFailureNanos).compareTo(patience) >= 0) {
+            return false;
+        }
+        try {
+            Thread.sleep(failures < servers.size() ? 0 : Math.min(1000, 50L << Math.min(failures, 5)));
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
-    /** Starts a GET. To cancel the result cancels the call. */
-    CompletableFuture<HttpResponse<String>> get(String path) {
-        return http.sendAsync(request(path).GET().build(), HttpResponse.BodyHandlers.ofString());
+    /** Starts a GET that the server may hold back for so long. To cancel the result cancels the call. */
+    CompletableFuture<HttpResponse<String>> get(String path, Duration wait) {
+        int server = current.get();
+        CompletableFuture<HttpResponse<String>> call = http.sendAsync(request(server, path, wait).GET().build(),
+            HttpResponse.BodyHandlers.ofString());
+        call.whenComplete((response, failure) -> {
+            if (failure == null ? UNAVAILABLE.contains(response.statusCode()) : failure.getCause() instanceof IOException) {
+                leave(server);
+            }
+        });
+        return call;
     }
 
     /** A POST that is not repeated. @param key its {@code Idempotency-Key}, or null */
     HttpResponse<String> post(String path, String body, String key) throws IOException, InterruptedException {
-        HttpRequest.Builder request = key == null ? request(path) : request(path).header("Idempotency-Key", key);
-        return http.send(request.POST(HttpRequest.BodyPublishers.ofString(body)).build(), HttpResponse.BodyHandlers.ofString());
+        return send("POST", path, body, key, Duration.ZERO);
+    }
+
+    /** Any call, likewise. @param wait for how long the server may hold it back */
+    HttpResponse<String> send(String method, String path, String body, String key, Duration wait) throws IOException, InterruptedException {
+        int server = current.get();
+        HttpRequest.Builder request = request(server, path, wait).method(method, HttpRequest.BodyPublishers.ofString(body));
+        try {
+            HttpResponse<String> response = http.send((key == null ? request : request.header("Idempotency-Key", key)).build(),
+                HttpResponse.BodyHandlers.ofString());
+            if (UNAVAILABLE.contains(response.statusCode())) {
+                leave(server);
+            }
+            return response;
+        } catch (IOException e) {
+            leave(server);
+            throw e;
+        }
+    }
+
+    /** Calls that fail together move on by one server. */
+    private void leave(int server) {
+        current.compareAndSet(server, (server + 1) % servers.size());
+    }
+
+    /** A name for a path or a query. */
+    static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     /** A new {@code Idempotency-Key}. */
@@ -58,8 +110,9 @@ final class Calls {
         return keyPrefix + keys.incrementAndGet();
     }
 
-    private HttpRequest.Builder request(String path) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(server + path)).timeout(TIMEOUT).header("Content-Type", "application/json");
+    private HttpRequest.Builder request(int server, String path, Duration wait) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(servers.get(server) + path)).timeout(timeout.plus(wait))
+            .header("Content-Type", "application/json");
         String bearer = token.get();
         return bearer == null ? request : request.header("Authorization", "Bearer " + bearer);
     }

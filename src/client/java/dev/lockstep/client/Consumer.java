@@ -4,13 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.client.StepHandler.Delivery;
-import dev.lockstep.step.Ack;
 import dev.lockstep.step.Step;
 import dev.lockstep.worker.spi.Message;
 import java.io.IOException;
-import java.net.URLEncoder;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -31,8 +29,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  *
  * <p>Failures are logged under the name of this class: those of handlers and of the server as warnings.
  */
-public final class Consumer implements AutoCloseable {
+public final class Consumer implements RemoteLockstep.Consuming {
     private static final System.Logger LOG = System.getLogger(Consumer.class.getName());
+    private static final Duration WAIT = Duration.ofSeconds(30);
     private static final int OK = 200;
     private static final int NOTHING = 204;
 
@@ -112,8 +111,7 @@ public final class Consumer implements AutoCloseable {
 
     /** Waits for a message. Returns null if there is none. */
     private JsonNode pop() throws IOException {
-        CompletableFuture<HttpResponse<String>> pop = calls.get("/api/v1/pop/queue/" + encoded(subscription.queue()) + "?batch=1&wait=true&timeout=30000"
-            + "&leaseSeconds=" + subscription.leaseSeconds() + "&subscriptionMode=" + mode() + "&consumerGroup=" + encoded(subscription.group()));
+        CompletableFuture<HttpResponse<String>> pop = calls.get(subscription.popPath(1, WAIT), WAIT);
         waiting.add(pop);
         try {
             if (isClosing()) {
@@ -142,19 +140,16 @@ public final class Consumer implements AutoCloseable {
         return message.isMissingNode() ? null : message;
     }
 
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
-    }
-
-    private String mode() {
-        return subscription.fromStart() ? "all" : "new";
+    /** How long a message waits that has failed at this attempt; null if its queue decides. */
+    Duration delayAfter(int attempt) {
+        return subscription.delayAfter(attempt);
     }
 
     /** Handles a message, commits the step, and returns the next message; null if there is none. */
     private JsonNode handle(JsonNode popped) {
-        Message message = StepJson.message(popped);
-        Ack ack = Ack.of(message.transactionId(), message.partitionId(), popped.path("consumerGroup").textValue(), popped.path("leaseId").textValue());
-        Delivery delivery = new Delivery(popped.path("deliveryAttempt").asInt(), ack);
+        ReceivedMessage received = StepJson.received(popped);
+        Message message = received.message();
+        Delivery delivery = new Delivery(received.attempt(), received.ack());
         long third = Math.max(1, TimeUnit.SECONDS.toMillis(subscription.leaseSeconds()) / 3);
         ScheduledFuture<?> renewal = renewals.scheduleWithFixedDelay(() -> renew(delivery.ack().leaseId()), third, third, TimeUnit.MILLISECONDS);
         try {
@@ -166,7 +161,7 @@ public final class Consumer implements AutoCloseable {
 
     private void renew(String leaseId) {
         try {
-            calls.post("/api/v1/lease/" + encoded(leaseId) + "/extend", "{\"seconds\":" + subscription.leaseSeconds() + "}", null);
+            calls.post("/api/v1/lease/" + Calls.encoded(leaseId) + "/extend", "{\"seconds\":" + subscription.leaseSeconds() + "}", null);
         } catch (IOException | RuntimeException e) {
             // an exception would end the renewals
             LOG.log(System.Logger.Level.DEBUG, "a lease was not renewed; the next renewal may be in time", e);
@@ -182,6 +177,7 @@ public final class Consumer implements AutoCloseable {
 
     private ObjectNode next() {
         return JsonNodeFactory.instance.objectNode().put("queue", subscription.queue()).put("consumerGroup", subscription.group()).put("batch", 1)
-            .put("leaseSeconds", subscription.leaseSeconds()).put("subscriptionMode", mode());
+            .put("leaseSeconds", subscription.leaseSeconds()).put("subscriptionMode", subscription.mode())
+            .put("where", subscription.where().isBlank() ? null : subscription.where());
     }
 }

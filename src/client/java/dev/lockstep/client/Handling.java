@@ -22,7 +22,7 @@ final class Handling {
     /** Failures that the step itself may cause, on the server or on a gateway. Waiting could block the partition for ever. */
     private static final Set<String> FAULTS_OF_STEP = Set.of("internal", "http_400", "http_403", "http_413", "http_500");
     /** Refusals that are no fault of the message. */
-    private static final Set<String> PASSING = Set.of("kv_disabled", "timers_disabled", "http_401", "body_too_slow");
+    private static final Set<String> PASSING = Set.of("kv_disabled", "timers_disabled", "queue_full", "http_401", "body_too_slow");
     private static final JsonNode NO_RESPONSE = MissingNode.getInstance();
 
     private final Consumer consumer;
@@ -118,7 +118,7 @@ final class Handling {
 
     private JsonNode fail(@Nullable String error, Throwable cause) {
         LOG.log(Level.WARNING, "The handler of queue " + message.queue() + " failed for message " + message.transactionId(), cause);
-        return settle(ack.failed(error));
+        return settle(ack.failed(error).delay(consumer.delayAfter(delivery.attempt())));
     }
 
     private JsonNode settle(Ack outcome) {

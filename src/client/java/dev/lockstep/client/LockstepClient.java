@@ -1,14 +1,25 @@
 package dev.lockstep.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.step.Json;
 import dev.lockstep.step.KeyOperation;
-import dev.lockstep.step.Lockstep;
+import dev.lockstep.step.KeyResult;
+import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.step.StepResult;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
@@ -21,8 +32,78 @@ import java.util.function.Supplier;
  *     .push(Push.to("receipts", receipt(message)).transactionId("receipt-" + message.transactionId())));
  * }</pre>
  */
-public final class LockstepClient implements Lockstep {
+public final class LockstepClient implements RemoteLockstep {
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+    private static final Duration MAX_WAIT = Duration.ofSeconds(60);
+
     private final Calls calls;
+    private final RepeatableCalls repeatable;
+
+    /** Collects the settings of a client. */
+    public static final class Builder {
+        private final List<URI> servers;
+        private Supplier<String> token = () -> null;
+        private Duration timeout = Duration.ofSeconds(60);
+        private Duration connectTimeout;
+        private HttpClient http;
+
+        private Builder(List<URI> servers) {
+            this.servers = servers;
+        }
+
+        /** Asked before each call, so it may return a new token at any time; null for none. */
+        public Builder token(Supplier<String> supplier) {
+            token = Objects.requireNonNull(supplier);
+            return this;
+        }
+
+        /** How long a single call waits for its response, instead of 60 seconds. The wait of a pop is added. */
+        public Builder timeout(Duration limit) {
+            timeout = positive(limit);
+            return this;
+        }
+
+        /** How long it waits for a connection, instead of 10 seconds. */
+        public Builder connectTimeout(Duration limit) {
+            connectTimeout = positive(limit);
+            return this;
+        }
+
+        /** Sends the calls with this client, for example for its certificates or its proxy. It has its own connect timeout. */
+        public Builder httpClient(HttpClient own) {
+            http = Objects.requireNonNull(own);
+            return this;
+        }
+
+        private static Duration positive(Duration limit) {
+            if (limit.isNegative() || limit.isZero()) {
+                throw new IllegalArgumentException("a timeout is more than zero, not " + limit);
+            }
+            return limit;
+        }
+
+        /** @throws IllegalStateException if it has both an HTTP client and a connect timeout */
+        public LockstepClient build() {
+            return new LockstepClient(calls());
+        }
+
+        private Calls calls() {
+            if (http != null && connectTimeout != null) {
+                throw new IllegalStateException("set the connect timeout on the HttpClient");
+            }
+            HttpClient used = http != null ? http : HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(Objects.requireNonNullElse(connectTimeout, Duration.ofSeconds(10))).build();
+            return new Calls(used, servers, token, timeout, Duration.ofSeconds(30));
+        }
+    }
+
+    /** Begins a client for nodes that share one database. It calls the first, and goes on to the next whenever one fails. */
+    public static Builder builder(URI... servers) {
+        if (servers.length == 0) {
+            throw new IllegalArgumentException("a client needs a server");
+        }
+        return new Builder(List.of(servers));
+    }
 
     /** A client for a server that needs no token. */
     public LockstepClient(URI server) {
@@ -36,11 +117,12 @@ public final class LockstepClient implements Lockstep {
      * @param token asked before each call, so it may return a new token at any time; null for none
      */
     public LockstepClient(URI server, Supplier<String> token) {
-        this(new Calls(Objects.requireNonNull(server), Objects.requireNonNull(token), Duration.ofSeconds(30)));
+        this(builder(server).token(token).calls());
     }
 
     private LockstepClient(Calls calls) {
         this.calls = calls;
+        this.repeatable = new RepeatableCalls(calls);
     }
 
     /**
@@ -80,6 +162,7 @@ public final class LockstepClient implements Lockstep {
      * @param key 1 to 255 visible ASCII characters, without spaces
      * @throws StepRefusedException also if another step had this key
      */
+    @Override
     public StepResult apply(Step step, String key) {
         return StepJson.result(step, new Submission(calls, step, null, Objects.requireNonNull(key)).commit());
     }
@@ -89,7 +172,105 @@ public final class LockstepClient implements Lockstep {
      *
      * @param handler called by as many threads as the subscription says
      */
+    @Override
     public Consumer consume(Subscription subscription, StepHandler handler) {
         return new Consumer(calls, subscription, Objects.requireNonNull(handler));
+    }
+
+    @Override
+    public List<ReceivedMessage> pop(Subscription subscription, int most, Duration wait) {
+        if (most < 1 || wait.isNegative() || wait.compareTo(MAX_WAIT) > 0) {
+            throw new IllegalArgumentException("a pop takes at least 1 message, and waits 0 to 60 seconds");
+        }
+        return StepJson.stream(repeatable.send("GET", subscription.popPath(most, wait), "", wait).path("messages")).map(StepJson::received)
+            .toList();
+    }
+
+    @Override
+    public boolean extendLease(ReceivedMessage message, int seconds) {
+        return repeatable.post("/api/v1/lease/" + Calls.encoded(message.ack().leaseId()) + "/extend",
+            NODES.objectNode().put("seconds", seconds)).path("success").asBoolean();
+    }
+
+    @Override
+    public Optional<KeyResult.Entry> key(String namespace, String key) {
+        return read(KeyOperation.get(namespace, key), NODES.objectNode().put("key", key)).found().stream().findFirst();
+    }
+
+    @Override
+    public KeyResult.Read keys(KeyOperation.GetPrefix page) {
+        return read(page, NODES.objectNode().put("prefix", page.prefix()).put("after", page.after()).put("limit", page.limit())
+            .put("keysOnly", page.keysOnly()));
+    }
+
+    private KeyResult.Read read(KeyOperation operation, ObjectNode fields) {
+        JsonNode body = NODES.arrayNode().add(fields.put("op", operation.type().wireName()).put("ns", operation.namespace()));
+        return (KeyResult.Read) StepJson.key(operation, repeatable.post("/api/v1/kv", body).required("results").required(0));
+    }
+
+    @Override
+    public Json configure(String queue, Map<String, ?> options) {
+        ObjectNode body = NODES.objectNode().put("queue", queue).putPOJO("options", options);
+        return ResponseJson.value(repeatable.post("/api/v1/configure", body).required("options"));
+    }
+
+    @Override
+    public Optional<Json> options(String queue) {
+        return repeatable.find("GET", "/api/v1/resources/queues/" + Calls.encoded(queue))
+            .map(found -> ResponseJson.value(found.required("options")));
+    }
+
+    @Override
+    public ScheduleState schedule(String name, Recurrence when, Push message) {
+        return ScheduleState.of(repeatable.send("PUT", schedulePath(name), when.body(message).toString(), Duration.ZERO));
+    }
+
+    @Override
+    public List<ScheduleState> schedules() {
+        List<ScheduleState> all = new ArrayList<>();
+        for (String after = ""; after != null;) {
+            JsonNode page = repeatable.get("/api/v1/schedules?after=" + Calls.encoded(after));
+            page.required("schedules").forEach(row -> all.add(ScheduleState.of(row)));
+            after = page.path("next").textValue();
+        }
+        return all;
+    }
+
+    @Override
+    public ScheduleState pauseSchedule(String name, boolean paused) {
+        return ScheduleState.of(repeatable.send("POST", schedulePath(name) + (paused ? "/pause" : "/resume"), "", Duration.ZERO));
+    }
+
+    @Override
+    public void deleteSchedule(String name) {
+        repeatable.find("DELETE", schedulePath(name));
+    }
+
+    private static String schedulePath(String name) {
+        return "/api/v1/schedules/" + Calls.encoded(name);
+    }
+
+    @Override
+    public List<FailedMessage> deadLetters(String queue, int limit, int offset) {
+        JsonNode page = repeatable.get("/api/v1/dlq?queue=" + Calls.encoded(queue) + "&limit=" + limit + "&offset=" + offset);
+        return StepJson.stream(page.required("messages")).map(FailedMessage::of).toList();
+    }
+
+    @Override
+    public void replay(UUID deadLetter) {
+        change("replay", deadLetter, NODES.objectNode().put("onlyFailedGroup", true));
+    }
+
+    @Override
+    public void deleteDeadLetter(UUID deadLetter) {
+        change("delete", deadLetter, NODES.objectNode());
+    }
+
+    private void change(String action, UUID deadLetter, ObjectNode body) {
+        body.putArray("ids").add(deadLetter.toString());
+        JsonNode failure = repeatable.post("/api/v1/dlq/" + action, body).at("/failures/0/error");
+        if (failure.isTextual()) {
+            throw new CallFailedException(200, "conflict", failure.textValue(), null);
+        }
     }
 }

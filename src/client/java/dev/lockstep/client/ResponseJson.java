@@ -11,6 +11,8 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.step.Json;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads responses. Payloads and the values of keys stay text, so that they arrive as they were written, whatever they contain. */
 @NullMarked
 final class ResponseJson {
-    private static final Set<String> KEPT_AS_TEXT = Set.of("data", "value");
+    private static final Set<String> KEPT_AS_TEXT = Set.of("data", "value", "payload", "headers", "options");
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     /** The levels of a response around a payload, with some to spare. */
     private static final int ENVELOPE_DEPTH = 16;
@@ -43,6 +45,15 @@ final class ResponseJson {
     /** A payload or a value in what {@link #read} has returned; JSON's null if it is absent. */
     static Json value(@Nullable JsonNode kept) {
         return Json.checked(kept == null ? "null" : kept.textValue());
+    }
+
+    /** The headers of a message, a dead letter or a schedule. */
+    static Map<String, String> headers(JsonNode owner) {
+        Map<String, String> headers = new HashMap<>();
+        if (owner.has("headers")) {
+            value(owner.get("headers")).tree().properties().forEach(header -> headers.put(header.getKey(), header.getValue().asText()));
+        }
+        return Map.copyOf(headers);
     }
 
     private static JsonNode node(JsonParser parser, String body) throws IOException {

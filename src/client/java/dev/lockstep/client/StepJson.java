@@ -59,7 +59,7 @@ final class StepJson {
             instant(result, "deliverAt"));
     }
 
-    private static KeyResult key(KeyOperation operation, JsonNode result) {
+    static KeyResult key(KeyOperation operation, JsonNode result) {
         return switch (operation.type()) {
             case GET -> result.path("found").asBoolean() ? new KeyResult.Read(List.of(entry(result)), List.of(), false)
                 : new KeyResult.Read(List.of(), List.of(text(result, "key")), false);
@@ -95,10 +95,16 @@ final class StepJson {
         return new Message(uuid(message, "id"), text(message, "transactionId"), uuid(message, "traceId"), text(message, "queue"),
             text(message, "partition"), Long.parseLong(text(message, "partitionId")), message.path("offset").asLong(),
             ResponseJson.value(message.get("data")).text(), text(message, "producerSub"), instant(message, "createdAt"),
-            text(message, "traceparent"));
+            text(message, "traceparent"), ResponseJson.headers(message));
     }
 
-    private static Stream<JsonNode> stream(JsonNode array) {
+    static ReceivedMessage received(JsonNode popped) {
+        Message message = message(popped);
+        return new ReceivedMessage(message, popped.path("deliveryAttempt").asInt(),
+            Ack.of(message.transactionId(), message.partitionId(), text(popped, "consumerGroup"), text(popped, "leaseId")));
+    }
+
+    static Stream<JsonNode> stream(JsonNode array) {
         return StreamSupport.stream(array.spliterator(), false);
     }
 
@@ -111,7 +117,7 @@ final class StepJson {
         return text == null ? null : UUID.fromString(text);
     }
 
-    private static Instant instant(JsonNode node, String field) {
+    static Instant instant(JsonNode node, String field) {
         String text = text(node, field);
         return text == null ? null : OffsetDateTime.parse(text).toInstant();
     }

@@ -8,7 +8,6 @@ import dev.lockstep.step.StepRefusedException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
-import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +47,7 @@ final class Submission {
             } catch (StepFailedException e) {
                 unknown = e.isOutcomeUnknown() ? e : unknown;
                 firstFailure = attempt == 1 ? System.nanoTime() : firstFailure;
-                if (Duration.ofNanos(System.nanoTime() - firstFailure).compareTo(calls.patience()) >= 0 || !pause(attempt)) {
+                if (!calls.awaitRepetition(attempt, firstFailure)) {
                     throw unknown == null ? e : unknown;
                 }
             }
@@ -85,16 +84,5 @@ final class Submission {
 
     private StepFailedException failure(String code, String message, boolean isUnknown, @Nullable Throwable cause) {
         return new StepFailedException(code, message, !isUnknown, isUnknown, cause, key);
-    }
-
-    /** Returns false if the thread is interrupted. */
-    private static boolean pause(int attempt) {
-        try {
-            Thread.sleep(Math.min(1000, 50L << Math.min(attempt, 5)));
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
     }
 }

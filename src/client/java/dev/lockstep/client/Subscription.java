@@ -1,5 +1,7 @@
 package dev.lockstep.client;
 
+import dev.lockstep.step.Ack;
+import java.time.Duration;
 import java.util.Objects;
 
 /**
@@ -8,11 +10,17 @@ import java.util.Objects;
  * @param queue created with the default options if it does not exist
  * @param group each group gets all messages of the queue; empty to share them with all consumers without a group
  * @param fromStart whether a new group starts at the first message, instead of at the next one
- * @param concurrency how many messages are handled at once, each of another partition; 1 to 1000
+ * @param concurrency how many messages are handled at once: of a work queue, or each of another partition; 1 to 1000
  * @param leaseSeconds after how long another consumer gets the messages of a crashed one, 1 to 86,400. While a handler runs, its lease is
  *     renewed.
+ * @param where the filter of the group, or empty. With a filter the queue must exist
+ * @param firstDelay how long a message waits after its first attempt has failed; it doubles with each further one. Null leaves that to the
+ *     queue's {@code retryBackoff}
+ * @param maxDelay the longest wait
  */
-public record Subscription(String queue, String group, boolean fromStart, int concurrency, int leaseSeconds) {
+public record Subscription(String queue, String group, boolean fromStart, int concurrency, int leaseSeconds, String where,
+                           Duration firstDelay, Duration maxDelay) {
+    private static final int MAX_PARTITIONS = 64;
 
     /** @throws IllegalArgumentException if a number is out of range, or the queue has no name */
     public Subscription {
@@ -22,6 +30,18 @@ public record Subscription(String queue, String group, boolean fromStart, int co
         }
         require("concurrency", concurrency, 1000);
         require("leaseSeconds", leaseSeconds, 86_400);
+        if (!where.isBlank() && group.isEmpty()) {
+            throw new IllegalArgumentException("a filter needs a group");
+        }
+        if (firstDelay != null
+                && (firstDelay.isNegative() || firstDelay.compareTo(maxDelay) > 0 || maxDelay.compareTo(Ack.MAX_DELAY) > 0)) {
+            throw new IllegalArgumentException("the delays are 0 to " + Ack.MAX_DELAY.toMillis() + " ms, and the first is not the longer");
+        }
+    }
+
+    /** Without a filter. A failed message waits a second at first, and a minute at most. */
+    public Subscription(String queue, String group, boolean fromStart, int concurrency, int leaseSeconds) {
+        this(queue, group, fromStart, concurrency, leaseSeconds, "", Duration.ofSeconds(1), Duration.ofMinutes(1));
     }
 
     private static void require(String name, int value, int most) {
@@ -37,16 +57,47 @@ public record Subscription(String queue, String group, boolean fromStart, int co
 
     /** The same, but a new group gets only messages that are pushed after its registration. */
     public Subscription fromNow() {
-        return new Subscription(queue, group, false, concurrency, leaseSeconds);
+        return new Subscription(queue, group, false, concurrency, leaseSeconds, where, firstDelay, maxDelay);
     }
 
     /** The same with so many messages at once. */
     public Subscription concurrency(int messages) {
-        return new Subscription(queue, group, fromStart, messages, leaseSeconds);
+        return new Subscription(queue, group, fromStart, messages, leaseSeconds, where, firstDelay, maxDelay);
     }
 
     /** The same with another lease. */
     public Subscription leaseSeconds(int seconds) {
-        return new Subscription(queue, group, fromStart, concurrency, seconds);
+        return new Subscription(queue, group, fromStart, concurrency, seconds, where, firstDelay, maxDelay);
+    }
+
+    /** The same for a group that gets only the messages that match, such as {@code headers.region = 'north'}. */
+    public Subscription where(String filter) {
+        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, filter, firstDelay, maxDelay);
+    }
+
+    /** The same with other waits after a failure. */
+    public Subscription backoff(Duration first, Duration longest) {
+        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, where, Objects.requireNonNull(first), longest);
+    }
+
+    /** The same, but a failed message waits as the queue's {@code retryBackoff} says, and not at all without one. */
+    public Subscription backoffOfQueue() {
+        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, where, null, maxDelay);
+    }
+
+    Duration delayAfter(int attempt) {
+        return firstDelay == null ? null
+            : Duration.ofMillis((long) Math.min(Math.scalb((double) firstDelay.toMillis(), attempt - 1), (double) maxDelay.toMillis()));
+    }
+
+    String mode() {
+        return fromStart ? "all" : "new";
+    }
+
+    String popPath(int batch, Duration wait) {
+        return "/api/v1/pop/queue/" + Calls.encoded(queue) + "?batch=" + batch + "&partitions=" + Math.min(batch, MAX_PARTITIONS)
+            + (wait.isZero() ? "" : "&wait=true&timeout=" + wait.toMillis()) + "&leaseSeconds=" + leaseSeconds
+            + "&subscriptionMode=" + mode() + "&consumerGroup=" + Calls.encoded(group)
+            + (where.isBlank() ? "" : "&where=" + Calls.encoded(where));
     }
 }

@@ -25,23 +25,30 @@ import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.FreePorts;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testkit.TestedLockstep;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -265,5 +272,106 @@ class LockstepClientIT {
         });
         proxy.start();
         return proxy;
+    }
+
+    @Test
+    void goesOnToTheNextServerWhenOneDoesNotAnswer() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            RemoteLockstep two = LockstepClient.builder(URI.create("http://localhost:" + silent.getLocalPort()), SERVER)
+                .httpClient(HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()).timeout(Duration.ofSeconds(1)).build();
+            two.apply(new Step().push(queue, 1));
+        }
+        assertEquals(1, broker.drain(queue).size());
+    }
+
+    @Test
+    void popsBatchesAndManagesDeadLetters() {
+        Map<String, String> headers = Map.of("data", "x", "value", "y");
+        client.apply(new Step().push(Push.to(queue, 1).headers(headers)).push(queue, 2)
+            .push(Push.to(queue, 3).partition("p").headers(headers)));
+        Subscription filtered = Subscription.to(queue, "g").where("headers.data = 'x'");
+        List<ReceivedMessage> batch = client.pop(filtered, 10, Duration.ZERO);
+        assertEquals(List.of(headers, headers), batch.stream().map(one -> one.message().headers()).toList());
+        assertTrue(client.extendLease(batch.get(0), 100));
+        client.apply(new Step().ack(batch.get(0).ack().deadLetter("no")).ack(batch.get(1).ack().deadLetter("no")));
+        assertFalse(client.extendLease(batch.get(0), 100));
+        List<FailedMessage> dead = client.deadLetters(queue, 10, 0);
+        assertEquals(headers, dead.get(0).headers());
+        client.replay(dead.get(0).id());
+        client.deleteDeadLetter(dead.get(1).id());
+        assertEquals(List.of(), client.deadLetters(queue, 10, 0));
+        assertEquals(dead.get(0).payload().text(), client.pop(filtered, 10, Duration.ofSeconds(60)).get(0).message().payload());
+        assertThrows(IllegalArgumentException.class, () -> client.pop(filtered, 1, Duration.ofSeconds(61)));
+        assertEquals("where_mismatch",
+            assertThrows(CallFailedException.class, () -> client.pop(filtered.where("data = 1"), 1, Duration.ZERO)).code());
+    }
+
+    @Test
+    void readsKeysAndManagesOptionsAndSchedules() {
+        client.apply(new Step().put(queue, "a/1", 1, Expiry.NEVER).put(queue, "a/2", 2, Expiry.NEVER));
+        assertEquals(new Json("1"), client.key(queue, "a/1").orElseThrow().value());
+        assertEquals(Optional.empty(), client.key(queue, "b"));
+        assertTrue(client.keys(new KeyOperation.GetPrefix(queue, "a/", null, 1, false)).truncated());
+        assertEquals("a/2", client.keys(new KeyOperation.GetPrefix(queue, "a/", "a/1", 1, false)).found().get(0).key());
+        assertEquals(Optional.empty(), client.options(queue));
+        assertEquals(7, client.configure(queue, Map.of("retryLimit", 7)).tree().get("retryLimit").asInt());
+        assertEquals(7, client.options(queue).orElseThrow().tree().get("retryLimit").asInt());
+        Push message = Push.to(queue, 1).header("a", "b");
+        Recurrence yearly = Recurrence.cron("0 0 1 1 *", ZoneId.of("Europe/Berlin")).missed(0);
+        assertEquals(message, client.schedule(queue, yearly, message).message());
+        assertEquals(400, assertThrows(CallFailedException.class, () -> client.schedule(queue, yearly, message.priority(1))).status());
+        ScheduleState paused = client.pauseSchedule(queue, true);
+        assertTrue(paused.paused() && client.schedules().contains(paused));
+        client.deleteSchedule(queue);
+        client.deleteSchedule(queue);
+        assertFalse(client.schedules().contains(paused));
+    }
+
+    @Test
+    void aFailedMessageOfAWorkQueueWaitsWhileOthersGoOn() {
+        Subscription usual = Subscription.to(queue, "g");
+        assertEquals(List.of(1L, 2L, 60L), Stream.of(1, 2, 5000).map(attempt -> usual.delayAfter(attempt).toSeconds()).toList());
+        client.configure(queue, Map.of("ordered", false));
+        client.apply(new Step().push(queue, 0).push(queue, 1).push(queue, 2));
+        List<String> seen = new CopyOnWriteArrayList<>();
+        Consumer consumer = client.consume(usual.where("data != 1").backoff(Duration.ofHours(1), Duration.ofHours(1)), (message, any) -> {
+            seen.add(message.payload());
+            return new Step().push(queue + "-out", 2 / message.as(Integer.class));
+        });
+        try (consumer) {
+            Awaitility.await().until(() -> broker.drain(queue + "-out").size() == 1);
+        }
+        assertEquals(List.of("0", "2"), seen);
+        assertEquals(List.of(), client.pop(usual, 1, Duration.ZERO));
+    }
+
+    @Test
+    void aConsumerWaitsForAFullQueueWithoutAFailure() {
+        String out = queue + "-out";
+        client.apply(new Step().push(queue, 1).push(out, 0));
+        client.configure(queue, Map.of("retryLimit", 0));
+        client.configure(out, Map.of("maxBacklog", 1));
+        assertEquals(Reason.PAUSED, assertThrows(StepRefusedException.class, () -> client.apply(new Step().push(out, 1))).reason());
+        AtomicInteger calls = new AtomicInteger();
+        Consumer consumer = new LockstepClient(SERVER, () -> {
+            calls.incrementAndGet();
+            return null;
+        }).consume(Subscription.to(queue, "g"), (message, delivery) -> new Step().push(out, 1));
+        try (consumer) {
+            Awaitility.await().until(() -> calls.get() >= 3);
+            client.configure(out, Map.of("maxBacklog", 0));
+            Awaitility.await().until(() -> broker.drain(out).size() == 2);
+        }
+        assertEquals(List.of(), client.deadLetters(queue, 1, 0));
+    }
+
+    @Test
+    void theTestKitShowsWhatAMessageCarries() {
+        TestedLockstep tested = TestedLockstep.at(SERVER);
+        client.apply(new Step().push(Push.to(queue, 1).priority(9)).push(Push.to(queue, 2).delay(Duration.ofHours(1)))
+            .timer(Timer.schedule(queue, "t", Duration.ofHours(1), "t", 3).headers(Map.of("a", "b"))));
+        tested.fireTimers(queue);
+        assertEquals(List.of("9 {}", "4 {a=b}"), tested.pushed(queue).stream().map(one -> one.priority() + " " + one.headers()).toList());
+        assertEquals(1, tested.delayed(queue));
     }
 }

@@ -13,12 +13,14 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
 /** A running Lockstep, for tests: shows which messages were pushed and which are settled, and lets timers fire early. */
@@ -26,6 +28,7 @@ public final class TestedLockstep {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String QUEUE_MODE = "__QUEUE_MODE__";
     private static final int PAGE = 1000;
+    private static final int USUAL_PRIORITY = 4;
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final String server;
@@ -60,8 +63,14 @@ public final class TestedLockstep {
      * A message in a queue.
      *
      * @param producer null if it has none
+     * @param expiresAt null if it was pushed without a time to live
      */
-    public record Pushed(String partition, long offset, String transactionId, String producer, JsonNode payload) {
+    public record Pushed(String partition, long offset, String transactionId, String producer, JsonNode payload,
+                         Map<String, String> headers, int priority, Instant expiresAt) {
+        /** A message without headers, priority and time to live. */
+        public Pushed(String partition, long offset, String transactionId, String producer, JsonNode payload) {
+            this(partition, offset, transactionId, producer, payload, Map.of(), USUAL_PRIORITY, null);
+        }
     }
 
     /**
@@ -72,7 +81,9 @@ public final class TestedLockstep {
         List<Pushed> messages = new ArrayList<>();
         for (JsonNode message : get("/api/v1/messages?limit=" + PAGE + "&queue=" + encoded(queue)).get("messages")) {
             messages.add(new Pushed(message.get("partition").textValue(), message.get("offset").longValue(),
-                message.get("transactionId").textValue(), message.get("producerSub").textValue(), message.get("payload")));
+                message.get("transactionId").textValue(), message.get("producerSub").textValue(), message.get("payload"), headers(message),
+                message.path("priority").asInt(USUAL_PRIORITY),
+                message.has("expiresAt") ? Instant.parse(message.get("expiresAt").textValue()) : null));
         }
         Collections.reverse(messages);
         return messages;
@@ -133,8 +144,18 @@ public final class TestedLockstep {
             throw new AssertionError("no timer " + key + " of the queue " + queue);
         }
         send("POST", "/api/v1/timers", List.of(Map.of("op", "reschedule", "queue", queue, "timerKey", key, "delayMs", 0,
-            "partition", timer.get("partition"), "txn", timer.get("txn"), "payload", timer.get("payload"))));
+            "partition", timer.get("partition"), "txn", timer.get("txn"), "payload", timer.get("payload"), "headers", headers(timer))));
         Awaitility.await("the timer " + key + " to fire").atMost(patience).until(() -> !timer(queue, key).get("found").booleanValue());
+    }
+
+    /** How many messages of a queue wait for the end of their delay. They are not among the {@link #pushed} ones until then. */
+    public long delayed(String queue) {
+        return get("/api/v1/resources/queues/" + encoded(queue) + "/depth").path("delayed").asLong();
+    }
+
+    private static Map<String, String> headers(JsonNode owner) {
+        return owner.path("headers").properties().stream()
+            .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, header -> header.getValue().textValue()));
     }
 
     private JsonNode timer(String queue, String key) {

@@ -1,0 +1,15 @@
+package dev.lockstep.client;
+
+import dev.lockstep.step.Ack;
+import dev.lockstep.worker.spi.Message;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A popped message.
+ *
+ * @param attempt how often it has been delivered, starting at 1
+ * @param ack completes it, in a step
+ */
+@NullMarked
+public record ReceivedMessage(Message message, int attempt, Ack ack) {
+}

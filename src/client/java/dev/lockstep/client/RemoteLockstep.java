@@ -1,0 +1,80 @@
+package dev.lockstep.client;
+
+import dev.lockstep.step.Json;
+import dev.lockstep.step.KeyOperation;
+import dev.lockstep.step.KeyResult;
+import dev.lockstep.step.Lockstep;
+import dev.lockstep.step.Push;
+import dev.lockstep.step.Step;
+import dev.lockstep.step.StepResult;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * All that a {@code LockstepClient} does. Let a service depend on this, so that its tests can replace the client. Methods other than
+ * {@code apply} and {@code consume} throw a {@link CallFailedException}.
+ */
+@NullMarked
+public interface RemoteLockstep extends Lockstep {
+    /** A consumer that runs. */
+    interface Consuming extends AutoCloseable {
+        /** Takes no more messages, and waits until the handlers have ended. */
+        @Override
+        void close();
+    }
+
+    /** Applies a step once for this {@code Idempotency-Key}. */
+    StepResult apply(Step step, String key);
+
+    /** Starts to handle the messages of a queue. */
+    Consuming consume(Subscription subscription, StepHandler handler);
+
+    /**
+     * Leases messages of up to 64 partitions. Ack them in a step before the subscription's lease ends; nothing renews it. The concurrency
+     * and the back-off of the subscription play no part.
+     *
+     * @param most at least 1
+     * @param wait for the first message, 0 to 60 seconds
+     */
+    List<ReceivedMessage> pop(Subscription subscription, int most, Duration wait);
+
+    /** Lets the lease of a message, and of those that were popped with it, end no sooner than in so many seconds. False if it has ended. */
+    boolean extendLease(ReceivedMessage message, int seconds);
+
+    /** Reads a key. */
+    Optional<KeyResult.Entry> key(String namespace, String key);
+
+    /** Reads a page of keys with a prefix. If it is truncated, the next page begins after its last key. */
+    KeyResult.Read keys(KeyOperation.GetPrefix page);
+
+    /** Creates a queue or changes the named options, and returns all options. The server's warnings are logged. */
+    Json configure(String queue, Map<String, ?> options);
+
+    /** The options of a queue; empty if it does not exist. */
+    Optional<Json> options(String queue);
+
+    /** Creates or replaces a schedule. Its message may have a partition and headers, but no other option of a push. */
+    ScheduleState schedule(String name, Recurrence when, Push message);
+
+    /** All schedules, by name. */
+    List<ScheduleState> schedules();
+
+    /** Stops the runs of a schedule, or starts them again. */
+    ScheduleState pauseSchedule(String name, boolean paused);
+
+    /** Deletes a schedule, if it exists. */
+    void deleteSchedule(String name);
+
+    /** A page of the dead letters of a queue, the newest first. It has at most 1000, and fewer if their payloads are large. */
+    List<FailedMessage> deadLetters(String queue, int limit, int offset);
+
+    /** Pushes the message of a dead letter again for the group that gave it up, and deletes the dead letter, if it still exists. */
+    void replay(UUID deadLetter);
+
+    /** Deletes a dead letter, if it exists. */
+    void deleteDeadLetter(UUID deadLetter);
+}

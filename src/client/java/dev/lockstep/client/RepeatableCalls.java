@@ -1,0 +1,79 @@
+package dev.lockstep.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/** Calls that do no harm if they arrive twice. They are repeated while the server is away or overloaded. */
+@NullMarked
+final class RepeatableCalls {
+    private static final System.Logger LOG = System.getLogger(RepeatableCalls.class.getPackageName());
+    private static final Set<Integer> PASSING = Set.of(0, 408, 429, 502, 503, 504);
+
+    private final Calls calls;
+
+    RepeatableCalls(Calls calls) {
+        this.calls = calls;
+    }
+
+    /** Like {@link #send}, but empty if Lockstep says that there is no such thing. */
+    Optional<JsonNode> find(String method, String path) {
+        try {
+            return Optional.of(send(method, path, "", Duration.ZERO));
+        } catch (CallFailedException e) {
+            if (!e.code().equals("not_found")) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    JsonNode get(String path) {
+        return send("GET", path, "", Duration.ZERO);
+    }
+
+    JsonNode post(String path, JsonNode body) {
+        return send("POST", path, body.toString(), Duration.ZERO);
+    }
+
+    /** Returns the body of the response, or throws a {@link CallFailedException}. */
+    JsonNode send(String method, String path, String body, Duration wait) {
+        long firstFailure = 0;
+        for (int attempt = 1;; attempt++) {
+            try {
+                return once(method, path, body, wait);
+            } catch (CallFailedException e) {
+                firstFailure = attempt == 1 ? System.nanoTime() : firstFailure;
+                if (!PASSING.contains(e.status()) || !calls.awaitRepetition(attempt, firstFailure)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private JsonNode once(String method, String path, String body, Duration wait) {
+        try {
+            return read(calls.send(method, path, body, null, wait));
+        } catch (IOException e) {
+            throw new CallFailedException(0, "unreachable", "no response from " + calls.server(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CallFailedException(0, "interrupted", "the thread was interrupted", e);
+        }
+    }
+
+    private static JsonNode read(HttpResponse<String> response) {
+        int status = response.statusCode();
+        JsonNode body = ResponseJson.read(response.body());
+        if (status != 204 && (status >= 300 || body.isMissingNode())) {
+            throw new CallFailedException(status, body.path("code").asText(body.path("reason").asText("http_" + status)),
+                body.path("detail").asText(body.path("error").asText("something other than Lockstep answered " + status)), null);
+        }
+        body.path("warnings").forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning.asText()));
+        return body;
+    }
+}
