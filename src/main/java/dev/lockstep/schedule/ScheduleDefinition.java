@@ -83,8 +83,8 @@ public record ScheduleDefinition(String name, Timing timing, Push message, boole
         if (body.fieldOrNull("consumerGroup") != null && !Boolean.FALSE.equals(flag(body, "overlap"))) {
             Warnings.add("consumerGroup has no effect unless overlap is false: every group of the queue gets the message");
         }
-        if (timing.cron() != null && timing.cron().matches(".*\\?.*\\s\\d\\S*\\s*")) {
-            Warnings.add("cron counts Monday as 1, unlike Quartz and AWS, so it runs " + timing.description());
+        if (timing.cron() != null) {
+            CronWarnings.of(timing.cron()).forEach(why -> Warnings.add(why + ", so it runs " + timing.description()));
         }
     }
 
