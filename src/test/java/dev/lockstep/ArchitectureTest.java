@@ -7,6 +7,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -20,6 +21,8 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.lang.conditions.ArchConditions;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.step.StatementLimit;
@@ -37,6 +40,9 @@ import jakarta.servlet.annotation.WebServlet;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.UserTransaction;
 import jakarta.ws.rs.Path;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Paths;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -44,10 +50,16 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.Date;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** The dependencies that packages may have. */
 @AnalyzeClasses(packages = "dev.lockstep", importOptions = DoNotIncludeTests.class)
@@ -173,6 +185,45 @@ class ArchitectureTest {
                 return !target.isAnnotatedWith(Path.class) || target.equals(topLevel(dependency.getOriginClass()));
             })))
             .because("HTTP is one of several ways in");
+
+    @ArchTest
+    static final ArchRule CURSORS_KNOW_NO_POPS = noClasses()
+            .that().resideInAPackage("dev.lockstep.delivery.cursor")
+            .should().dependOnClassesThat().resideInAPackage("dev.lockstep.delivery");
+
+    /** The released types of the API are left out: a step names its parts, and they implement an interface inside it. */
+    @ArchTest
+    static final ArchRule NO_CYCLES_OF_FILES = slices().assignedFrom(new SliceAssignment() {
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+            return areOfLockstepOutside(API).test(type) ? SliceIdentifier.of(topLevel(type.getBaseComponentType()).getName())
+                    : SliceIdentifier.ignore();
+        }
+
+        @Override
+        public String getDescription() {
+            return "files";
+        }
+    }).should().beFreeOfCycles();
+
+    /** Reads SQL and JPQL in the sources. A package includes those below it. The import of earlier formats may write every table. */
+    @Test
+    void eachTableHasOneWritingPackage() throws IOException {
+        Pattern write = Pattern.compile("(?:insert into|update|delete from|merge into)\\s+(?:lockstep\\.|(?=[A-Z]))(\\w+)");
+        var root = Paths.get("src/main/java/dev/lockstep");
+        Map<String, Set<String>> writers = new TreeMap<>();
+        try (var files = Files.walk(root)) {
+            for (var file : files.filter(Files::isRegularFile).filter(one -> !one.endsWith("Format1Import.java")).toList()) {
+                write.matcher(Files.readString(file)).results()
+                        .map(found -> found.group(1).replaceAll("\\B(?=[A-Z])", "_").toLowerCase(Locale.ROOT))
+                        .map(table -> writers.computeIfAbsent(table, any -> new TreeSet<>()))
+                        .forEach(packages -> packages.add(root.relativize(file).getName(0).toString()));
+            }
+        }
+        assertEquals(Set.of("delivery"), writers.get("cursor"));
+        writers.values().removeIf(packages -> packages.size() == 1);
+        assertEquals(Map.of(), writers);
+    }
 
     private static DescribedPredicate<JavaClass> areOfLockstepOutside(String... packages) {
         return resideInAPackage("dev.lockstep..").and(resideOutsideOfPackages(packages));

@@ -153,7 +153,8 @@ public final class Consumer implements RemoteLockstep.Consuming {
         long third = Math.max(1, TimeUnit.SECONDS.toMillis(subscription.leaseSeconds()) / 3);
         ScheduledFuture<?> renewal = renewals.scheduleWithFixedDelay(() -> renew(delivery.ack().leaseId()), third, third, TimeUnit.MILLISECONDS);
         try {
-            return first(new Handling(this, message, delivery).run(handler).path("pop"));
+            Handling.Host host = new Handling.Host(this::submission, this::isClosing, this::awaitClosing, this::delayAfter);
+            return first(new Handling(host, message, delivery).run(handler).path("pop"));
         } finally {
             renewal.cancel(false);
         }

@@ -10,28 +10,38 @@ import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.worker.spi.Message;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** One delivery of a message to a {@link Consumer}, from the call of the handler until it is settled. The consumer renews the lease. */
 @NullMarked
 final class Handling {
-    private static final System.Logger LOG = System.getLogger(Consumer.class.getName());
+    private static final System.Logger LOG = System.getLogger("dev.lockstep.client.Consumer");
     /** Failures that the step itself may cause, on the server or on a gateway. Waiting could block the partition for ever. */
     private static final Set<String> FAULTS_OF_STEP = Set.of("internal", "http_400", "http_403", "http_413", "http_500");
     /** Refusals that are no fault of the message. */
     private static final Set<String> PASSING = Set.of("kv_disabled", "timers_disabled", "queue_full", "http_401", "body_too_slow");
     private static final JsonNode NO_RESPONSE = MissingNode.getInstance();
 
-    private final Consumer consumer;
+    /** What it needs of its consumer. */
+    record Host(Function<Step, Submission> submission, BooleanSupplier isClosing, LongConsumer awaitClosing,
+                IntFunction<Duration> delayAfter) {
+    }
+
+    private final Host consumer;
     private final Message message;
     private final Delivery delivery;
     private final Ack ack;
     private final Conflicts conflicts;
 
-    Handling(Consumer consumer, Message message, Delivery delivery) {
+    Handling(Host consumer, Message message, Delivery delivery) {
         this.consumer = consumer;
         this.message = message;
         this.delivery = delivery;
@@ -41,12 +51,12 @@ final class Handling {
 
     /** Returns the response to the step that settled the message; missing if the lease was lost. */
     JsonNode run(StepHandler handler) {
-        for (int round = 1; !consumer.isClosing(); round++) {
+        for (int round = 1; !consumer.isClosing().getAsBoolean(); round++) {
             JsonNode response = attempt(handler);
             if (response != null) {
                 return response;
             }
-            consumer.awaitClosing(ThreadLocalRandom.current().nextLong(1L << Math.min(round, 8)));
+            consumer.awaitClosing().accept(ThreadLocalRandom.current().nextLong(1L << Math.min(round, 8)));
         }
         return settle(ack.retry());
     }
@@ -57,7 +67,7 @@ final class Handling {
         Submission submission;
         try {
             step = withAck(call(handler));
-            submission = consumer.submission(step);
+            submission = consumer.submission().apply(step);
         } catch (Throwable e) {
             return fail(e.toString(), e);
         }
@@ -79,7 +89,7 @@ final class Handling {
             return handler.onMessage(message, delivery);
         } finally {
             // only the interrupt of close() may end the calls that follow
-            if (Thread.interrupted() && consumer.isClosing()) {
+            if (Thread.interrupted() && consumer.isClosing().getAsBoolean()) {
                 Thread.currentThread().interrupt();
             }
         }
@@ -118,12 +128,12 @@ final class Handling {
 
     private JsonNode fail(@Nullable String error, Throwable cause) {
         LOG.log(Level.WARNING, "The handler of queue " + message.queue() + " failed for message " + message.transactionId(), cause);
-        return settle(ack.failed(error).delay(consumer.delayAfter(delivery.attempt())));
+        return settle(ack.failed(error).delay(consumer.delayAfter().apply(delivery.attempt())));
     }
 
     private JsonNode settle(Ack outcome) {
         try {
-            return commit(consumer.submission(new Step().ack(outcome)));
+            return commit(consumer.submission().apply(new Step().ack(outcome)));
         } catch (StepRefusedException e) {
             if (e.reason() != StepRefusedException.Reason.REJECTED_ACK) {
                 throw e;
@@ -143,12 +153,12 @@ final class Handling {
             try {
                 return submission.commit();
             } catch (StepRefusedException | StepFailedException e) {
-                if (!willPass(e) || consumer.isClosing()) {
+                if (!willPass(e) || consumer.isClosing().getAsBoolean()) {
                     throw e;
                 }
                 LOG.log(failures == 1 ? Level.WARNING : Level.DEBUG,
                     "The step of message " + message.transactionId() + " of queue " + message.queue() + " waits: " + e.getMessage());
-                consumer.awaitClosing(Math.min(1000, 50L << Math.min(failures, 5)));
+                consumer.awaitClosing().accept(Math.min(1000, 50L << Math.min(failures, 5)));
             }
         }
     }

@@ -3,9 +3,9 @@ package dev.lockstep.browse;
 import dev.lockstep.browse.MessageBrowseRepository.Filter;
 import dev.lockstep.browse.MessageViews.MessageDetail;
 import dev.lockstep.browse.MessageViews.MessageList;
-import dev.lockstep.deadletter.DeadLetterRepository;
 import dev.lockstep.deadletter.ReplayResponses;
 import dev.lockstep.deadletter.ReplayService;
+import dev.lockstep.delivery.cursor.DeadLetterWriteRepository;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
@@ -44,9 +44,10 @@ public class MessageResource {
     private static final int MAX_LIMIT = 1000;
 
     @Inject
-    private MessageBrowseRepository messages;
+    private DeadLetterWriteRepository deletions;
+
     @Inject
-    private DeadLetterRepository deadLetters;
+    private MessageBrowseRepository messages;
     @Inject
     private ReplayService replays;
     @Inject
@@ -101,7 +102,7 @@ public class MessageResource {
         String txn = Names.ofSegment(transactionId);
         OptionalLong partition = Parameters.partitionId(id);
         int deleted = partition.isEmpty() ? 0
-            : transactions.call(() -> deadLetters.delete(caller.get().tenant(), partition.getAsLong(), txn));
+            : transactions.call(() -> deletions.delete(caller.get().tenant(), partition.getAsLong(), txn));
         return deleted > 0 ? Response.ok(new Deleted(true, id, txn, deleted)).build()
             : ErrorResponse.response(ErrorCode.NOT_FOUND, new NotDeleted(false, id, txn, "Message not found",
                 "Only dead letters can be removed, and no dead letter has this address"));

@@ -5,6 +5,7 @@ import dev.lockstep.deadletter.DeadLetterViews.DeadLetterView;
 import dev.lockstep.deadletter.DeadLetterViews.DeadLetters;
 import dev.lockstep.deadletter.DeadLetterViews.TopError;
 import dev.lockstep.deadletter.Signatures.Failure;
+import dev.lockstep.delivery.cursor.DeadLetterWriteRepository;
 import dev.lockstep.message.MessageAttributes;
 import dev.lockstep.message.QueueFilter;
 import dev.lockstep.platform.database.Columns;
@@ -58,15 +59,13 @@ public class DeadLetterRepository extends PipelineRepository {
         order by failed_at desc, id desc""";
 
     /** The oldest ones first; those that another transaction is writing or deleting are skipped. */
-    private static final String DELETE_SOME = """
-        delete from lockstep.dead_letter
-        where id in (
-            select d.id
+    private static final String OLDEST = """
+        select d.id
         """ + ASKED + """
             %s
             order by d.failed_at, d.id
             limit ?
-            for update of d skip locked)""";
+            for update of d skip locked""";
 
     private static final String NEWEST = """
         select d.reason, left(d.error, 1000) as error, d.consumer_group, d.retry_count, d.failed_at, pg_column_size(d.payload) as bytes
@@ -82,12 +81,6 @@ public class DeadLetterRepository extends PipelineRepository {
         join lockstep.dead_letter d on d.queue_id = q.id and d.failed_at > ? and d.failed_at <= ?
         where q.tenant = ?%s
         group by q.name""";
-
-    // the hash is what the index of transactionIds is made of
-    private static final String OF_MESSAGE = """
-         d.partitionId + 0 = :partition and d.transactionId = :txn
-         and function('hashtextextended', d.transactionId, 0) = function('hashtextextended', :txn, 0)
-        """;
 
     /**
      * Which dead letters are asked for; null = all. {@code from} is inclusive and {@code to} exclusive, both by the time of failure.
@@ -245,7 +238,7 @@ public class DeadLetterRepository extends PipelineRepository {
 
     /** The newest dead letter of a message. */
     Optional<Stored> find(UUID tenant, long partitionId, String transactionId) {
-        return entities.createQuery(stored(OF_MESSAGE) + " order by d.failedAt desc, d.id desc", Stored.class)
+        return entities.createQuery(stored(DeadLetterWriteRepository.OF_MESSAGE) + " order by d.failedAt desc, d.id desc", Stored.class)
             .setParameter("tenant", tenant).setParameter("partition", partitionId).setParameter("txn", transactionId)
             .setMaxResults(1).getResultStream().findFirst();
     }
@@ -272,23 +265,12 @@ public class DeadLetterRepository extends PipelineRepository {
             .getSingleResult() > 0;
     }
 
-    /** Whether there was such a dead letter. */
-    public boolean delete(UUID id) {
-        return entities.createQuery("delete from DeadLetter d where d.id = :id").setParameter("id", id).executeUpdate() > 0;
-    }
-
-    /** Deletes the dead letters of a message, of all groups; returns how many. */
-    public int delete(UUID tenant, long partitionId, String transactionId) {
-        return entities.createQuery("delete from DeadLetter d where d.queueId in (select q.id from Queue q where q.tenant = :tenant) and"
-                + OF_MESSAGE)
-            .setParameter("tenant", tenant).setParameter("partition", partitionId).setParameter("txn", transactionId).executeUpdate();
-    }
-
     /** Deletes at most so many of the filter's dead letters; returns how many. */
     int deleteSome(UUID tenant, Filter filter, int limit) {
         Conditions asked = filter.conditions();
         Pipeline pipeline = new Pipeline();
-        Rows<Void> deleted = pipeline.update(DELETE_SOME.formatted(asked.sql()), asked.between(List.of(tenant), limit));
+        Rows<Void> deleted = DeadLetterWriteRepository.deleteSelected(pipeline, OLDEST.formatted(asked.sql()),
+                asked.between(List.of(tenant), limit));
         run(pipeline);
         return deleted.count();
     }

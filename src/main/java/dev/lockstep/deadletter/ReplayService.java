@@ -2,7 +2,8 @@ package dev.lockstep.deadletter;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.lockstep.deadletter.DeadLetterRepository.Stored;
-import dev.lockstep.delivery.CursorRepository;
+import dev.lockstep.delivery.cursor.CursorRepository;
+import dev.lockstep.delivery.cursor.DeadLetterWriteRepository;
 import dev.lockstep.message.MessageRepository;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.message.NewMessage.Encryption;
@@ -41,6 +42,9 @@ public class ReplayService {
     private static final String TRANSACTION_ID_PREFIX = "dlq:";
     /** The group of messages whose timers could not fire. */
     private static final String TIMER = "__timer__";
+
+    @Inject
+    private DeadLetterWriteRepository deletions;
 
     @Inject
     private DeadLetterRepository deadLetters;
@@ -113,7 +117,7 @@ public class ReplayService {
         PushDecision decision = PushDecision.of(List.of(message), loaded);
         PushDecision.Result pushed = decision.results().get(0);
         // a concurrent replay may have been faster: then this one rolls back, or found the other's message and must not call it a duplicate
-        if (pushed.status() == Status.QUEUED ? !deadLetters.delete(deadLetter.id()) : !deadLetters.exists(deadLetter.id())) {
+        if (pushed.status() == Status.QUEUED ? !deletions.delete(deadLetter.id()) : !deadLetters.exists(deadLetter.id())) {
             throw gone();
         }
         if (pushed.status() == Status.QUEUED) {

@@ -1,5 +1,6 @@
 package dev.lockstep.delivery;
 
+import dev.lockstep.delivery.cursor.CursorKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -27,7 +28,7 @@ final class Allowance {
     private long nextEndMillis = LOOK_AGAIN.toMillis();
 
     /**
-     * @param askedAt the time before the database was asked, by {@link ReadinessIndex#now}
+     * @param askedAt the time before the database was asked, by {@link Uptime#now}
      * @param fullAt when the rate allows as many messages at once as ever, by the interval that the queue had then
      * @param isCounted whether the limit's row names the consumers; otherwise they were searched for, which must not happen each time
      */
@@ -47,7 +48,7 @@ final class Allowance {
         }
     }
 
-    /** It counts all messages that were released until then, by {@link ReadinessIndex#now}. */
+    /** It counts all messages that were released until then, by {@link Uptime#now}. */
     long askedAt() {
         return askedAt;
     }

@@ -3,7 +3,8 @@ package dev.lockstep.delivery;
 import dev.lockstep.delivery.ClaimDecision.Candidate;
 import dev.lockstep.delivery.ClaimDecision.Candidates;
 import dev.lockstep.delivery.ClaimDecision.Measured;
-import dev.lockstep.delivery.CursorState.Lease;
+import dev.lockstep.delivery.cursor.CursorState.Lease;
+import dev.lockstep.delivery.cursor.Cursors;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
@@ -29,7 +30,7 @@ import java.util.function.Supplier;
 @ApplicationScoped
 public class CandidateRepository extends PipelineRepository {
     private static final String PARTITION = Newest.of("lockstep.partition", "id", "a.partition_id");
-    private static final String CURSOR = CursorRepository.NEWEST;
+    private static final String CURSOR = Cursors.NEWEST;
 
     private static final String BY_ID = "select ?::text, i.id from unnest(?) as i (id)";
     private static final String BY_NAME = """
@@ -187,7 +188,7 @@ public class CandidateRepository extends PipelineRepository {
         loading.add((queueMode ? SubscriptionMode.ALL : request.subscription().mode()).wireName());
         loading.add(request.subscription().from());
         loading.add(tenant);
-        long askedAt = ReadinessIndex.now();
+        long askedAt = Uptime.now();
         Map<Long, LockedCursor> locked = new HashMap<>();
         Map<Long, Candidate> byId = new HashMap<>();
         pipeline.query(lock, row -> locked.put(row.getLong("partition_id"), lockedCursor(row)), locking.toArray());

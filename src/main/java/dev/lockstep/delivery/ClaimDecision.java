@@ -1,6 +1,8 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.CursorState.Lease;
+import dev.lockstep.delivery.cursor.CursorKey;
+import dev.lockstep.delivery.cursor.CursorState.Lease;
+import dev.lockstep.delivery.cursor.LeaseId;
 import dev.lockstep.group.FilteredPartition;
 import dev.lockstep.platform.wake.PartitionsReady;
 import java.time.Duration;
@@ -532,5 +534,10 @@ final class ClaimDecision {
         bytes += more;
         claims.add(claim);
         budget -= claim.messages();
+    }
+
+    /** How many messages it makes dead letters, because their leases have expired too often. */
+    long deadLettered() {
+        return expired().stream().filter(one -> one.givenUp() && one.cap().deadLetters()).count();
     }
 }

@@ -1,6 +1,6 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.CursorState.Lease;
+import dev.lockstep.delivery.cursor.CursorState.Lease;
 import java.time.Instant;
 
 /**

@@ -3,6 +3,8 @@ package dev.lockstep.delivery;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.delivery.Claims.MessageRow;
+import dev.lockstep.delivery.cursor.Cursors;
+import dev.lockstep.delivery.cursor.LeaseId;
 import dev.lockstep.message.QueueOptions;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
@@ -59,7 +61,7 @@ public class FastClaimRepository extends PipelineRepository {
             lease_acquired_at = statement_timestamp(), attempt_offset = n.message_offset, attempt_count = 1, expired_offset = null
         from next n
         where c.ctid = n.place
-        returning n.*""".formatted(CursorRepository.NEWEST, Newest.of("lockstep.partition", "id", "a.partition_id"),
+        returning n.*""".formatted(Cursors.NEWEST, Newest.of("lockstep.partition", "id", "a.partition_id"),
             othersAtDefault(new ObjectMapper().convertValue(new QueueOptions(), new TypeReference<>() { })));
 
     /** A statement of its own, so that it sees what was committed before the cursor was locked. */

@@ -1,5 +1,6 @@
 package dev.lockstep.delivery;
 
+import dev.lockstep.delivery.cursor.FailureRepository;
 import dev.lockstep.step.Push;
 import java.time.Instant;
 import java.util.ArrayDeque;

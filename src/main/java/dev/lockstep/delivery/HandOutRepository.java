@@ -1,11 +1,15 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.AckDecision.DeadLettered;
 import dev.lockstep.delivery.ClaimDecision.Candidate;
 import dev.lockstep.delivery.Claims.MessageRow;
 import dev.lockstep.delivery.HandOutDecision.GivenUp;
 import dev.lockstep.delivery.HandOutDecision.Item;
 import dev.lockstep.delivery.HandOutDecision.Source;
+import dev.lockstep.delivery.cursor.AckOutcomes.DeadLettered;
+import dev.lockstep.delivery.cursor.CursorKey;
+import dev.lockstep.delivery.cursor.Cursors;
+import dev.lockstep.delivery.cursor.FailureRepository;
+import dev.lockstep.delivery.cursor.LeaseId;
 import dev.lockstep.group.SharedCursors;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
@@ -52,7 +56,7 @@ public class HandOutRepository extends PipelineRepository {
             lease_acquired_at = statement_timestamp(), last_consumed_at = statement_timestamp()
         from (select ?::bigint as partition_id, ?::text as consumer_group) a cross join lateral %s newest
         where c.ctid = newest.place
-        returning c.next_due""".formatted(CursorRepository.NEWEST);
+        returning c.next_due""".formatted(Cursors.NEWEST);
 
     /**
      * Raises {@code next_due} to the first open message. The index keeps the entries of settled messages until a vacuum, so a busy cursor
@@ -69,7 +73,7 @@ public class HandOutRepository extends PipelineRepository {
                                 where %s and o.due_at between newest.next_due and coalesce(a.horizon, 'infinity')
                                 order by o.due_at limit 1) o) first
         where c.ctid = newest.place
-        returning c.next_due""".formatted(CursorRepository.NEWEST, SharedCursors.inLane("a", "lane"));
+        returning c.next_due""".formatted(Cursors.NEWEST, SharedCursors.inLane("a", "lane"));
 
     private static final String MESSAGES = """
         select m.* from unnest(?) as a (message_offset)

@@ -1,7 +1,10 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.WorkQueue.LeasedBatch;
+import dev.lockstep.delivery.ClaimDecision.Claim;
+import dev.lockstep.delivery.cursor.CursorKey;
+import dev.lockstep.platform.wake.PartitionsReady;
 import dev.lockstep.step.Ack;
+import java.util.List;
 import java.util.UUID;
 
 /**
@@ -23,6 +26,53 @@ public record HeldMessage(PoppedMessage message, String group, long partitionId,
     record Origin(long committed, long start, long behind) {
         static Origin of(ClaimDecision.Claim claim, PoppedMessage message) {
             return new Origin(claim.candidate().nextRead() - 1, claim.start(), claim.candidate().nextOffset() - message.offset() - 1);
+        }
+    }
+
+    /** Messages of one partition that a worker has leased, in order. */
+    public static final class LeasedBatch {
+        private final PopRequest request;
+        private final Delivery delivery;
+
+        LeasedBatch(PopRequest request, Delivery delivery) {
+            this.request = request;
+            this.delivery = delivery;
+        }
+
+        public List<HeldMessage> messages() {
+            return HeldMessage.messages(delivery, request.group(), null, this);
+        }
+
+        /** Whether a shared cursor has handed them out. Then they have no order, and each is settled alone. */
+        public boolean isShared() {
+            return delivery.decision().shared() != null;
+        }
+
+        /** Whether that cursor has more at once. */
+        public boolean sharesMore() {
+            return delivery.decision().sharesMore();
+        }
+
+        public UUID token() {
+            return delivery.leaseToken();
+        }
+
+        /** The lease, as long as it was given. */
+        public RunningLease lease() {
+            return new RunningLease(token(), claim().partitionId(), request.group(), claim().leaseSeconds());
+        }
+
+        /** Whether the queue has limits. */
+        boolean isLimited() {
+            return claim().candidate().limits() != null;
+        }
+
+        PartitionsReady released() {
+            return claim().released(request.group());
+        }
+
+        private Claim claim() {
+            return delivery.claims().get(0);
         }
     }
 
@@ -53,5 +103,10 @@ public record HeldMessage(PoppedMessage message, String group, long partitionId,
 
     CursorKey cursor() {
         return new CursorKey(partitionId, group);
+    }
+
+    static List<HeldMessage> messages(Delivery delivery, String group, String session, LeasedBatch lease) {
+        return delivery.claims().stream().flatMap(claim -> delivery.messages().stream().map(message -> new HeldMessage(message, group,
+            claim.partitionId(), delivery.leaseToken(), HeldMessage.Origin.of(claim, message), session, lease))).toList();
     }
 }

@@ -2,8 +2,10 @@ package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.ClaimDecision.Candidate;
 import dev.lockstep.delivery.ClaimDecision.Candidates;
+import dev.lockstep.delivery.HeldMessage.LeasedBatch;
 import dev.lockstep.delivery.WorkQueue.HoldAttempt;
-import dev.lockstep.delivery.WorkQueue.LeasedBatch;
+import dev.lockstep.delivery.cursor.AckNotifier;
+import dev.lockstep.delivery.cursor.OpenMessageRepository;
 import dev.lockstep.platform.database.BeforeCommit;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
@@ -83,7 +85,7 @@ public class HeldMessages {
             return HoldAttempt.of(pops.hold(decision), request.group());
         }
         pops.move(decision);
-        notifier.countDeadLettersAfterCommit(List.of(decision));
+        notifier.countDeadLettersAfterCommit(decision.deadLettered());
         return HoldAttempt.of(decision);
     }
 
@@ -116,7 +118,8 @@ public class HeldMessages {
      */
     public BooleanSupplier complete(Pipeline pipeline, List<HeldMessage> all) {
         HeldMessage message = all.get(all.size() - 1);
-        Rows<Void> closed = message.isShared() ? OpenMessageRepository.complete(pipeline, all) : null;
+        Rows<Void> closed = message.isShared() ? OpenMessageRepository.complete(pipeline, all.stream().map(HeldMessage::cursor).toList(),
+            all.stream().map(one -> one.message().offset()).toList(), all.stream().map(HeldMessage::token).toList()) : null;
         Rows<String> session = message.isShared() ? held.endGuard(pipeline) : held.complete(pipeline, message);
         afterCommit.run(() -> all.forEach(one -> notifier.countCompleted()));
         if (message.lease() != null && message.lease().isLimited()) {

@@ -1,6 +1,10 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.LeaseService.RunningLease;
+import dev.lockstep.delivery.cursor.CursorKey;
+import dev.lockstep.delivery.cursor.CursorRepository;
+import dev.lockstep.delivery.cursor.Cursors;
+import dev.lockstep.delivery.cursor.LeaseId;
+import dev.lockstep.delivery.cursor.OpenMessageRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -41,7 +45,7 @@ public class HeldRepository extends PipelineRepository {
         order by a.partition_id""";
 
     private static final String WANTED = "(select ?::bigint as partition_id, ?::text as consumer_group) a cross join lateral "
-        + CursorRepository.NEWEST + " newest";
+        + Cursors.NEWEST + " newest";
 
     /** The cursor is locked. Unless the lease must be live, it may have expired if no other consumer has the message since. */
     private static final String HOLD = """
@@ -59,7 +63,7 @@ public class HeldRepository extends PipelineRepository {
         from (select ?::bigint as partition_id, ?::text as consumer_group, ?::bigint as last, %s offset 0) a
         cross join lateral %s newest
         where c.ctid = newest.place and c.lease_id = ? and c.lease_until = 'infinity'
-        returning a.session""".formatted(SESSION, CursorRepository.NEWEST);
+        returning a.session""".formatted(SESSION, Cursors.NEWEST);
 
     private static final String ARCHIVE = "select lockstep.archive_message(?, ?, ?)";
 
@@ -107,7 +111,7 @@ public class HeldRepository extends PipelineRepository {
     /** Adds what follows the claim for a handler, and returns the settings of the session. */
     static Rows<String> beginHandler(Pipeline pipeline, Planner planner) {
         Rows<String> session = pipeline.query("select " + SESSION, row -> row.getString("session"));
-        planner.restore(pipeline);
+        planner.restoration().ifPresent(sql -> pipeline.query(sql, row -> null));
         pipeline.update(SAVEPOINT);
         return session;
     }

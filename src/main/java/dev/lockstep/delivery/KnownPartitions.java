@@ -1,5 +1,7 @@
 package dev.lockstep.delivery;
 
+import dev.lockstep.delivery.Turns.Partition;
+import dev.lockstep.delivery.Turns.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,22 +25,6 @@ final class KnownPartitions {
     /** A partition that is delayed for longer is looked at once a day. */
     private static final Duration MAX_DELAY = Duration.ofDays(1);
 
-    private enum State {
-        /** Nothing is known that could be claimed, or a pop is looking at it. */
-        IDLE,
-        READY,
-        /** Ready at a known time. */
-        LATER,
-        /** A worker of this node has the partition; nobody else needs to look at it. */
-        HELD,
-        /** Held, and an event has reported it since. */
-        HELD_AND_READY,
-        /** Ready, but an operator has paused it. */
-        PAUSED,
-        /** Ready, but a limit of its queue allows nothing more for the moment. */
-        LIMITED
-    }
-
     private static final Set<State> READY_OR_HELD_BACK = EnumSet.of(State.READY, State.PAUSED, State.LIMITED);
 
     /** Which partitions are paused for a group, as this node knows it. */
@@ -46,38 +32,6 @@ final class KnownPartitions {
     interface Paused {
         boolean test(long queueId, long partitionId, String group);
     }
-
-    static final class Partition {
-        final long id;
-        /** What its next messages count for; null if that is not known, or without limits. */
-        Limits.Key limitKey;
-        /** Whether its next messages may count for something else. */
-        boolean limitKeyIsOld;
-        /** The set that {@link LimitGates} keeps it in, if it is limited. */
-        TreeSet<Partition> heldBy;
-        long queueId;
-        /** Whether any number of pops may look at it at once. Then it stays ready until one finds it empty. */
-        boolean shared;
-        private long reportedAt;
-        private State state = State.IDLE;
-        private long priority;
-        /** When it was served last, or else when the index learnt of it. */
-        private long servedAt;
-        private boolean served;
-        private long dueAt;
-
-        private Partition(long id, long servedAt) {
-            this.id = id;
-            this.servedAt = servedAt;
-        }
-
-        boolean wasServed() {
-            return served;
-        }
-    }
-
-    static final Comparator<Partition> BY_TURN = Comparator.<Partition>comparingLong(partition -> -partition.priority)
-        .thenComparingLong(partition -> partition.servedAt).thenComparingLong(partition -> partition.id);
     private static final Comparator<Partition> BY_DUE_TIME = Comparator.<Partition>comparingLong(partition -> partition.dueAt)
         .thenComparingLong(partition -> partition.id);
 
@@ -87,7 +41,7 @@ final class KnownPartitions {
     private final Refill refill;
     private final LimitGates gates;
     private final Map<Long, Partition> all = new HashMap<>();
-    private final TreeSet<Partition> ready = new TreeSet<>(BY_TURN);
+    private final TreeSet<Partition> ready = new TreeSet<>(Turns.BY_TURN);
     private final TreeSet<Partition> later = new TreeSet<>(BY_DUE_TIME);
 
     /** @param max if there are more, some are dropped, and the refill brings them again */
@@ -105,7 +59,7 @@ final class KnownPartitions {
     }
 
     Partition get(long id) {
-        return get(id, refill.isFirstPass() ? NEVER : ReadinessIndex.now());
+        return get(id, refill.isFirstPass() ? NEVER : Uptime.now());
     }
 
     /** @param servedAt what counts as the last delivery if the partition is not known yet */
@@ -161,7 +115,7 @@ final class KnownPartitions {
             }
         }
         taken.stream().map(all::get).filter(partition -> partition.shared).forEach(partition -> {
-            serve(partition, ReadinessIndex.now());
+            serve(partition, Uptime.now());
             move(partition, State.READY);
         });
         return taken;
@@ -191,7 +145,7 @@ final class KnownPartitions {
 
     /** Adds a partition that may have messages to claim now. */
     void add(Partition partition) {
-        partition.reportedAt = ReadinessIndex.now();
+        partition.reportedAt = Uptime.now();
         switch (partition.state) {
             case IDLE, LATER, LIMITED -> move(partition, State.READY);
             case HELD -> partition.state = State.HELD_AND_READY;
@@ -208,7 +162,7 @@ final class KnownPartitions {
 
     /** The same, unless an earlier time is known. */
     void addAtLatest(Partition partition, Duration delay) {
-        boolean isEarlier = partition.state == State.LATER && ReadinessIndex.now() + delay.toNanos() < partition.dueAt;
+        boolean isEarlier = partition.state == State.LATER && Uptime.now() + delay.toNanos() < partition.dueAt;
         if (partition.state == State.IDLE || isEarlier) {
             postpone(partition, delay);
         }
@@ -219,7 +173,7 @@ final class KnownPartitions {
             move(partition, State.READY);
         } else {
             move(partition, State.IDLE);
-            partition.dueAt = ReadinessIndex.now() + (delay.compareTo(MAX_DELAY) < 0 ? delay : MAX_DELAY).toNanos();
+            partition.dueAt = Uptime.now() + (delay.compareTo(MAX_DELAY) < 0 ? delay : MAX_DELAY).toNanos();
             move(partition, State.LATER);
         }
     }
@@ -250,7 +204,7 @@ final class KnownPartitions {
 
     /** A worker has the partition, which was taken, until it is released. */
     void hold(Partition partition) {
-        serve(partition, ReadinessIndex.now());
+        serve(partition, Uptime.now());
         move(partition, State.HELD);
     }
 

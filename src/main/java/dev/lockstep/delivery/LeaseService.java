@@ -1,6 +1,6 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.WorkQueue.LeasedBatch;
+import dev.lockstep.delivery.HeldMessage.LeasedBatch;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.wake.AfterCommit;
 import jakarta.ejb.Stateless;
@@ -16,17 +16,6 @@ import java.util.stream.Stream;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRED)
 public class LeaseService {
-    /**
-     * A lease of a worker on this node.
-     *
-     * @param seconds the length of each renewal
-     */
-    public record RunningLease(UUID token, long partitionId, String group, long seconds) {
-        boolean isOfOpenMessages() {
-            return LeaseId.isOfOpenMessages(token.toString());
-        }
-    }
-
     @Inject
     private HeldRepository held;
     @Inject

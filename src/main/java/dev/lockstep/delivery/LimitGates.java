@@ -1,6 +1,6 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.KnownPartitions.Partition;
+import dev.lockstep.delivery.Turns.Partition;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ final class LimitGates {
     private static final class Gate {
         private final GateKey key;
         private final boolean shared;
-        private final TreeSet<Partition> held = new TreeSet<>(KnownPartitions.BY_TURN);
+        private final TreeSet<Partition> held = new TreeSet<>(Turns.BY_TURN);
         /** How many partitions may pass. */
         private long places;
         private Partition lookedAt;
@@ -116,7 +116,7 @@ final class LimitGates {
             gates.put(key, gate);
         }
         gate.places = 0;
-        postpone(gate, ReadinessIndex.now() + allowance.opensIn().toNanos());
+        postpone(gate, Uptime.now() + allowance.opensIn().toNanos());
         boolean releasedSince = (gate.shared ? releasedAt : ownReleasedAt) >= allowance.askedAt();
         return releasedSince ? gate.open(1) : List.of();
     }
@@ -153,7 +153,7 @@ final class LimitGates {
 
     /** A group has released or settled messages. @param own whether it is the group of this index */
     void noteRelease(boolean own) {
-        releasedAt = ReadinessIndex.now();
+        releasedAt = Uptime.now();
         ownReleasedAt = own ? releasedAt : ownReleasedAt;
     }
 

@@ -2,7 +2,10 @@ package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.Allowance.Leased;
 import dev.lockstep.delivery.ClaimDecision.Claim;
+import dev.lockstep.delivery.cursor.CursorKey;
+import dev.lockstep.delivery.cursor.Cursors;
 import dev.lockstep.group.SharedCursors;
+import dev.lockstep.message.LimitsEnded;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
@@ -10,6 +13,7 @@ import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -75,7 +79,7 @@ public class LimitRepository extends PipelineRepository {
               and (c.lease_until > clock_timestamp()
                    or (select e.lease_until <= clock_timestamp() from lockstep.cursor e where e.ctid = c.place
                        for no key update skip locked) is not true)) c on true
-        order by w.place""".formatted(NEWEST, CursorRepository.NEWEST, SharedCursors.inLane("c", SharedCursors.LEASED),
+        order by w.place""".formatted(NEWEST, Cursors.NEWEST, SharedCursors.inLane("c", SharedCursors.LEASED),
             HAS_VALUE.formatted("w").replace("c.lease_start", "o.message_offset"), HAS_VALUE.formatted("w"));
 
     private static final String VALUES = """
@@ -109,7 +113,7 @@ public class LimitRepository extends PipelineRepository {
                               where c.lease_until > statement_timestamp() and %s)
             order by l.queue_id, l.consumer_group, l.limit_key
             offset ? limit ?
-            for update skip locked)""".formatted(CursorRepository.NEWEST, HAS_VALUE.formatted("l"));
+            for update skip locked)""".formatted(Cursors.NEWEST, HAS_VALUE.formatted("l"));
 
     private record LimitRow(int place, Instant fullAt, Instant now, boolean isCounted, Leased leased) {
     }
@@ -157,7 +161,7 @@ public class LimitRepository extends PipelineRepository {
                 : new Leased(new CursorKey(row.getLong("partition_id"), row.getString("consumer_group")), row.getLong("messages"),
                     row.getLong("ends_in"))),
             queues, groups, names, SqlArray.texts(keys, key -> limits.get(key).maxLeased() == 0 ? null : key.last()));
-        long askedAt = ReadinessIndex.now();
+        long askedAt = Uptime.now();
         run(pipeline);
         Map<Integer, List<LimitRow>> byPlace = new HashMap<>();
         rows.list().forEach(row -> byPlace.computeIfAbsent(row.place(), place -> new ArrayList<>()).add(row));
@@ -195,5 +199,10 @@ public class LimitRepository extends PipelineRepository {
         Rows<Void> deleted = pipeline.update(DELETE_UNUSED, skipped, limit);
         run(pipeline);
         return deleted.count() == limit;
+    }
+
+    /** Forgets what the limits of the queue have let through. The next claims count what consumers have. */
+    void reset(@Observes LimitsEnded ended) {
+        entities.createQuery("delete from DeliveryLimit l where l.queueId = :id").setParameter("id", ended.queueId()).executeUpdate();
     }
 }

@@ -1,8 +1,15 @@
 package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.ClaimDecision.Claim;
+import dev.lockstep.delivery.ClaimDecision.Expired;
 import dev.lockstep.delivery.ClaimDecision.Passed;
 import dev.lockstep.delivery.Claims.MessageRow;
+import dev.lockstep.delivery.cursor.AckOutcomes.DeadLettered;
+import dev.lockstep.delivery.cursor.CursorKey;
+import dev.lockstep.delivery.cursor.CursorRepository;
+import dev.lockstep.delivery.cursor.Cursors;
+import dev.lockstep.delivery.cursor.FailureRepository;
+import dev.lockstep.delivery.cursor.OpenMessageRepository;
 import dev.lockstep.message.AttributesRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
@@ -28,7 +35,7 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 public class PopRepository extends PipelineRepository {
     private static final String PARTITION = Newest.of("lockstep.partition", "id", "a.partition_id");
-    private static final String CURSOR = CursorRepository.NEWEST;
+    private static final String CURSOR = Cursors.NEWEST;
 
     /**
      * Locks partitions against removal, and against nothing else, so that no message disappears while its lease is being given. Comes before
@@ -147,6 +154,18 @@ public class PopRepository extends PipelineRepository {
         cross join lateral %s newest
         where c.ctid = newest.place and c.committed = a.lease_end and c.lease_id is null""".formatted(CURSOR);
 
+    /** Ends expired leases and counts them. A message that is given up is settled. The cursors are locked. */
+    private static final String COUNT_EXPIRED = """
+        update lockstep.cursor c
+        set lease_id = null, lease_start = null, lease_end = null, lease_until = null,
+            expired_offset = a.message_offset, expired_count = a.expired,
+            committed = case when a.given_up then a.message_offset else c.committed end,
+            total_consumed = c.total_consumed + case when a.given_up then a.message_offset - c.committed else 0 end,
+            retries_used = case when a.given_up then 0 else c.retries_used end
+        from (select *, ?::text as consumer_group from unnest(?, ?, ?, ?) as i (partition_id, message_offset, expired, given_up)) a
+        cross join lateral %s newest
+        where c.ctid = newest.place""".formatted(Cursors.NEWEST);
+
     @Inject
     private PayloadCipher cipher;
     @Inject
@@ -210,7 +229,7 @@ public class PopRepository extends PipelineRepository {
         List<Passed> passed = decisions.stream().flatMap(decision -> decision.passed().stream()).toList();
         pass(pipeline, PASS, group, passed.stream().filter(one -> one.candidate().hasCursor()).toList());
         pass(pipeline, PASS_FIRST, group, passed.stream().filter(one -> !one.candidate().hasCursor()).toList());
-        FailureRepository.countExpired(pipeline, group, decisions.stream().flatMap(decision -> decision.expired().stream()).toList());
+        countExpired(pipeline, group, decisions.stream().flatMap(decision -> decision.expired().stream()).toList());
     }
 
     private static void pass(Pipeline pipeline, String statement, String group, List<Passed> passed) {
@@ -265,5 +284,19 @@ public class PopRepository extends PipelineRepository {
                 SqlArray.bigints(claims, Claim::start), delivery.leaseToken());
         }
         run(pipeline);
+    }
+
+    /** Adds the statements that count expired leases of a group, and make dead letters of the messages that are given up. */
+    static void countExpired(Pipeline pipeline, String group, List<Expired> expired) {
+        if (expired.isEmpty()) {
+            return;
+        }
+        FailureRepository.giveUp(pipeline, expired.stream().filter(one -> one.givenUp() && one.cap().deadLetters())
+            .map(one -> new DeadLettered(new CursorKey(one.candidate().partitionId(), group), one.cap().offset(),
+                one.cap().expired() - 1L, FailureRepository.NO_ACK.formatted(one.cap().expired()), one.cap().decryptedPayload(),
+                        null)).toList());
+        pipeline.update(COUNT_EXPIRED, group, SqlArray.bigints(expired, one -> one.candidate().partitionId()),
+            SqlArray.bigints(expired, one -> one.cap().offset()), SqlArray.bigints(expired, one -> (long) one.cap().expired()),
+            SqlArray.booleans(expired, Expired::givenUp));
     }
 }

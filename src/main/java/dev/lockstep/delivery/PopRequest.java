@@ -1,5 +1,6 @@
 package dev.lockstep.delivery;
 
+import dev.lockstep.delivery.cursor.LeaseId;
 import dev.lockstep.filter.WhereParser;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.platform.configuration.Setting;

@@ -1,7 +1,6 @@
 package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.WaitingPopFilter.WaitingGet;
-import dev.lockstep.delivery.WaitingPops.WaitingPop;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.configuration.Settings;

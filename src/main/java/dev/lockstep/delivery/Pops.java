@@ -1,6 +1,5 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.PopService.PopCall;
 import dev.lockstep.delivery.ReadinessIndex.Selection;
 import dev.lockstep.platform.batch.BatchCommitter;
 import dev.lockstep.platform.connection.ClientConnection;

@@ -3,11 +3,10 @@ package dev.lockstep.delivery;
 import dev.lockstep.delivery.ClaimDecision.Candidate;
 import dev.lockstep.delivery.ClaimDecision.Claim;
 import dev.lockstep.delivery.ClaimDecision.Expired;
-import dev.lockstep.delivery.KnownPartitions.Partition;
 import dev.lockstep.delivery.KnownPartitions.Paused;
 import dev.lockstep.delivery.ReadinessRepository.Found;
 import dev.lockstep.delivery.ReadinessRepository.Page;
-import dev.lockstep.delivery.WaitingPops.WaitingPop;
+import dev.lockstep.delivery.Turns.Partition;
 import dev.lockstep.platform.wake.PartitionsReady;
 import dev.lockstep.platform.wake.RemotePartitionsReady;
 import java.time.Duration;
@@ -33,7 +32,6 @@ import java.util.stream.Stream;
 final class ReadinessIndex {
     /** If a group has more partitions with messages, some are dropped; later refills bring them. */
     static final int MAX_PARTITIONS = 100_000;
-    private static final long STARTED_AT = System.nanoTime();
 
     private final UUID tenant;
     private final PopTarget target;
@@ -51,7 +49,7 @@ final class ReadinessIndex {
     private int piloted;
     private volatile boolean ofPlainGroup;
     private volatile boolean filtered;
-    private long usedAt = now();
+    private long usedAt = Uptime.now();
 
     ReadinessIndex(UUID tenant, PopTarget target, String group, Paused paused) {
         this(tenant, target, group, paused, MAX_PARTITIONS);
@@ -106,11 +104,6 @@ final class ReadinessIndex {
         piloted--;
     }
 
-    /** Nanoseconds since a fixed instant, comparable by {@code <}. */
-    static long now() {
-        return System.nanoTime() - STARTED_AT;
-    }
-
     // -- what is ready ---------------------------------------------------------------------------------------
 
     /** How many partitions may have messages to claim now. */
@@ -159,7 +152,7 @@ final class ReadinessIndex {
     }
 
     private void addDue() {
-        usedAt = now();
+        usedAt = Uptime.now();
         partitions.addDue(usedAt);
     }
 
@@ -255,7 +248,7 @@ final class ReadinessIndex {
             partition.queueId = queueId;
             partition.shared = found.shared() && !target.isPinned();
             if (!partition.wasServed() && found.servedAgo() != null) {
-                partitions.serve(partition, now() - found.servedAgo().toNanos());
+                partitions.serve(partition, Uptime.now() - found.servedAgo().toNanos());
             }
             partitions.prioritize(partition, priority);
             partitions.addAtLatest(partition, found.readyIn());
@@ -292,7 +285,7 @@ final class ReadinessIndex {
         for (Claim claim : delivery.claims()) {
             Partition partition = partitions.get(claim.partitionId());
             gates.goOn(partition);
-            partitions.serve(partition, now());
+            partitions.serve(partition, Uptime.now());
             if (decision.shared() != null) {
                 continue;
             }
@@ -389,12 +382,12 @@ final class ReadinessIndex {
     }
 
     synchronized void touch() {
-        usedAt = now();
+        usedAt = Uptime.now();
     }
 
     /** Whether nobody has used the index for so long. */
     synchronized boolean isIdle(long nanos) {
-        return waiting.isEmpty() && held == 0 && now() - usedAt >= nanos;
+        return waiting.isEmpty() && held == 0 && Uptime.now() - usedAt >= nanos;
     }
 
     /** A pop's view of the index: the partitions that were ready when it began. So it ends, however fast others become ready. */

@@ -3,7 +3,6 @@ package dev.lockstep.delivery;
 import dev.lockstep.delivery.ReadinessRepository.Page;
 import dev.lockstep.delivery.ReadinessRepository.Queue;
 import dev.lockstep.delivery.ReadinessRepository.Section;
-import dev.lockstep.delivery.WaitingPops.WaitingPop;
 import dev.lockstep.group.GroupRepository;
 import dev.lockstep.group.GrouplessRepository;
 import dev.lockstep.group.Registration;

@@ -90,12 +90,12 @@ final class Refill {
 
     /** Whether a pop needs the next step before it can say what is ready. @param isEmpty whether nothing is known to be ready */
     synchronized boolean isNeeded(boolean isEmpty) {
-        return !listed || !registered || isEmpty && (!unread.isEmpty() || ReadinessIndex.now() >= pauseEndsAt);
+        return !listed || !registered || isEmpty && (!unread.isEmpty() || Uptime.now() >= pauseEndsAt);
     }
 
     /** Whether the next step is due though no pop needs it. @param waits whether pops wait */
     synchronized boolean isDue(boolean waits) {
-        long now = ReadinessIndex.now();
+        long now = Uptime.now();
         return step == null && (listed || waits)
             && (!listed || !registered && waits || !unread.isEmpty() || now >= pauseEndsAt && now - beganAt >= PASS_INTERVAL_NANOS);
     }
@@ -128,7 +128,7 @@ final class Refill {
             tookNanos += nanos;
             if (listed && unread.isEmpty()) {
                 complete = true;
-                pauseEndsAt = ReadinessIndex.now() + Math.max(MIN_PAUSE_NANOS, PAUSE_FACTOR * Math.min(lastPassNanos, tookNanos));
+                pauseEndsAt = Uptime.now() + Math.max(MIN_PAUSE_NANOS, PAUSE_FACTOR * Math.min(lastPassNanos, tookNanos));
                 lastPassNanos = tookNanos;
             }
         }
@@ -172,7 +172,7 @@ final class Refill {
     }
 
     private void beginPass(Collection<Queue> all) {
-        beganAt = ReadinessIndex.now();
+        beganAt = Uptime.now();
         tookNanos = 0;
         all.forEach(this::addUnread);
     }

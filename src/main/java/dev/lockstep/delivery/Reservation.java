@@ -1,5 +1,6 @@
 package dev.lockstep.delivery;
 
+import dev.lockstep.delivery.cursor.Cursor;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.IdClass;

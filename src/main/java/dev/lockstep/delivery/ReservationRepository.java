@@ -1,5 +1,7 @@
 package dev.lockstep.delivery;
 
+import dev.lockstep.delivery.cursor.CursorRepository;
+import dev.lockstep.delivery.cursor.Cursors;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -43,7 +45,7 @@ public class ReservationRepository extends PipelineRepository {
         where c.ctid = newest.place and c.scanned is null and (c.lease_id = a.token
             or c.committed = a.committed and coalesce(c.lease_until <= statement_timestamp(), true)
                 and a.attempt = case when c.attempt_offset = a.first then c.attempt_count + 1 else 1 end)"""
-        .formatted(CursorRepository.NEWEST);
+        .formatted(Cursors.NEWEST);
 
     /** Pops lock a reserved cursor for a moment. Whoever locks it for longer has the message. */
     private static final Duration LOCK_WAIT = Duration.ofSeconds(5);

@@ -3,6 +3,9 @@ package dev.lockstep.delivery;
 import dev.lockstep.delivery.ClaimDecision.Candidate;
 import dev.lockstep.delivery.HandOutDecision.Item;
 import dev.lockstep.delivery.HandOutDecision.Source;
+import dev.lockstep.delivery.cursor.CursorKey;
+import dev.lockstep.delivery.cursor.CursorRepository;
+import dev.lockstep.delivery.cursor.Cursors;
 import dev.lockstep.group.SharedCursors;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
@@ -43,7 +46,7 @@ public class SharedCursorRepository extends PipelineRepository {
             coalesce(c.lease_end, case when c.retries_used > 0 or c.not_before is not null then c.committed + 1 end)) n
         where c.scanned is null and coalesce(n in (c.lease_start, c.lease_end) or n = any (c.lease_matches), true)
           and n < (select p.next_offset from %s p)"""
-        .formatted(HandOutDecision.USUAL_PRIORITY, WANTED, CursorRepository.NEWEST, PARTITION);
+        .formatted(HandOutDecision.USUAL_PRIORITY, WANTED, Cursors.NEWEST, PARTITION);
 
     private static final String SHARE = """
         update lockstep.cursor c
@@ -55,7 +58,7 @@ public class SharedCursorRepository extends PipelineRepository {
         cross join lateral (
             select max(message_offset) as last, min(due_at) as due_at, count(*) as messages from lockstep.open_message
             where newest.scanned is null and partition_id = a.partition_id and consumer_group = a.consumer_group) o
-        where c.ctid = newest.place and c.scanned is null""".formatted(WANTED, CursorRepository.NEWEST);
+        where c.ctid = newest.place and c.scanned is null""".formatted(WANTED, Cursors.NEWEST);
 
     /** Retention must not remove a message between its reading and its lease. */
     private static final String KEEP = "select lockstep.keep_partition(?)";
@@ -108,7 +111,7 @@ public class SharedCursorRepository extends PipelineRepository {
             (%9$s and m.message_offset > s.scanned and m.priority is not null order by m.message_offset limit %2$d)
             union all
             (%10$s and m.message_offset > s.committed and m.priority is null order by m.message_offset limit s.most)) i on true"""
-        .formatted(MAX_SCANNED, MAX_RANKED, WANTED, CursorRepository.NEWEST, PARTITION, MESSAGE, SharedCursors.inLane("s", "lane"),
+        .formatted(MAX_SCANNED, MAX_RANKED, WANTED, Cursors.NEWEST, PARTITION, MESSAGE, SharedCursors.inLane("s", "lane"),
             SharedCursors.inLane("s", SharedCursors.LEASED), FROM_LOG.formatted(Source.RANKED, HandOutDecision.USUAL_PRIORITY, MESSAGE),
             FROM_LOG.formatted(Source.NEXT, HandOutDecision.USUAL_PRIORITY, MESSAGE));
 

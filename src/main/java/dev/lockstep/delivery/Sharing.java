@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param nextDue no open message is due earlier; null if there is none
  * @param mayBeRemoved whether retention removes messages that are not settled
  * @param countsDeliveries whether the queue has {@code maxDeliveries}
- * @param askedAt the time before the database was asked, by {@link ReadinessIndex#now}
+ * @param askedAt the time before the database was asked, by {@link Uptime#now}
  */
 @NullMarked
 record Sharing(boolean hasBegun, @Nullable Instant nextDue, boolean mayBeRemoved, boolean countsDeliveries, long askedAt) {

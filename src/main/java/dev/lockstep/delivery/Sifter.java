@@ -2,6 +2,9 @@ package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.ClaimDecision.Candidate;
 import dev.lockstep.delivery.ClaimDecision.Candidates;
+import dev.lockstep.delivery.cursor.AckNotifier;
+import dev.lockstep.delivery.cursor.CursorKey;
+import dev.lockstep.delivery.cursor.FailureRepository;
 import dev.lockstep.group.MatchRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

@@ -1,6 +1,6 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.PopService.PopCall;
+import dev.lockstep.delivery.cursor.CursorKey;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.error.ErrorCode;

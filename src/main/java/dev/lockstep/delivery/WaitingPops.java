@@ -1,6 +1,6 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.AckNotifier.LeaseReduced;
+import dev.lockstep.delivery.cursor.AckNotifier.LeaseReduced;
 import dev.lockstep.pause.Pauses;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.health.RunningRequests;
@@ -9,7 +9,6 @@ import dev.lockstep.platform.job.PeriodicJob;
 import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.platform.maintenance.Switch;
 import dev.lockstep.platform.maintenance.Switches;
-import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.wake.GroupDeleted;
 import dev.lockstep.platform.wake.PartitionsReady;
 import dev.lockstep.platform.wake.RemotePartitionsReady;
@@ -23,7 +22,6 @@ import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Wakes the pops that wait: at once for what commits on this node and for what other nodes notify of, within a tick for what becomes
@@ -31,68 +29,6 @@ import java.util.function.Consumer;
  */
 @ApplicationScoped
 public class WaitingPops implements PeriodicJob {
-    /** A client's pop, or an idle worker, that waits for a ready partition. It holds no thread and no connection. */
-    static final class WaitingPop {
-        private final Caller caller;
-        private final PopTarget target;
-        private final PopRequest request;
-        private final Consumer<Delivery> answer;
-        private final boolean ofClient;
-        private volatile boolean ended;
-
-        private WaitingPop(Caller caller, PopTarget target, PopRequest request, Consumer<Delivery> answer, boolean ofClient) {
-            this.caller = caller;
-            this.target = target;
-            this.request = request;
-            this.answer = answer;
-            this.ofClient = ofClient;
-        }
-
-        /** @param answer gets the delivery, once */
-        static WaitingPop ofClient(Caller caller, PopTarget target, PopRequest request, Consumer<Delivery> answer) {
-            return new WaitingPop(caller, target, request, answer, true);
-        }
-
-        /** @param whenReady starts a thread that claims for itself */
-        static WaitingPop ofWorker(Caller caller, PopTarget target, PopRequest request, Runnable whenReady) {
-            return new WaitingPop(caller, target, request, nothing -> whenReady.run(), false);
-        }
-
-        Caller caller() {
-            return caller;
-        }
-
-        PopTarget target() {
-            return target;
-        }
-
-        PopRequest request() {
-            return request;
-        }
-
-        boolean isOfClient() {
-            return ofClient;
-        }
-
-        /** The pop waits no longer. */
-        void end() {
-            ended = true;
-        }
-
-        boolean isEnded() {
-            return ended;
-        }
-
-        void answer(Delivery delivery) {
-            ended = true;
-            answer.accept(delivery);
-        }
-
-        void answerNothing() {
-            answer(Delivery.nothing(request));
-        }
-    }
-
     private static final System.Logger LOG = System.getLogger(WaitingPops.class.getName());
     private static final Duration TICK = Duration.ofMillis(10);
     /** While no pop waits. The next one that does ends it. */

@@ -1,23 +1,19 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.ClaimDecision.Claim;
-import dev.lockstep.delivery.LeaseService.RunningLease;
+import dev.lockstep.delivery.HeldMessage.LeasedBatch;
 import dev.lockstep.delivery.PopRepository.HeldDelivery;
 import dev.lockstep.delivery.PopRequest.Subscription;
-import dev.lockstep.delivery.WaitingPops.WaitingPop;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.platform.security.Caller;
-import dev.lockstep.platform.wake.PartitionsReady;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -79,18 +75,13 @@ public final class WorkQueue {
         }
 
         static HoldAttempt of(HeldDelivery held, String group) {
-            return new HoldAttempt(messages(held.delivery(), group, held.session(), null), null, false, false, false);
+            return new HoldAttempt(HeldMessage.messages(held.delivery(), group, held.session(), null), null, false, false, false);
         }
 
         static HoldAttempt of(ClaimDecision decision) {
             boolean needsCursor = decision.claims().stream().anyMatch(claim -> !claim.candidate().hasCursor());
             return new HoldAttempt(List.of(), lookAgain(decision), needsCursor, decision.movesCursors(), false);
         }
-    }
-
-    private static List<HeldMessage> messages(Delivery delivery, String group, String session, LeasedBatch lease) {
-        return delivery.claims().stream().flatMap(claim -> delivery.messages().stream().map(message -> new HeldMessage(message, group,
-            claim.partitionId(), delivery.leaseToken(), HeldMessage.Origin.of(claim, message), session, lease))).toList();
     }
 
     /** @param later when to look again if there is no lease, null to wait for an event */
@@ -101,53 +92,6 @@ public final class WorkQueue {
         // if the group was deleted, the index will notice and register it
         return decision.isUnregistered() ? ClaimDecision.BUSY
             : decision.later().stream().map(ClaimDecision.Later::delay).findFirst().orElse(null);
-    }
-
-    /** Messages of one partition that a worker has leased, in order. */
-    public static final class LeasedBatch {
-        private final PopRequest request;
-        private final Delivery delivery;
-
-        LeasedBatch(PopRequest request, Delivery delivery) {
-            this.request = request;
-            this.delivery = delivery;
-        }
-
-        public List<HeldMessage> messages() {
-            return WorkQueue.messages(delivery, request.group(), null, this);
-        }
-
-        /** Whether a shared cursor has handed them out. Then they have no order, and each is settled alone. */
-        public boolean isShared() {
-            return delivery.decision().shared() != null;
-        }
-
-        /** Whether that cursor has more at once. */
-        public boolean sharesMore() {
-            return delivery.decision().sharesMore();
-        }
-
-        public UUID token() {
-            return delivery.leaseToken();
-        }
-
-        /** The lease, as long as it was given. */
-        public RunningLease lease() {
-            return new RunningLease(token(), claim().partitionId(), request.group(), claim().leaseSeconds());
-        }
-
-        /** Whether the queue has limits. */
-        boolean isLimited() {
-            return claim().candidate().limits() != null;
-        }
-
-        PartitionsReady released() {
-            return claim().released(request.group());
-        }
-
-        private Claim claim() {
-            return delivery.claims().get(0);
-        }
     }
 
     private static final int CURSORS_AT_ONCE = 256;

@@ -21,7 +21,7 @@
  * <p>Locks: cursors, by one statement, in the order of (partition id, group). Acks wait for a cursor. Pops skip locked cursors,
  * unless they are shared. Open messages come after cursors. Neither acks nor pops lock a partition. Claims on a queue with limits lock the keys of these limits last.
  *
- * <p>Concurrent {@link dev.lockstep.delivery.AckBatches acks} and {@link dev.lockstep.delivery.Pops pops} share a transaction that waits for
+ * <p>Concurrent {@link dev.lockstep.delivery.cursor.AckBatches acks} and {@link dev.lockstep.delivery.Pops pops} share a transaction that waits for
  * a lock only for a moment; a call that would have to wait longer gets its own transaction.
  */
 package dev.lockstep.delivery;

@@ -3,8 +3,8 @@ package dev.lockstep.group;
 import dev.lockstep.group.GroupBrowseRepository.Detail;
 import dev.lockstep.group.GroupBrowseRepository.Group;
 import dev.lockstep.group.GroupBrowseRepository.Lagging;
-import dev.lockstep.group.GroupRepository.Position;
 import dev.lockstep.group.GroupService.Deleted;
+import dev.lockstep.group.PositionRepository.Position;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
@@ -64,7 +64,7 @@ public class GroupResource {
     @Inject
     private GroupBrowseRepository browse;
     @Inject
-    private GroupRepository groups;
+    private PositionRepository positions;
     @Inject
     private GroupService service;
     @Inject
@@ -168,7 +168,7 @@ public class GroupResource {
         PositionsRequest request = PositionsRequest.parse(body);
         Caller asking = caller.get();
         return Positions.of(request.group(), transactions.call(() -> request.entries() == null
-            ? groups.allPositions(asking.tenant(), request.group()) : groups.positions(asking.tenant(), request)));
+            ? positions.allPositions(asking.tenant(), request.group()) : positions.positions(asking.tenant(), request)));
     }
 
     @POST

@@ -1,7 +1,7 @@
 package dev.lockstep.group;
 
-import dev.lockstep.group.GroupRepository.QueuePartition;
-import dev.lockstep.group.GroupRepository.SeekCursors;
+import dev.lockstep.group.GroupCursors.QueuePartition;
+import dev.lockstep.group.GroupCursors.SeekCursors;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.platform.wake.GroupDeleted;
@@ -22,6 +22,9 @@ import java.util.stream.Collectors;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRED)
 public class GroupService {
+    @Inject
+    private GroupCursors positions;
+
     @Inject
     private GroupRepository groups;
     @Inject
@@ -46,9 +49,9 @@ public class GroupService {
      * @return how many partitions; 0 if there is no such queue or partition
      */
     public int seek(Caller caller, String group, String queue, String partition, Instant from) {
-        SeekCursors cursors = groups.lockForSeek(caller.tenant(), group, queue, partition);
+        SeekCursors cursors = positions.lockForSeek(caller.tenant(), group, queue, partition);
         if (!cursors.partitionIds().isEmpty()) {
-            groups.move(cursors.partitionIds(), group, from);
+            positions.move(cursors.partitionIds(), group, from);
             afterCommit.fire(List.of(new PartitionsReady(caller.tenant(), queue, cursors.queueId(), group, cursors.partitionIds())));
         }
         return cursors.partitionIds().size();
@@ -61,7 +64,7 @@ public class GroupService {
      * @param withRegistrations otherwise the group will start again where its registrations say
      */
     public Deleted delete(Caller caller, String group, String queue, boolean withRegistrations) {
-        List<QueuePartition> cursors = groups.deleteCursors(caller.tenant(), group, queue);
+        List<QueuePartition> cursors = positions.deleteCursors(caller.tenant(), group, queue);
         TreeSet<String> queues = new TreeSet<>();
         cursors.forEach(cursor -> queues.add(cursor.queue()));
         if (withRegistrations) {
@@ -83,8 +86,7 @@ public class GroupService {
     public int subscribe(Caller caller, String group, Instant from) {
         List<ConsumerGroup> registrations = groups.lockRegistrations(caller.tenant(), group, null);
         registrations.forEach(registration -> registration.startAt(from));
-        List<Long> queueIds = registrations.stream().map(ConsumerGroup::queueId).toList();
-        notifyAfterCommit(caller.tenant(), group, groups.unreadPartitions(queueIds, group));
+        notifyAfterCommit(caller.tenant(), group, groups.unreadPartitions(caller.tenant(), group));
         return registrations.size();
     }
 

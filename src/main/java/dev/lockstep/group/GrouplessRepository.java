@@ -61,4 +61,8 @@ public class GrouplessRepository extends PipelineRepository {
         run(pipeline);
         return queues.list();
     }
+
+    public void deleteOfQueue(long queueId) {
+        entities.createQuery("delete from GrouplessQueue l where l.queueId = :id").setParameter("id", queueId).executeUpdate();
+    }
 }

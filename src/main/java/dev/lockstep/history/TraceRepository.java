@@ -77,6 +77,16 @@ public class TraceRepository extends PipelineRepository {
                order by created_at offset ? limit ? for update skip locked) gone
         where n.tenant = gone.tenant and n.name = gone.name and n.created_at = gone.created_at and n.trace_id = gone.trace_id""";
 
+    /** Parameters are a tenant and the most rows to delete. */
+    public static final String PURGE_TRACE_NAMES = """
+        delete from lockstep.trace_name n
+        using (select tenant, name, created_at, trace_id from lockstep.trace_name where tenant = ? limit ? for update skip locked) gone
+        where n.tenant = gone.tenant and n.name = gone.name and n.created_at = gone.created_at and n.trace_id = gone.trace_id""";
+
+    /** Parameters are a tenant and the most rows to delete. */
+    public static final String PURGE_TRACES = """
+        delete from lockstep.trace where id in (select id from lockstep.trace where tenant = ? limit ? for update skip locked)""";
+
     /**
      * Records a trace.
      *

@@ -145,6 +145,12 @@ public class KvRepository extends PipelineRepository {
     private static final String BEHIND_ALL_KEYS =
         Character.toString(Character.MAX_CODE_POINT).repeat(KvLimits.MAX_KEY_BYTES / MAX_BYTES_OF_CHARACTER + 1);
 
+    /** Parameters are a tenant and the most rows to delete. */
+    public static final String PURGE_KEYS = """
+        delete from lockstep.kv k
+        using (select tenant, namespace, key from lockstep.kv where tenant = ? order by namespace, key limit ? for update) gone
+        where k.tenant = gone.tenant and k.namespace = gone.namespace and k.key = gone.key""";
+
     /** @param place the place of the read among the reads of several keys, -1 for the row of a single key */
     private record Loaded(Instant now, int place, Row row) {
     }

@@ -14,6 +14,7 @@ import dev.lockstep.platform.wake.PartitionsReady;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
+import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,9 @@ import java.util.Optional;
 @TransactionAttribute(TransactionAttributeType.REQUIRED)
 public class ConfigureService {
     private static final System.Logger LOG = System.getLogger(ConfigureService.class.getName());
+
+    @Inject
+    private Event<LimitsEnded> limitsEnded;
 
     @Inject
     private QueueRepository queues;
@@ -60,7 +64,7 @@ public class ConfigureService {
                 new PartitionsReady(queue.tenant(), queue.name(), queue.id(), null, queues.partitionsWithMessages(queue.id()))));
         }
         if (after.countsOtherwiseThan(before)) {
-            queues.resetLimits(queue.id());
+            limitsEnded.fire(new LimitsEnded(queue.id()));
         }
         if (after.changesRemovalOf(before)) {
             queues.checkRetention(queue.id());

@@ -12,25 +12,13 @@ import org.jspecify.annotations.NullMarked;
 /** Tells the caller of configure which of its options do nothing, and what to use instead. */
 @NullMarked
 final class OptionWarnings {
-    private static final String NO_MAX_SIZE = "use maxBacklog; retentionEnabled with retentionSeconds removes old messages";
-    private static final String NO_SINK = "there are no sinks; completedRetentionSeconds keeps messages until all groups have them";
-
     /** The options, and what other brokers call them. */
     static final KnownNames NAMES = KnownNames.of("option of a queue", QueueOptions.names()).and("namespace", "task")
         .advising("use retryLimit", "retries", "maxRetries", "attempts", "maxAttempts")
         .advising("use leaseTime", "leaseSeconds", "visibilityTimeout")
         .advising("use delayedProcessing", "delay", "delaySeconds")
         .advising("use maxLeased", "concurrency")
-        .advising(NO_MAX_SIZE, "maxQueueSize");
-
-    /** Options that are only stored, because clients send them. */
-    private static final Map<String, String> WITHOUT_EFFECT = Map.of(
-        "retryDelay", "use retryBackoff, or delayMs in the ack",
-        "ttl", "use retentionEnabled with retentionSeconds, or maxWaitTimeSeconds, or ttlMs of a message",
-        "maxSize", NO_MAX_SIZE,
-        "minPopWaitTime", "use windowBuffer to let messages gather",
-        "retentionSinkHold", NO_SINK,
-        "retentionSinkHoldMaxSeconds", NO_SINK);
+        .advising(ValueWarnings.NO_MAX_SIZE, "maxQueueSize");
 
     /** Options that need one of some others. */
     private static final Map<String, List<String>> NEEDS = Map.of(
@@ -41,22 +29,7 @@ final class OptionWarnings {
         "limitKey", List.of("maxLeased", "rateLimit"),
         "sharedLimits", List.of("maxLeased", "rateLimit"));
 
-    private static final Set<Object> OFF = Set.of(0L, false, "");
-
     private OptionWarnings() {
-    }
-
-    /** Warns of a value that is only stored. To turn such an option off is no mistake. */
-    static void ofValue(String option, Object value) {
-        if (WITHOUT_EFFECT.containsKey(option) && !OFF.contains(value)) {
-            Warnings.add(option + " has no effect: " + WITHOUT_EFFECT.get(option));
-        }
-    }
-
-    /** Warns of a number that counts as another one. */
-    static void ofClamped(String option, long sent, long stored) {
-        Warnings.add(option + " cannot be " + sent + " and was set to " + stored
-            + (option.equals("retryLimit") ? ", so the first failure is final; for retries without end use a large number" : ""));
     }
 
     /** Warns of the options of a request that do nothing beside the others that the queue has after it. */
@@ -66,7 +39,7 @@ final class OptionWarnings {
         for (String option : new TreeSet<>(named)) {
             List<String> needed = NEEDS.get(option);
             if (needed != null && !Objects.equals(values.get(option), defaults.get(option))
-                && needed.stream().map(values::get).allMatch(OFF::contains)) {
+                && needed.stream().map(values::get).allMatch(ValueWarnings.OFF::contains)) {
                 Warnings.add(option + " has no effect without " + String.join(" or ", needed));
             }
         }

@@ -127,7 +127,7 @@ public class QueueOptions {
             if (value != null) {
                 values.put(option.getName(), value.is(JsonValue.Kind.NULL) ? configured().get(option) : parse(option, value));
                 if (!value.is(JsonValue.Kind.NULL)) {
-                    OptionWarnings.ofValue(option.getName(), values.get(option.getName()));
+                    ValueWarnings.ofValue(option.getName(), values.get(option.getName()));
                 }
             }
         }
@@ -156,7 +156,7 @@ public class QueueOptions {
         long number = Math.min(Math.max(value.asLong(), least), most);
         require(accepts == null || !accepts.refuses() || number == value.asLong(), option, "be between " + least + " and " + most);
         if (number != value.asLong()) {
-            OptionWarnings.ofClamped(option.getName(), value.asLong(), number);
+            ValueWarnings.ofClamped(option.getName(), value.asLong(), number);
         }
         return number;
     }

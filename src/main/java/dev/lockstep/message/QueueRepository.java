@@ -69,13 +69,6 @@ public class QueueRepository extends PipelineRepository {
             .setParameter("queue", queueId).setParameter("name", Push.DEFAULT_PARTITION).setMaxResults(1).getResultList().isEmpty();
     }
 
-    /** Forgets what the limits of the queue have let through. The next claims count what consumers have. */
-    void resetLimits(long queueId) {
-        Pipeline pipeline = new Pipeline();
-        pipeline.update("delete from lockstep.delivery_limit where queue_id = ?", queueId);
-        run(pipeline);
-    }
-
     /** Makes retention check all partitions of the queue that have messages. */
     void checkRetention(long queueId) {
         Pipeline pipeline = new Pipeline();

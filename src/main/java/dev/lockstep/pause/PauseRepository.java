@@ -7,10 +7,9 @@ import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.json.WireTime;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.validation.constraints.NotNull;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -40,16 +39,6 @@ public class PauseRepository extends PipelineRepository {
         on conflict (queue_id, consumer_group, partition_id) do update
         set until = excluded.until, reason = excluded.reason, author = excluded.author, created_at = excluded.created_at
         returning id""";
-
-    private static final String LIST = """
-        select z.id, q.name as queue, z.consumer_group, p.name as partition, z.partition_id, z.until, z.reason, z.author, z.created_at
-        from lockstep.pause z
-        join lockstep.queue q on q.id = z.queue_id
-        left join lockstep.partition p on p.id = z.partition_id
-        where q.tenant = ? and (z.until is null or z.until > clock_timestamp()) and z.id = coalesce(?::bigint, z.id)
-        order by z.id""";
-
-    private static final String REMOVE = "delete from lockstep.pause z using lockstep.queue q where q.id = z.queue_id and q.tenant = ? and z.id = ?";
 
     private static final String ALL = """
         select z.id, z.queue_id, z.consumer_group, z.partition_id
@@ -100,8 +89,16 @@ public class PauseRepository extends PipelineRepository {
 
     /** @param author the subject of the token; null without one */
     public record PauseView(String id, String queue, String consumerGroup, String partition, String partitionId, String until,
-            String reason,
-                            String author, String createdAt) {
+            String reason, String author, String createdAt) {
+    }
+
+    /** A pause with the names of its target. */
+    public record Listed(Long id, String queue, String group, String partition, Long partitionId, Instant until, String reason,
+                         String author, Instant createdAt) {
+        PauseView view() {
+            return new PauseView(id.toString(), queue, group, partition, Objects.toString(partitionId, null), WireTime.micros(until),
+                reason, author, WireTime.micros(createdAt));
+        }
     }
 
     /** Empty if there is no such queue. */
@@ -129,28 +126,18 @@ public class PauseRepository extends PipelineRepository {
 
     /** The tenant's pauses, the oldest first. @param id null for all */
     List<PauseView> list(UUID tenant, Long id) {
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<PauseView> pauses = pipeline.query(LIST, PauseRepository::view, tenant, id);
-        run(pipeline);
-        return pauses.list();
-    }
-
-    private static PauseView view(ResultSet row) throws SQLException {
-        return new PauseView(row.getString("id"), row.getString("queue"), row.getString("consumer_group"), row.getString("partition"),
-            row.getString("partition_id"), micros(row, "until"), row.getString("reason"), row.getString("author"), micros(row, "created_at"));
-    }
-
-    private static String micros(ResultSet row, String column) throws SQLException {
-        Instant at = Columns.instant(row, column);
-        return WireTime.micros(at);
+        return entities.createQuery("""
+            select z.id, q.name, z.consumerGroup, p.name, z.partitionId, z.until, z.reason, z.author, z.createdAt
+            from Pause z join Queue q on q.id = z.queueId left join Partition p on p.id = z.partitionId
+            where q.tenant = :tenant and (z.until is null or z.until > instant) and (:id is null or z.id = :id)
+            order by z.id""", Listed.class)
+            .setParameter("tenant", tenant).setParameter("id", id).getResultList().stream().map(Listed::view).toList();
     }
 
     /** Returns whether there was such a pause. */
     boolean remove(UUID tenant, long id) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Void> removed = pipeline.update(REMOVE, tenant, id);
-        run(pipeline);
-        return removed.count() > 0;
+        return entities.createQuery("delete from Pause z where z.id = :id and z.queueId in (select q.id from Queue q where q.tenant = :t)")
+            .setParameter("id", id).setParameter("t", tenant).executeUpdate() > 0;
     }
 
     /** Adds the statement that reads the pauses of all tenants that have not ended. */

@@ -1,5 +1,7 @@
 package dev.lockstep.retention;
 
+import dev.lockstep.message.MessageRemovalRepository;
+import dev.lockstep.message.RetentionDueRepository;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -31,12 +33,8 @@ public class PartitionCleanupRepository extends PipelineRepository {
 
     private static final String CHECK = "select p.id from lockstep.partition p where p.id = any (?) and " + IS_UNUSED;
 
-    private static final String DROP = "delete from lockstep.partition where id = any (?)";
-
     /** Cursors come before partitions in the lock order, so another transaction deletes them. */
     private static final String DELETE_REST_LATER = "insert into lockstep.dropped_partition (partition_id) select unnest(?) on conflict do nothing";
-
-    private static final String UNSCHEDULE = "delete from lockstep.retention_due where partition_id = any (?)";
 
     /**
      * The next partitions that seem unused, in the order of their ids.
@@ -61,9 +59,9 @@ public class PartitionCleanupRepository extends PipelineRepository {
         if (!unused.list().isEmpty()) {
             SqlArray ids = SqlArray.bigints(unused.list());
             Pipeline writing = new Pipeline();
-            writing.update(DROP, ids);
+            MessageRemovalRepository.drop(writing, ids);
             writing.update(DELETE_REST_LATER, ids);
-            writing.update(UNSCHEDULE, ids);
+            RetentionDueRepository.checkNever(writing, ids);
             run(writing);
         }
         return unused.count();

@@ -1,12 +1,19 @@
 package dev.lockstep.retention;
 
+import dev.lockstep.delivery.cursor.CursorRemovalRepository;
+import dev.lockstep.delivery.cursor.DeadLetterWriteRepository;
+import dev.lockstep.group.GrouplessRepository;
 import dev.lockstep.message.BufferedMessageRepository;
 import dev.lockstep.message.DelayedMessageRepository;
+import dev.lockstep.message.LimitsEnded;
+import dev.lockstep.message.MessageRemovalRepository;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.stream.StreamRepository;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
 import java.util.List;
@@ -42,28 +49,22 @@ public class QueueDeletionRepository extends PipelineRepository {
 
     private static final String DROP_PARTITIONS = "insert into lockstep.dropped_partition (partition_id) select unnest(?)";
 
-    // only the locked ones: a cursor that was created since must not be waited for while partitions are locked
-    private static final String DELETE_CURSORS = """
-        delete from lockstep.cursor c
-        using unnest(?, ?) as a (partition_id, consumer_group)
-        where c.partition_id = a.partition_id and c.consumer_group = a.consumer_group""";
-
-    private static final String DELETE_PARTITIONS = "delete from lockstep.partition where queue_id = ?";
-    private static final String DELETE_DEAD_LETTERS = "delete from lockstep.dead_letter where queue_id = ?";
-    private static final String DELETE_LIMITS = "delete from lockstep.delivery_limit where queue_id = ?";
-    private static final String DELETE_GROUPLESS = "delete from lockstep.groupless_queue where queue_id = ?";
-    private static final String DELETE_QUEUE = "delete from lockstep.queue where id = ?"; // and its registrations, by their foreign key
-
-    private static final String DELETE_MESSAGES = """
-        delete from lockstep.message m
-        using (select partition_id, message_offset from lockstep.message where partition_id = any (?) limit ?) gone
+    private static final String DELETE_REMOVED_MESSAGES = """
+        delete from lockstep.removed_message m
+        using (select partition_id, message_offset from lockstep.removed_message where partition_id = any (?) limit ?) gone
         where m.partition_id = gone.partition_id and m.message_offset = gone.message_offset""";
 
-    private static final String DELETE_REMOVED_MESSAGES = DELETE_MESSAGES.replace("lockstep.message", "lockstep.removed_message");
+    @Inject
+    private Event<LimitsEnded> limitsEnded;
 
-    // one may have been created after the deletion had locked the others; none is created after it
-    private static final String DELETE_LATE_CURSORS = "delete from lockstep.cursor where partition_id = any (?)";
-    private static final String DELETE_STREAM_STATE = "delete from lockstep.stream_state where partition_id + 0 = any (?)";
+    @Inject
+    private MessageRemovalRepository messages;
+
+    @Inject
+    private GrouplessRepository groupless;
+
+    @Inject
+    private DeadLetterWriteRepository deadLetters;
 
     @Inject
     private BufferedMessageRepository buffered;
@@ -89,14 +90,13 @@ public class QueueDeletionRepository extends PipelineRepository {
         Pipeline pipeline = new Pipeline();
         DelayedMessageRepository.deleteOfPartitions(pipeline, queue.partitionIds());
         pipeline.update(DROP_PARTITIONS, SqlArray.bigints(queue.partitionIds()));
-        pipeline.update(DELETE_CURSORS, SqlArray.bigints(queue.cursors(), LockedCursor::partitionId),
+        CursorRemovalRepository.deleteLocked(pipeline, SqlArray.bigints(queue.cursors(), LockedCursor::partitionId),
             SqlArray.texts(queue.cursors(), LockedCursor::group));
-        pipeline.update(DELETE_PARTITIONS, queue.id());
-        pipeline.update(DELETE_DEAD_LETTERS, queue.id());
-        pipeline.update(DELETE_LIMITS, queue.id());
-        pipeline.update(DELETE_GROUPLESS, queue.id());
-        pipeline.update(DELETE_QUEUE, queue.id());
         run(pipeline);
+        deadLetters.deleteOfQueue(queue.id());
+        limitsEnded.fire(new LimitsEnded(queue.id()));
+        groupless.deleteOfQueue(queue.id());
+        messages.deleteQueue(queue.id());
     }
 
     /** Deletes what was pushed in maintenance mode and is not stored yet; the queue itself may not exist. */
@@ -124,13 +124,13 @@ public class QueueDeletionRepository extends PipelineRepository {
         SqlArray ids = SqlArray.bigints(dropped, DroppedPartition::partitionId);
         int most = size * MESSAGES_PER_PARTITION;
         Pipeline pipeline = new Pipeline();
-        Rows<Void> deleted = pipeline.update(DELETE_MESSAGES, ids, most);
+        Rows<Void> deleted = MessageRemovalRepository.deleteSome(pipeline, ids, most);
         Rows<Void> removed = pipeline.update(DELETE_REMOVED_MESSAGES, ids, most);
         run(pipeline);
         if (deleted.count() < most && removed.count() < most) {
             Pipeline rest = new Pipeline();
-            rest.update(DELETE_LATE_CURSORS, ids);
-            rest.update(DELETE_STREAM_STATE, ids);
+            CursorRemovalRepository.deleteLate(rest, ids);
+            StreamRepository.deleteOfPartitions(rest, ids);
             run(rest);
             dropped.forEach(entities::remove);
         }

@@ -1,5 +1,6 @@
 package dev.lockstep.retention;
 
+import dev.lockstep.message.RetentionDueRepository;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.DatabaseFailure;
@@ -21,6 +22,9 @@ public class RetentionJob implements PeriodicJob {
     /** With more of them it is not the rows' fault, and the partition is postponed. */
     private static final int MAX_BAD_ROWS = 10;
     private static final long SEARCH_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    @Inject
+    private RetentionDueRepository checks;
 
     @Inject
     private RetentionService service;
@@ -112,7 +116,7 @@ public class RetentionJob implements PeriodicJob {
             return true;
         } catch (RuntimeException e) {
             run.failed("partition " + partition + " is postponed", e);
-            return transactions.call(() -> repository.postpone(partition)) > 0;
+            return transactions.call(() -> checks.postpone(partition)) > 0;
         }
     }
 

@@ -1,6 +1,9 @@
 package dev.lockstep.retention;
 
+import dev.lockstep.delivery.cursor.CursorRemovalRepository;
 import dev.lockstep.group.GrouplessRepository;
+import dev.lockstep.message.MessageRemovalRepository;
+import dev.lockstep.message.RetentionDueRepository;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.Columns;
@@ -81,75 +84,6 @@ public class RetentionRepository extends PipelineRepository {
         order by p.id""".formatted(firstYoung("retention_seconds"), firstYoung("completed_retention_seconds"),
             firstYoung("max_wait_time_seconds"), GrouplessRepository.IS_REGISTERED, Ack.QUEUE_MODE);
 
-    private static final String DELETE = """
-        delete from lockstep.message m
-        using unnest(?, ?, ?) as a (partition_id, first, after_last)
-        where m.partition_id = a.partition_id and m.message_offset >= a.first and m.message_offset < a.after_last""";
-
-    private static final String MOVE_START = """
-        update lockstep.partition p
-        set log_start = a.log_start
-        from unnest(?, ?) as a (id, log_start)
-        where p.id = a.id""";
-
-    /**
-     * Moves cursors to the end of partitions that are empty now. Skips locked cursors, because cursors come before partitions in the lock
-     * order; a group finds nothing at its old position either.
-     */
-    private static final String MOVE_CURSORS_TO_END = """
-        with behind as materialized (
-            select c.partition_id, c.consumer_group, p.next_offset - 1 as last_offset
-            from lockstep.partition p join lockstep.cursor c on c.partition_id = p.id
-            where p.id = any (?) and c.committed < p.next_offset - 1
-            order by c.partition_id, c.consumer_group
-            for no key update of c skip locked)
-        update lockstep.cursor c
-        set committed = b.last_offset, not_before = null,
-            lease_id = null, lease_start = null, lease_end = null, lease_until = null, lease_acquired_at = null
-        from behind b
-        where c.partition_id = b.partition_id and c.consumer_group = b.consumer_group""";
-
-    private static final String CHECK_NOW = "update lockstep.retention_due set due_at = statement_timestamp() where partition_id = any (?)";
-
-    /**
-     * Checks partitions again when their first message is old enough for one of the two rules. If it is, but stays because it is leased or
-     * not read by all groups, the pause grows with its age, from the pause of the job to ten minutes.
-     */
-    private static final String CHECK_LATER = """
-        update lockstep.retention_due d
-        set due_at = f.next_at
-        from unnest(?, ?, ?, ?) as a (partition_id, log_start, any_s, read_s)
-        cross join (select statement_timestamp() as now, ? * interval '1 millisecond' as pause) n
-        left join lockstep.message m on m.partition_id = a.partition_id and m.message_offset = a.log_start
-        cross join lateral (select n.now - m.created_at as age) o
-        cross join lateral (select coalesce(least(
-            case when a.any_s is null then null when o.age < make_interval(secs => a.any_s)
-                 then n.now + (make_interval(secs => a.any_s) - o.age)
-                 else n.now + least(greatest((o.age - make_interval(secs => a.any_s)) / 8, n.pause), interval '10 minutes') end,
-            case when a.read_s is null then null when o.age < make_interval(secs => a.read_s)
-                 then n.now + (make_interval(secs => a.read_s) - o.age)
-                 else n.now + least(greatest((o.age - make_interval(secs => a.read_s)) / 8, n.pause), interval '10 minutes') end),
-            n.now + n.pause) as next_at
-            offset 0) f
-        where d.partition_id = a.partition_id""";
-
-    /** A push that adds a partition again at this moment waits for this transaction's lock. */
-    private static final String CHECK_NEVER = "delete from lockstep.retention_due where partition_id = any (?)";
-
-    /**
-     * Adds partitions that are missing: if a queue gets its rules at the very moment of a push, neither transaction may see the other.
-     * Reads every partition of queues with rules.
-     */
-    private static final String ADD_MISSING = """
-        insert into lockstep.retention_due (partition_id, due_at)
-        select p.id, clock_timestamp()
-        from lockstep.queue q join lockstep.partition p on p.queue_id = q.id
-        where lockstep.retention_age(q.retention_enabled, q.retention_seconds, q.completed_retention_seconds, q.max_wait_time_seconds) is not null
-          and p.next_offset > p.log_start
-          and not exists (select from lockstep.retention_due d where d.partition_id = p.id)
-        order by p.id
-        on conflict (partition_id) do nothing""";
-
     @Inject
     private Settings settings;
 
@@ -200,16 +134,16 @@ public class RetentionRepository extends PipelineRepository {
 
     /** Adds the statement that deletes messages. */
     void delete(Pipeline pipeline, List<RetentionDecision> decisions) {
-        pipeline.update(DELETE, ids(decisions), SqlArray.bigints(decisions, decision -> decision.partition().logStart()),
+        MessageRemovalRepository.delete(pipeline, ids(decisions), SqlArray.bigints(decisions, decision -> decision.partition().logStart()),
             SqlArray.bigints(decisions, RetentionDecision::to));
     }
 
     /** Adds the statements that move {@code log_start}, and the cursors of partitions that are empty now. */
     void moveStarts(Pipeline pipeline, List<RetentionDecision> decisions) {
-        pipeline.update(MOVE_START, ids(decisions), SqlArray.bigints(decisions, RetentionDecision::to));
+        MessageRemovalRepository.moveStarts(pipeline, ids(decisions), SqlArray.bigints(decisions, RetentionDecision::to));
         List<RetentionDecision> emptied = decisions.stream().filter(RetentionDecision::empties).toList();
         if (!emptied.isEmpty()) {
-            pipeline.update(MOVE_CURSORS_TO_END, ids(emptied));
+            CursorRemovalRepository.moveToEnd(pipeline, ids(emptied));
         }
     }
 
@@ -217,11 +151,12 @@ public class RetentionRepository extends PipelineRepository {
     void schedule(Pipeline pipeline, List<RetentionDecision> decisions) {
         List<RetentionDecision> now = with(Next.NOW, decisions);
         if (!now.isEmpty()) {
-            pipeline.update(CHECK_NOW, ids(now));
+            RetentionDueRepository.checkNow(pipeline, ids(now));
         }
         List<RetentionDecision> later = with(Next.LATER, decisions);
         if (!later.isEmpty()) {
-            pipeline.update(CHECK_LATER, ids(later), SqlArray.bigints(later, RetentionDecision::to), seconds(later, Rules::anySeconds),
+            RetentionDueRepository.checkLater(pipeline, ids(later), SqlArray.bigints(later, RetentionDecision::to), seconds(later,
+                    Rules::anySeconds),
                 seconds(later, Rules::readSeconds), settings.number(Setting.RETENTION_INTERVAL_MS));
         }
         unschedule(pipeline, with(Next.NEVER, decisions).stream().map(decision -> decision.partition().id()).toList());
@@ -230,7 +165,7 @@ public class RetentionRepository extends PipelineRepository {
     /** Adds the statement that removes partitions from the list. */
     void unschedule(Pipeline pipeline, List<Long> partitionIds) {
         if (!partitionIds.isEmpty()) {
-            pipeline.update(CHECK_NEVER, SqlArray.bigints(partitionIds));
+            RetentionDueRepository.checkNever(pipeline, SqlArray.bigints(partitionIds));
         }
     }
 
@@ -240,17 +175,11 @@ public class RetentionRepository extends PipelineRepository {
             .setMaxResults(limit).getResultList();
     }
 
-    /** Checks a partition again in 30 seconds. */
-    int postpone(long partitionId) {
-        return entities.createQuery("update RetentionDue d set d.dueAt = instant + 30 second where d.partitionId = :id")
-            .setParameter("id", partitionId).executeUpdate();
-    }
-
     /** Adds partitions to the list that are missing in it, and returns their number. Also adds missing registrations. */
     int addMissing() {
         Pipeline pipeline = new Pipeline();
         GrouplessRepository.registerByCursors(pipeline);
-        Rows<Void> added = pipeline.update(ADD_MISSING);
+        Rows<Void> added = RetentionDueRepository.addMissing(pipeline);
         run(pipeline);
         return added.count();
     }

@@ -1,7 +1,7 @@
 /**
  * Deletes what is too old: messages, by the rules of their queue (contract sections B.2, K.13), and partitions that nobody uses.
  *
- * <p>Owns the table {@code retention_due}, the list of partitions to check; pushes and queue configuration add to it. What a dropped
+ * <p>It works by {@code retention_due}, the list of partitions to check; pushes and queue configuration add to it. What a dropped
  * partition leaves behind is deleted by way of {@code dropped_partition}.
  *
  * <p>What always holds:

@@ -14,6 +14,7 @@ import dev.lockstep.timer.TimerFiring;
 import io.micrometer.core.instrument.Timer;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
@@ -76,6 +77,10 @@ public class ScheduleJob implements PeriodicJob, Polled {
     /** Saves the schedules that the code of a deployment declares, as soon as the database can be reached. */
     public void declare(String deployment, List<ScheduleDefinition> definitions) {
         declared.put(deployment, definitions);
+        runNow();
+    }
+
+    void wake(@Observes ScheduleService.Replanned event) {
         runNow();
     }
 

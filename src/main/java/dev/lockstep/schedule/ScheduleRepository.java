@@ -54,6 +54,12 @@ public class ScheduleRepository extends PipelineRepository {
             TransactionIds.same("m", "p.id", "a.transaction_id"), Newest.of("lockstep.cursor", "partition_id, consumer_group", "p.id, a.consumer_group"),
             SharedCursors.hasSettled("c", "m"));
 
+    /** Parameters are a tenant and the most rows to delete. */
+    public static final String PURGE_SCHEDULES = """
+        delete from lockstep.schedule s
+        using (select tenant, name from lockstep.schedule where tenant = ? order by name limit ? for update) gone
+        where s.tenant = gone.tenant and s.name = gone.name""";
+
     /** When a schedule is due, and the database's time when it was read. */
     record Planned(UUID tenant, String name, Instant dueAt, Instant now) {
         boolean isDue() {

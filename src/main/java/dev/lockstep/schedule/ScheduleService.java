@@ -43,8 +43,6 @@ public class ScheduleService {
     @Inject
     private OlderNodes olderNodes;
     @Inject
-    private ScheduleJob job;
-    @Inject
     private PushService pushes;
     @Inject
     private AfterCommit afterCommit;
@@ -63,6 +61,10 @@ public class ScheduleService {
 
     /** @param late how long after its time it was */
     public record Result(Outcome outcome, Duration late) {
+    }
+
+    /** CDI event: a schedule may be due earlier than before. */
+    public record Replanned() {
     }
 
     /**
@@ -107,7 +109,7 @@ public class ScheduleService {
             schedule.define(definition, caller.producerSub(), deployment, now);
             schedules.add(schedule);
         }
-        afterCommit.run(job::runNow);
+        afterCommit.fire(List.of(new Replanned()));
         return schedule;
     }
 
@@ -131,7 +133,7 @@ public class ScheduleService {
     public Schedule pause(Caller caller, String name, boolean pauses) {
         Schedule schedule = schedules.lock(caller.tenant(), name).orElseThrow(Schedule::notFound);
         schedule.pause(pauses, schedules.now());
-        afterCommit.run(job::runNow);
+        afterCommit.fire(List.of(new Replanned()));
         return schedule;
     }
 

@@ -1,14 +1,15 @@
 package dev.lockstep.stream;
 
-import dev.lockstep.delivery.AckDecision;
-import dev.lockstep.delivery.AckDecision.Outcome;
-import dev.lockstep.delivery.AckState;
-import dev.lockstep.delivery.CursorChanges;
-import dev.lockstep.delivery.CursorKey;
-import dev.lockstep.delivery.CursorState;
-import dev.lockstep.delivery.CursorState.Lease;
-import dev.lockstep.delivery.LeaseId;
-import dev.lockstep.delivery.PrefixAck;
+import dev.lockstep.delivery.cursor.AckDecision;
+import dev.lockstep.delivery.cursor.AckOutcomes;
+import dev.lockstep.delivery.cursor.AckOutcomes.Outcome;
+import dev.lockstep.delivery.cursor.AckState;
+import dev.lockstep.delivery.cursor.CursorChanges;
+import dev.lockstep.delivery.cursor.CursorKey;
+import dev.lockstep.delivery.cursor.CursorState;
+import dev.lockstep.delivery.cursor.CursorState.Lease;
+import dev.lockstep.delivery.cursor.LeaseId;
+import dev.lockstep.delivery.cursor.PrefixAck;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.step.Ack;
@@ -69,7 +70,7 @@ record CycleDecision(boolean applies, CursorChanges cursors, List<AckDecision> a
         CursorKey key = CursorKey.of(cycle.ack());
         CursorState before = changes.get(key);
         AckDecision decision = AckDecision.of(tenant, List.of(cycle.ack()), state, changes);
-        AckDecision.Result result = decision.results().get(0);
+        AckOutcomes.Result result = decision.results().get(0);
         if (result.outcome() != Outcome.SETTLED && result.outcome() != Outcome.NOOP) {
             throw notInBatch(cycle);
         }

@@ -1,6 +1,6 @@
 package dev.lockstep.stream;
 
-import dev.lockstep.delivery.AckParser;
+import dev.lockstep.delivery.cursor.AckParser;
 import dev.lockstep.message.PushItemParser;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.error.ErrorCode;

@@ -80,6 +80,20 @@ public class StreamRepository extends PipelineRepository {
 
     private static final String READ = "select s.key, s.value, s.updated_at from lockstep.stream_state s where " + IS_WANTED + " order by s.key";
 
+    private static final String DELETE_OF_PARTITIONS = "delete from lockstep.stream_state where partition_id + 0 = any (?)";
+
+    /** Parameters are a tenant and the most rows to delete. */
+    public static final String PURGE_STREAM_STATE = """
+        delete from lockstep.stream_state s
+        using (select t.query_id, t.partition_id, t.key from lockstep.stream_query q join lockstep.stream_state t on t.query_id = q.id
+            where q.tenant = ? limit ? for update of t skip locked) gone
+        where s.query_id = gone.query_id and s.partition_id = gone.partition_id and s.key = gone.key""";
+
+    /** Parameters are a tenant and the most rows to delete. */
+    public static final String PURGE_STREAM_QUERIES = """
+        delete from lockstep.stream_query where id in (
+            select id from lockstep.stream_query where tenant = ? order by name limit ? for update)""";
+
     /** @param value JSON text */
     public record StateRow(String key, String value, Instant updatedAt) {
     }
@@ -171,5 +185,10 @@ public class StreamRepository extends PipelineRepository {
             row -> new StateRow(row.getString("key"), row.getString("value"), Columns.instant(row, "updated_at")), wanted);
         run(reading);
         return Optional.of(rows.list());
+    }
+
+    /** Adds the statement that deletes the state of dropped partitions. */
+    public static Rows<Void> deleteOfPartitions(Pipeline pipeline, SqlArray partitionIds) {
+        return pipeline.update(DELETE_OF_PARTITIONS, partitionIds);
     }
 }

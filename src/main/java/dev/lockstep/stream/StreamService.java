@@ -1,9 +1,9 @@
 package dev.lockstep.stream;
 
-import dev.lockstep.delivery.AckNotifier;
-import dev.lockstep.delivery.AckState;
-import dev.lockstep.delivery.AckState.AckedPartition;
-import dev.lockstep.delivery.CursorRepository;
+import dev.lockstep.delivery.cursor.AckNotifier;
+import dev.lockstep.delivery.cursor.AckState;
+import dev.lockstep.delivery.cursor.AckState.AckedPartition;
+import dev.lockstep.delivery.cursor.CursorRepository;
 import dev.lockstep.message.FullQueues;
 import dev.lockstep.message.MessageRepository;
 import dev.lockstep.message.NewMessage;

@@ -1,6 +1,7 @@
 package dev.lockstep.timer;
 
 import com.github.f4b6a3.uuid.UuidCreator;
+import dev.lockstep.delivery.cursor.DeadLetterWriteRepository;
 import dev.lockstep.message.MessageAttributes;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.message.NewMessage.Encryption;
@@ -81,13 +82,6 @@ public class TimerFiringRepository extends PipelineRepository {
         update lockstep.timer t
         set attempts = t.attempts + 1, last_error = ?, due_at = statement_timestamp() + ? * interval '1 millisecond'
         where t.tenant = ? and t.queue_name = ? and t.timer_key = ? and t.message_id = ? and t.due_at <= statement_timestamp()""";
-
-    private static final String ADD_DEAD_LETTER = """
-        insert into lockstep.dead_letter (id, queue_id, partition_id, message_offset, consumer_group, message_id, transaction_id, producer_sub,
-            payload, message_created_at, error, retry_count, headers)
-        select ?, ?, ?, -1, '__timer__', t.message_id, t.transaction_id, t.producer_sub, ?, t.deliver_at, ?, t.attempts + 1, t.headers
-        from lockstep.timer t
-        where t.tenant = ? and t.queue_name = ? and t.timer_key = ?""";
 
     @Inject
     private PayloadCipher cipher;
@@ -185,7 +179,7 @@ public class TimerFiringRepository extends PipelineRepository {
 
     /** Adds the statements that make a locked timer a dead letter. */
     void deadLetter(Pipeline pipeline, DueTimer locked, LockedPartition destination, String error) {
-        pipeline.update(ADD_DEAD_LETTER, UuidCreator.getTimeOrderedEpochPlus1(), destination.queueId(), destination.id(),
+        DeadLetterWriteRepository.addOfTimer(pipeline, UuidCreator.getTimeOrderedEpochPlus1(), destination.queueId(), destination.id(),
             TimerPayload.ofDeadLetter(locked.payload()), error, locked.tenant(), locked.key().queue(), locked.key().timerKey());
         delete(pipeline, List.of(locked));
     }

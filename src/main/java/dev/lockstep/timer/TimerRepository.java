@@ -97,6 +97,13 @@ public class TimerRepository extends PipelineRepository {
         where t.ctid = found.place
         returning t.queue_name, t.timer_key, t.transaction_id""".formatted(TimerFiringRepository.PLACE);
 
+    /** Parameters are a tenant and the most rows to delete. */
+    public static final String PURGE_TIMERS = """
+        delete from lockstep.timer t
+        using (select tenant, queue_name, timer_key from lockstep.timer where tenant = ?
+               order by queue_name, timer_key limit ? for update) gone
+        where t.tenant = gone.tenant and t.queue_name = gone.queue_name and t.timer_key = gone.timer_key""";
+
     @Inject
     private TimerFiring firing;
     @Inject

@@ -1,17 +1,14 @@
 package dev.lockstep.transaction;
 
 import dev.lockstep.platform.cell.Cell;
-import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Planner;
 import dev.lockstep.platform.database.SecondDataSource;
 import dev.lockstep.platform.error.ErrorCode;
-import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.step.Lockstep;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepFailedException;
-import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.step.StepResult;
 import jakarta.annotation.Resource;
 import jakarta.ejb.Local;
@@ -66,7 +63,8 @@ public class LockstepService implements Lockstep {
             return result;
         } catch (RuntimeException e) {
             throw transaction.getTransactionStatus() != Status.STATUS_NO_TRANSACTION && SecondDataSource.caused(e)
-                ? new StepFailedException(ErrorCode.INTERNAL.wireName(), SecondDataSource.MESSAGE, false, false, e) : failure(e);
+                ? new StepFailedException(ErrorCode.INTERNAL.wireName(), SecondDataSource.MESSAGE, false, false,
+                        e) : StepFailures.failure(e);
         } finally {
             if (!applied) {
                 markForRollback();
@@ -107,25 +105,5 @@ public class LockstepService implements Lockstep {
         if (transaction.getTransactionStatus() == Status.STATUS_ACTIVE) {
             transaction.setRollbackOnly();
         }
-    }
-
-    /** The exception for the caller. */
-    static RuntimeException failure(RuntimeException thrown) {
-        if (thrown instanceof StepRefusedException refused) {
-            refused.setStackTrace(new Throwable().getStackTrace());
-            return refused;
-        }
-        if (thrown instanceof Refusal refusal && refusal.code() == ErrorCode.RETRY) {
-            return new StepFailedException(refusal.code().wireName(), refusal.getMessage(), true, false, refusal);
-        }
-        if (thrown instanceof Refusal refusal) {
-            return failure(new StepRefusedException(refusal.code().wireName(), refusal.getMessage()));
-        }
-        DatabaseFailure failure = DatabaseFailure.of(thrown);
-        if (failure == DatabaseFailure.NONE) {
-            return thrown;
-        }
-        ErrorCode code = failure == DatabaseFailure.LOCKED ? ErrorCode.RESERVED : failure.code();
-        return new StepFailedException(code.wireName(), failure.message(), code.retryable(), failure == DatabaseFailure.OUTCOME_UNKNOWN, thrown);
     }
 }

@@ -1,13 +1,11 @@
 package dev.lockstep.transaction;
 
-import dev.lockstep.delivery.PopService.PopCall;
+import dev.lockstep.delivery.PopCall;
 import dev.lockstep.message.KnownPartitions;
 import dev.lockstep.platform.batch.BatchCommitter;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
 import dev.lockstep.step.StepRefusedException;
-import dev.lockstep.step.StepResult;
-import dev.lockstep.transaction.StepService.Outcome;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.lockstep.transaction;
 
 import dev.lockstep.delivery.HeldMessage;
-import dev.lockstep.delivery.OpenAcks;
 import dev.lockstep.delivery.StepPop;
+import dev.lockstep.delivery.cursor.OpenAcks;
 import dev.lockstep.kv.KvKey;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.platform.idempotency.IdempotencyKey;
@@ -14,7 +14,6 @@ import dev.lockstep.step.KeyOperation;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.Timer;
-import dev.lockstep.transaction.StepService.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

@@ -1,10 +1,11 @@
 package dev.lockstep.transaction;
 
-import dev.lockstep.delivery.AckDecision;
-import dev.lockstep.delivery.AckDecision.Outcome;
-import dev.lockstep.delivery.CursorChanges;
-import dev.lockstep.delivery.CursorKey;
-import dev.lockstep.delivery.CursorState;
+import dev.lockstep.delivery.cursor.AckDecision;
+import dev.lockstep.delivery.cursor.AckOutcomes;
+import dev.lockstep.delivery.cursor.AckOutcomes.Outcome;
+import dev.lockstep.delivery.cursor.CursorChanges;
+import dev.lockstep.delivery.cursor.CursorKey;
+import dev.lockstep.delivery.cursor.CursorState;
 import dev.lockstep.kv.KvDecision;
 import dev.lockstep.kv.KvKey;
 import dev.lockstep.message.NewMessage;
@@ -83,11 +84,11 @@ record StepDecision(StepCall call, CursorChanges cursors, AckDecision acks, KvDe
     }
 
     /** The ack routes accept a repeated ack under a released lease. A step does not. */
-    private static boolean isRejected(AckDecision.Result result) {
+    private static boolean isRejected(AckOutcomes.Result result) {
         return !result.outcome().isSuccess() || result.outcome() == Outcome.REPEATED;
     }
 
-    private static String why(AckDecision.Result first, AckDecision decision) {
+    private static String why(AckOutcomes.Result first, AckDecision decision) {
         long partitionId = first.ack().partitionId();
         if (first.outcome() == Outcome.UNKNOWN_PARTITION || first.outcome() == Outcome.FOREIGN_PARTITION) {
             return "an acked message's partition does not exist";

@@ -61,6 +61,11 @@ public class StepHistoryRepository extends PipelineRepository {
     /** A page ends early when its steps have more bytes; the step that crosses the limit is included. In memory they take ten times as much. */
     static final long PAGE_BYTES = 1024 * 1024;
 
+    /** Parameters are a tenant and the most rows to delete. */
+    public static final String PURGE_RECORDED_STEPS = """
+        delete from lockstep.recorded_step where id in (
+            select id from lockstep.recorded_step where tenant = ? limit ? for update skip locked)""";
+
     /** @param before how many bytes the newer steps of the page have */
     private record Sized(long id, long before) {
     }

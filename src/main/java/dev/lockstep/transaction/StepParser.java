@@ -1,6 +1,6 @@
 package dev.lockstep.transaction;
 
-import dev.lockstep.delivery.AckParser;
+import dev.lockstep.delivery.cursor.AckParser;
 import dev.lockstep.kv.KvLimits;
 import dev.lockstep.kv.KvParser;
 import dev.lockstep.message.MessageHeaders;

@@ -16,7 +16,6 @@ import dev.lockstep.step.StepResult;
 import dev.lockstep.step.StepResult.Acked;
 import dev.lockstep.step.StepResult.Pushed;
 import dev.lockstep.timer.TimerResponse;
-import dev.lockstep.transaction.StepService.Outcome;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.lockstep.transaction;
 
 import com.github.f4b6a3.uuid.UuidCreator;
-import dev.lockstep.delivery.AckDecision;
-import dev.lockstep.delivery.AckNotifier;
-import dev.lockstep.delivery.CursorRepository;
 import dev.lockstep.delivery.Delivery;
 import dev.lockstep.delivery.HeldMessages;
 import dev.lockstep.delivery.PopService;
 import dev.lockstep.delivery.StepPop;
+import dev.lockstep.delivery.cursor.AckDecision;
+import dev.lockstep.delivery.cursor.AckNotifier;
+import dev.lockstep.delivery.cursor.CursorRepository;
 import dev.lockstep.kv.KvDecision;
 import dev.lockstep.kv.KvKey;
 import dev.lockstep.kv.KvRepository;
@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -76,28 +75,6 @@ public class StepService {
     private Settings settings;
     @Inject
     private FullQueues full;
-
-    /**
-     * The outcome of a step.
-     *
-     * @param id created for this step; null if it is refused
-     * @param result null if the step is refused
-     * @param next what the pop of the step claimed; null if the step has none, or is refused
-     * @param refused null if the step is applied
-     * @param retried whether a message has failed and is delivered again
-     */
-    public record Outcome(UUID id, StepResult result, Delivery next, StepRefusedException refused, boolean retried) {
-        Outcome(UUID id, StepResult result, Delivery next, StepRefusedException refused) {
-            this(id, result, next, refused, false);
-        }
-
-        Outcome orThrow() {
-            if (refused != null) {
-                throw refused;
-            }
-            return this;
-        }
-    }
 
     /**
      * Applies a step in the current transaction, or in a new one if there is none.

@@ -1,13 +1,13 @@
 package dev.lockstep.transaction;
 
 import com.fasterxml.jackson.annotation.JsonRawValue;
-import dev.lockstep.delivery.AckParser;
 import dev.lockstep.delivery.Delivery;
 import dev.lockstep.delivery.PopResponse;
 import dev.lockstep.delivery.Pops;
 import dev.lockstep.delivery.StepPop;
 import dev.lockstep.delivery.UndeliverablePops;
 import dev.lockstep.delivery.UndeliverablePops.WithMessages;
+import dev.lockstep.delivery.cursor.AckParser;
 import dev.lockstep.kv.KvLimits;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.connection.ClientConnection;
@@ -30,7 +30,6 @@ import dev.lockstep.platform.trace.TraceContext;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepRefusedException;
-import dev.lockstep.transaction.StepService.Outcome;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;

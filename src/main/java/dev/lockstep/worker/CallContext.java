@@ -15,6 +15,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -23,16 +24,16 @@ import org.jspecify.annotations.Nullable;
 final class CallContext implements HandlerContext {
     private final Message message;
     private final int attempt;
-    private final HandlerCall.Signals signals;
+    private final Signals signals;
     private final HandlerOutput output;
     private final Caller caller;
-    private final HandlerSettlementService steps;
+    private final ContextSteps steps;
     private final HandlerSqlRepository statements;
     private volatile boolean closed;
     private Optional<Disposition> refusal = Optional.empty();
 
-    CallContext(Message message, int attempt, HandlerCall.Signals signals, HandlerOutput output, Caller caller,
-                HandlerSettlementService steps, HandlerSqlRepository statements) {
+    CallContext(Message message, int attempt, Signals signals, HandlerOutput output, Caller caller,
+                ContextSteps steps, HandlerSqlRepository statements) {
         this.message = message;
         this.attempt = attempt;
         this.signals = signals;
@@ -40,6 +41,16 @@ final class CallContext implements HandlerContext {
         this.caller = caller;
         this.steps = steps;
         this.statements = statements;
+    }
+
+    /**
+     * What a call asks its worker.
+     *
+     * @param stopRequested whether the handler must stop
+     * @param leaseLost whether another consumer may have the message
+     * @param hasTransaction whether the current thread has the handler's transaction; null in regular mode
+     */
+    record Signals(BooleanSupplier stopRequested, BooleanSupplier leaseLost, BooleanSupplier hasTransaction) {
     }
 
     void close() {

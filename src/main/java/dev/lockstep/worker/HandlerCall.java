@@ -8,13 +8,13 @@ import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.trace.TraceContext;
 import dev.lockstep.step.StepRefusedException;
+import dev.lockstep.worker.CallContext.Signals;
 import dev.lockstep.worker.spi.DeployedHandler;
 import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.WorkerEvent;
 import dev.lockstep.worker.spi.WorkerEvent.Kind;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 
 /** One call of a handler: its message, its context, its output and the events about it. No exception of the handler leaves it. */
 final class HandlerCall {
@@ -24,28 +24,22 @@ final class HandlerCall {
     private static final AtomicLong LOGGED_SECOND = new AtomicLong();
     private static final AtomicLong LINES = new AtomicLong();
 
-    /**
-     * What a call asks its worker.
-     *
-     * @param stopRequested whether the handler must stop
-     * @param leaseLost whether another consumer may have the message
-     * @param hasTransaction whether the current thread has the handler's transaction; null in regular mode
-     */
-    record Signals(BooleanSupplier stopRequested, BooleanSupplier leaseLost, BooleanSupplier hasTransaction) {
+    /** What all calls share. */
+    record Services(ContextSteps steps, HandlerSqlRepository sql, HandlerMetrics metrics) {
     }
 
     private final DeployedHandler handler;
     private final HandlerPlan plan;
     private final HeldMessage held;
     private final Caller caller;
-    private final Worker.Services services;
+    private final Services services;
     private final Signals signals;
     private final HandlerActivity activity;
     private final Message message;
     private final HandlerOutput output;
     private final long startedAt = System.nanoTime();
 
-    HandlerCall(DeployedHandler handler, HandlerPlan plan, HeldMessage held, Caller caller, Worker.Services services, Signals signals,
+    HandlerCall(DeployedHandler handler, HandlerPlan plan, HeldMessage held, Caller caller, Services services, Signals signals,
                 HandlerActivity activity) {
         this.handler = handler;
         this.plan = plan;

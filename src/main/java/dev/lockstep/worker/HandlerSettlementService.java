@@ -8,6 +8,7 @@ import dev.lockstep.step.Step;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.step.StepResult;
 import dev.lockstep.transaction.HandlerPart;
+import dev.lockstep.transaction.Outcome;
 import dev.lockstep.transaction.StepCall;
 import dev.lockstep.transaction.StepRules;
 import dev.lockstep.transaction.StepService;
@@ -19,7 +20,7 @@ import java.util.List;
 
 /** Gives what handlers of both modes do to {@link StepService}, which joins the current transaction or opens one. */
 @ApplicationScoped
-public class HandlerSettlementService {
+public class HandlerSettlementService implements ContextSteps {
     @Inject
     private StepService steps;
     @Inject
@@ -27,12 +28,14 @@ public class HandlerSettlementService {
     @Inject
     private StepsAtCommit atCommit;
 
-    void requireValid(Step step) {
+    @Override
+    public void requireValid(Step step) {
         rules.requireValid(step);
     }
 
     /** Applies a step of keys while the handler runs. */
-    StepResult applyNow(Caller caller, Step step) {
+    @Override
+    public StepResult applyNow(Caller caller, Step step) {
         rules.requireValid(step);
         rules.requireNotPaused(step);
         return steps.apply(StepCall.of(caller, step, null).with(HandlerPart.NOTHING));
@@ -69,7 +72,7 @@ public class HandlerSettlementService {
         return retried ? Kind.RETRIED : Kind.DEAD_LETTERED;
     }
 
-    private StepService.Outcome apply(StepCall step, List<Handled> all, List<HeldMessage> held) {
+    private Outcome apply(StepCall step, List<Handled> all, List<HeldMessage> held) {
         rules.requireNotPaused(step.step());
         return steps.applyWithPop(step.with(new HandlerPart(held,
             all.stream().filter(one -> one.disposition().action() == Disposition.Action.ARCHIVE).map(one -> one.call().held()).toList(),

@@ -55,7 +55,7 @@ public class HandlerTransactions {
     private UncountedFailures uncounted;
 
     /** Handles the first message in the current transaction, which has the key, and as many more as may share it. */
-    Ended run(Worker worker, Object key, HeldMessage first, Supplier<Optional<HeldMessage>> more) {
+    Ended run(RunningHandler worker, Object key, HeldMessage first, Supplier<Optional<HeldMessage>> more) {
         Handled last = call(worker, key, first);
         List<Handled> all = new ArrayList<>(List.of(last));
         while (last.disposition().keepsWork() && !last.call().output().endsTransaction() && all.size() < worker.plan().batch()
@@ -70,7 +70,7 @@ public class HandlerTransactions {
         return finish(key, all, last);
     }
 
-    private Handled call(Worker worker, Object key, HeldMessage held) {
+    private Handled call(RunningHandler worker, Object key, HeldMessage held) {
         HandlerCall call = worker.call(held, () -> held.isShared() && worker.stock().isLost(held), () -> transaction.isCurrent(key));
         Disposition returned = call.run();
         if (worker.isAbandoned()) {

@@ -1,8 +1,8 @@
 package dev.lockstep.worker;
 
+import dev.lockstep.delivery.HeldMessage.LeasedBatch;
 import dev.lockstep.delivery.LeaseService;
-import dev.lockstep.delivery.LeaseService.RunningLease;
-import dev.lockstep.delivery.WorkQueue.LeasedBatch;
+import dev.lockstep.delivery.RunningLease;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;

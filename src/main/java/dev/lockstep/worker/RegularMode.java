@@ -1,8 +1,8 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.delivery.HeldMessage;
+import dev.lockstep.delivery.HeldMessage.LeasedBatch;
 import dev.lockstep.delivery.LeaseService;
-import dev.lockstep.delivery.WorkQueue.LeasedBatch;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.step.StepRefusedException;
@@ -34,7 +34,7 @@ public class RegularMode {
     private LeaseRenewals renewals;
 
     /** Handles the messages of a lease in order, up to the first that is not completed. That one and the rest are delivered again. */
-    void handle(Worker worker, LeasedBatch batch) {
+    void handle(RunningHandler worker, LeasedBatch batch) {
         RenewedLease lease = renewals.begin(batch);
         Runnable release = () -> release(batch, lease, 0);
         worker.addLease(release);
@@ -56,12 +56,12 @@ public class RegularMode {
     }
 
     /** Returns whether the rest of the lease can be handled. */
-    private boolean handle(Worker worker, LeasedBatch batch, HeldMessage held, RenewedLease lease) {
+    private boolean handle(RunningHandler worker, LeasedBatch batch, HeldMessage held, RenewedLease lease) {
         HandlerCall call = worker.call(held, lease::isLost, null);
         return finish(worker, batch, lease, call, call.run());
     }
 
-    private boolean finish(Worker worker, LeasedBatch batch, RenewedLease lease, HandlerCall call, Disposition disposition) {
+    private boolean finish(RunningHandler worker, LeasedBatch batch, RenewedLease lease, HandlerCall call, Disposition disposition) {
         if (lease.isLost()) {
             call.reportAbandoned(disposition, "the lease is lost");
             return false;
@@ -88,7 +88,7 @@ public class RegularMode {
     }
 
     /** Waits for the end of a pause or an outage while it has the lease, because the handler's work would be done again otherwise. */
-    private Kind settle(Worker worker, RenewedLease lease, HandlerCall call, Disposition disposition) {
+    private Kind settle(RunningHandler worker, RenewedLease lease, HandlerCall call, Disposition disposition) {
         while (true) {
             try {
                 return transactions.retry(() -> settlements.settle(call, disposition));

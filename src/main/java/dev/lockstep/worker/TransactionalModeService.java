@@ -45,11 +45,11 @@ public class TransactionalModeService {
      * Handles the partition's next messages, if there are any; those of a shared cursor only go to the worker's stock. Returns when to look at
      * the partition again; empty to wait for an event.
      */
-    Optional<Duration> handleNext(Worker worker, long partitionId) {
+    Optional<Duration> handleNext(RunningHandler worker, long partitionId) {
         return handleNext(worker, partitionId, worker.plan().batch(), true);
     }
 
-    private Optional<Duration> handleNext(Worker worker, long partitionId, int most, boolean createsCursor) {
+    private Optional<Duration> handleNext(RunningHandler worker, long partitionId, int most, boolean createsCursor) {
         WorkQueue queue = worker.queue();
         Object key = null;
         HoldAttempt attempt = HoldAttempt.MUST_LEASE;
@@ -81,7 +81,7 @@ public class TransactionalModeService {
         return attempt.needsCursor() ? Optional.of(Duration.ZERO) : Optional.ofNullable(attempt.later());
     }
 
-    private Optional<Duration> handle(Worker worker, Object key, List<HeldMessage> held) {
+    private Optional<Duration> handle(RunningHandler worker, Object key, List<HeldMessage> held) {
         Deque<HeldMessage> left = new ArrayDeque<>(held);
         Ended ended = handler.run(worker, key, left.remove(), () -> Optional.ofNullable(left.poll()));
         Optional<Duration> lookAgain = ended.lookAgain();
@@ -92,7 +92,7 @@ public class TransactionalModeService {
     }
 
     /** Handles messages of the worker's stock. Returns false if it has none. */
-    boolean handleStock(Worker worker) {
+    boolean handleStock(RunningHandler worker) {
         List<HeldMessage> taken = new ArrayList<>();
         Supplier<Optional<HeldMessage>> next = () -> worker.stock().take().filter(taken::add);
         if (next.get().isEmpty()) {
@@ -110,7 +110,7 @@ public class TransactionalModeService {
         }
     }
 
-    private Ended handleLeased(Worker worker, List<HeldMessage> taken, HeldMessage first, Supplier<Optional<HeldMessage>> more) {
+    private Ended handleLeased(RunningHandler worker, List<HeldMessage> taken, HeldMessage first, Supplier<Optional<HeldMessage>> more) {
         Object key = transaction.begin(worker.plan().timeoutSeconds());
         String session = orUndo(taken, messages::guard);
         return handler.run(worker, key, first.in(session), () -> more.get().map(next -> next.in(session)));

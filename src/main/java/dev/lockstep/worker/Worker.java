@@ -1,8 +1,8 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.delivery.HeldMessage;
+import dev.lockstep.delivery.HeldMessage.LeasedBatch;
 import dev.lockstep.delivery.WorkQueue;
-import dev.lockstep.delivery.WorkQueue.LeasedBatch;
 import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.platform.error.LogText;
 import dev.lockstep.worker.spi.DeployedHandler;
@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /** Runs a deployed handler on this node, with as many slots as its concurrency. A slot handles one message at a time, or waits for one. */
-final class Worker {
+final class Worker implements RunningHandler {
     /**
      * What all workers share.
      *
@@ -63,7 +63,8 @@ final class Worker {
         resume();
     }
 
-    HandlerPlan plan() {
+    @Override
+    public HandlerPlan plan() {
         return plan;
     }
 
@@ -71,11 +72,13 @@ final class Worker {
         return handler.type();
     }
 
-    WorkQueue queue() {
+    @Override
+    public WorkQueue queue() {
         return queue;
     }
 
-    Stock stock() {
+    @Override
+    public Stock stock() {
         return stock;
     }
 
@@ -83,8 +86,8 @@ final class Worker {
         return started;
     }
 
-    /** Whether the next message may be claimed. */
-    boolean isWorking() {
+    @Override
+    public boolean isWorking() {
         return started && !services.suspended().getAsBoolean();
     }
 
@@ -124,8 +127,8 @@ final class Worker {
         return slots.stream().noneMatch(slot -> slot.state.get() == State.RUNNING);
     }
 
-    /** Whether running handlers were abandoned, so that their results have no effect. */
-    boolean isAbandoned() {
+    @Override
+    public boolean isAbandoned() {
         return abandoned;
     }
 
@@ -137,22 +140,24 @@ final class Worker {
         slots.forEach(Slot::interrupt);
     }
 
-    /** @param release releases a lease whose handler is abandoned */
-    void addLease(Runnable release) {
+    @Override
+    public void addLease(Runnable release) {
         leases.add(release);
     }
 
-    void removeLease(Runnable release) {
+    @Override
+    public void removeLease(Runnable release) {
         leases.remove(release);
     }
 
-    /** @param hasTransaction whether the current thread has the handler's transaction; null in regular mode */
-    HandlerCall call(HeldMessage message, BooleanSupplier leaseLost, BooleanSupplier hasTransaction) {
+    @Override
+    public HandlerCall call(HeldMessage message, BooleanSupplier leaseLost, BooleanSupplier hasTransaction) {
         if (idleSlots.note(message.message().partition(), message.waiting(), plan.concurrency(), System.nanoTime())) {
             idleSlots.advice().ifPresent(advice -> LOG.log(System.Logger.Level.WARNING, "Handler {0}: {1}", plan.name(), LogText.of(advice)));
         }
-        return new HandlerCall(handler, plan, message, queue.caller(), services,
-            new HandlerCall.Signals(() -> !isWorking(), leaseLost, hasTransaction), activity);
+        return new HandlerCall(handler, plan, message, queue.caller(),
+            new HandlerCall.Services(services.steps(), services.sql(), services.metrics()),
+            new CallContext.Signals(() -> !isWorking(), leaseLost, hasTransaction), activity);
     }
 
     HandlerActivity.Report report() {

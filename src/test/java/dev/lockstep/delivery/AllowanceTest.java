@@ -1,12 +1,13 @@
 package dev.lockstep.delivery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.delivery.Allowance.Leased;
+import dev.lockstep.delivery.cursor.CursorKey;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

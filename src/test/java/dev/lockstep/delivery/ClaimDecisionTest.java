@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.lockstep.delivery.ClaimDecision.Claim;
 import dev.lockstep.delivery.ClaimDecision.Later;
 import dev.lockstep.delivery.DeliverySamples.Partition;
+import dev.lockstep.delivery.cursor.LeaseId;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;

@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.lockstep.delivery.ClaimDecision.Claim;
 import dev.lockstep.delivery.Claims.MessageRow;
 import dev.lockstep.delivery.DeliverySamples.Partition;
+import dev.lockstep.delivery.cursor.LeaseId;
 import dev.lockstep.message.MessageAttributes;
 import dev.lockstep.platform.database.SqlArray;
 import java.util.List;

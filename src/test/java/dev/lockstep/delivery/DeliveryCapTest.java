@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.lockstep.delivery.ClaimDecision.Expired;
 import dev.lockstep.delivery.ClaimDecision.Later;
 import dev.lockstep.delivery.DeliverySamples.Partition;
+import dev.lockstep.delivery.cursor.CursorState;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

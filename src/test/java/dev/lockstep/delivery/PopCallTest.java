@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.delivery.PopRequest.Subscription;
-import dev.lockstep.delivery.PopService.PopCall;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.platform.batch.Batches;
 import java.util.Arrays;

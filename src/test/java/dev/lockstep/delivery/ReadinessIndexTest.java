@@ -18,7 +18,7 @@ import dev.lockstep.delivery.ReadinessIndex.Selection;
 import dev.lockstep.delivery.ReadinessRepository.Found;
 import dev.lockstep.delivery.ReadinessRepository.Page;
 import dev.lockstep.delivery.ReadinessRepository.Queue;
-import dev.lockstep.delivery.WaitingPops.WaitingPop;
+import dev.lockstep.delivery.cursor.CursorKey;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.wake.PartitionsReady;
 import dev.lockstep.platform.wake.RemotePartitionsReady;
@@ -123,7 +123,7 @@ class ReadinessIndexTest {
 
     /** A pop takes a message of partition 1, and the limit allows none of partition 2. */
     private void reachTheLimit(String limitKey, boolean shared) {
-        reachTheLimit(limitKey, shared, ReadinessIndex.now());
+        reachTheLimit(limitKey, shared, Uptime.now());
         assertEquals(List.of(), takeAll());
     }
 
@@ -154,11 +154,11 @@ class ReadinessIndexTest {
 
     @Test
     void missesNoReleaseWhileTheDatabaseIsAsked() {
-        long askedAt = ReadinessIndex.now();
+        long askedAt = Uptime.now();
         index.add(event(QUEUE, G, 3L));
         reachTheLimit("queue", false, askedAt);
         assertEquals(1, takeAll().size());
-        long askedAgainAt = ReadinessIndex.now();
+        long askedAgainAt = Uptime.now();
         index.add(event(QUEUE, "other", 3L));
         reachTheLimit("queue", false, askedAgainAt);
         assertEquals(List.of(), takeAll());

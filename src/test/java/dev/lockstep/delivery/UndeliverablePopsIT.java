@@ -3,8 +3,7 @@ package dev.lockstep.delivery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.lockstep.delivery.PopService.PopCall;
-import dev.lockstep.delivery.WorkQueue.LeasedBatch;
+import dev.lockstep.delivery.HeldMessage.LeasedBatch;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.testing.Broker;

@@ -3,16 +3,20 @@ package dev.lockstep.group;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Positions with metadata are read up to 32 MB at once. */
 @ArquillianTest
@@ -57,5 +61,18 @@ class PositionsIT {
         Response response = broker.http().post("/api/v1/consumer-groups/positions", body);
         assertEquals(status, response.status());
         return response;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 30_000, 30_001})
+    void readsThePositionsOfAnyNumberOfNames(int names) {
+        Broker client = Broker.ofTestServer();
+        String name = Broker.unique("names");
+        List.of("p1", "p2").forEach(partition -> client.push(name + 1, partition, "m", 1));
+        client.pop(name + 1, "consumerGroup=g&subscriptionMode=all&autoAck=true&partitions=2");
+        Http.Response response = client.http().post("/api/v1/consumer-groups/positions", Map.of("consumerGroup", "g",
+            "entries", IntStream.range(0, names).mapToObj(i -> Map.of("queue", name + i, "partition", "p" + i)).toList()));
+        assertEquals(200, response.status(), response::text);
+        assertEquals(IntStream.range(0, names).mapToObj(i -> i == 1 ? "1" : "null").toList(), response.json().findValuesAsText("offset"));
     }
 }

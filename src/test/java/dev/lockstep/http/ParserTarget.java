@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
-import dev.lockstep.delivery.AckParser;
 import dev.lockstep.delivery.StepPop;
+import dev.lockstep.delivery.cursor.AckParser;
 import dev.lockstep.kv.KvLimits;
 import dev.lockstep.kv.KvParser;
 import dev.lockstep.kv.KvRoutes;

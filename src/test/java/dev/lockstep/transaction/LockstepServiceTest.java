@@ -23,12 +23,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The exceptions that Java callers get. */
 class LockstepServiceTest {
     private static StepRefusedException refused(RuntimeException thrown) {
-        return assertInstanceOf(StepRefusedException.class, LockstepService.failure(thrown));
+        return assertInstanceOf(StepRefusedException.class, StepFailures.failure(thrown));
     }
 
     private static StepFailedException failed(String sqlState) {
         RuntimeException thrown = new EJBException(new DatabaseException(new SQLException("said", sqlState)));
-        return assertInstanceOf(StepFailedException.class, LockstepService.failure(thrown));
+        return assertInstanceOf(StepFailedException.class, StepFailures.failure(thrown));
     }
 
     @ParameterizedTest
@@ -62,12 +62,12 @@ class LockstepServiceTest {
     @Test
     void lostResponseToACommitIsAnUnknownOutcome() {
         RuntimeException thrown = new EJBException(new RollbackException("commit"));
-        assertTrue(assertInstanceOf(StepFailedException.class, LockstepService.failure(thrown)).isOutcomeUnknown());
+        assertTrue(assertInstanceOf(StepFailedException.class, StepFailures.failure(thrown)).isOutcomeUnknown());
     }
 
     @Test
     void otherExceptionsStayAsTheyAre() {
         IllegalStateException fault = new IllegalStateException("a fault");
-        assertSame(fault, LockstepService.failure(fault));
+        assertSame(fault, StepFailures.failure(fault));
     }
 }

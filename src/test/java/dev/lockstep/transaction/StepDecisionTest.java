@@ -5,18 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.lockstep.delivery.AckDecision;
-import dev.lockstep.delivery.AckParser;
-import dev.lockstep.delivery.AckState;
-import dev.lockstep.delivery.AckState.AckedPartition;
-import dev.lockstep.delivery.AckState.FoundMessage;
-import dev.lockstep.delivery.AckState.MessageKey;
-import dev.lockstep.delivery.AckState.RetryPolicy;
-import dev.lockstep.delivery.CursorChanges;
-import dev.lockstep.delivery.CursorKey;
-import dev.lockstep.delivery.CursorState;
-import dev.lockstep.delivery.CursorState.Lease;
-import dev.lockstep.delivery.LeaseId;
+import dev.lockstep.delivery.cursor.AckDecision;
+import dev.lockstep.delivery.cursor.AckOutcomes;
+import dev.lockstep.delivery.cursor.AckParser;
+import dev.lockstep.delivery.cursor.AckState;
+import dev.lockstep.delivery.cursor.AckState.AckedPartition;
+import dev.lockstep.delivery.cursor.AckState.FoundMessage;
+import dev.lockstep.delivery.cursor.AckState.MessageKey;
+import dev.lockstep.delivery.cursor.AckState.RetryPolicy;
+import dev.lockstep.delivery.cursor.CursorChanges;
+import dev.lockstep.delivery.cursor.CursorKey;
+import dev.lockstep.delivery.cursor.CursorState;
+import dev.lockstep.delivery.cursor.CursorState.Lease;
+import dev.lockstep.delivery.cursor.LeaseId;
 import dev.lockstep.group.Registration;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.message.NewMessage;
@@ -115,7 +116,7 @@ class StepDecisionTest {
     @Test
     void rejectsRepeatedAckUnderAReleasedLease() {
         AckDecision decision = decide(completed(7, "m1", null), completed(7, "m1", LEASE));
-        assertEquals(AckDecision.Outcome.REPEATED, decision.results().get(1).outcome());
+        assertEquals(AckOutcomes.Outcome.REPEATED, decision.results().get(1).outcome());
         rolledBack(ErrorCode.REJECTED_ACK, () -> StepDecision.requireAccepted(decision));
     }
 

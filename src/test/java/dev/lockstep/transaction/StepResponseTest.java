@@ -37,7 +37,7 @@ class StepResponseTest {
     }
 
     private static StepResponse committed(Step step, StepResult result) {
-        return StepResponse.committed(step, new StepService.Outcome(UuidCreator.getTimeOrderedEpochPlus1(), result, null, null), null);
+        return StepResponse.committed(step, new Outcome(UuidCreator.getTimeOrderedEpochPlus1(), result, null, null), null);
     }
 
     @Test

@@ -15,4 +15,9 @@ public class TenantCell {
 
     protected TenantCell() {
     }
+
+    TenantCell(UUID tenant, String cell) {
+        this.tenant = tenant;
+        this.cell = cell;
+    }
 }

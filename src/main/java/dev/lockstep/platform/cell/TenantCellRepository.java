@@ -37,13 +37,12 @@ public class TenantCellRepository extends PipelineRepository implements Polled {
 
     /** Stores the cell of a tenant. */
     void write(UUID tenant, Cell cell) {
-        Pipeline pipeline = new Pipeline();
         if (cell.isFirst()) {
-            pipeline.update("delete from lockstep.tenant_cell where tenant = ?", tenant);
+            entities.createQuery("delete from TenantCell t where t.tenant = :tenant").setParameter("tenant", tenant).executeUpdate();
         } else {
-            pipeline.update("insert into lockstep.tenant_cell (tenant, cell) values (?, ?) on conflict (tenant) do update set cell = excluded.cell",
-                tenant, cell.name());
+            entities.merge(new TenantCell(tenant, cell.name()));
+            // now, while the thread works for the cell that has the table
+            entities.flush();
         }
-        run(pipeline);
     }
 }

@@ -18,7 +18,7 @@ final class DatabaseAddress {
     }
 
     /** Throws an {@link IllegalStateException} that does not quote the address. */
-    static void check(Settings settings) {
+    static void check(GivenSettings settings) {
         if (settings.isGiven(Setting.PG_URL) && !isReadable(settings.text(Setting.PG_URL))) {
             throw new IllegalStateException("LOCKSTEP_PG_URL must have the form jdbc:postgresql://host:5432/database, beside "
                 + "LOCKSTEP_PG_USER and LOCKSTEP_PG_PASSWORD. Lockstep's launchers also read postgres://user:password@host:5432/database");

@@ -17,7 +17,7 @@ final class LauncherSettings {
      * @param https whether the launcher has turned TLS on
      * @throws IllegalStateException if the server would speak plain HTTP although TLS is configured
      */
-    static void check(Settings settings, boolean https) {
+    static void check(GivenSettings settings, boolean https) {
         if (settings.isGiven(Setting.TLS_KEY_STORE) && !https) {
             throw new IllegalStateException("LOCKSTEP_TLS_KEY_STORE needs the launcher; give a server of your own an HTTPS listener");
         }

@@ -22,7 +22,7 @@ import org.eclipse.microprofile.config.Config;
 /** The values of the settings. They are read and checked once, at the start. */
 @ServerWide
 @ApplicationScoped
-public class Settings {
+public class Settings implements GivenSettings {
     private static final Logger LOG = System.getLogger(Settings.class.getName());
     /** Payara's listener has its own configuration, which it reports under these names. */
     private static final Map<Setting, String> REPORTED_BY_SERVER =
@@ -77,11 +77,13 @@ public class Settings {
     }
 
     /** The value as text, whatever its type is. */
+    @Override
     public String text(Setting setting) {
         return value(setting);
     }
 
     /** Whether a value is configured, even if it equals the default. */
+    @Override
     public boolean isGiven(Setting setting) {
         return given.containsKey(setting);
     }

@@ -9,8 +9,6 @@ import org.jspecify.annotations.NullMarked;
 /** Copies data of format 1 into an empty schema that has the first migration alone. The later migrations treat it like any other data. */
 @NullMarked
 final class Format1Import {
-    /** The tables that take their ids from a sequence. */
-    static final List<String> NUMBERED = List.of("queue", "partition", "buffered_message", "message_archive");
     private static final Logger LOG = System.getLogger(Format1Import.class.getName());
     /** Tables of format 2 that can have rows although those of format 1 have none. */
     private static final List<String> NEWER_TABLES = List.of("schedule", "stream_query", "tenant_cell", "failed_attempt", "delivery_limit");
@@ -48,7 +46,7 @@ final class Format1Import {
         Format1Tables.WITH_DATA.forEach(table -> copy(old, table));
         copy(old, "system_switch");
         session.execute(target.sql(MEASURE_MESSAGES));
-        NUMBERED.forEach(table -> continueSequence(old, table + "_id_seq"));
+        Format1Tables.NUMBERED.forEach(table -> continueSequence(old, table + "_id_seq"));
         continueSequence(old, "kv_version");
         old.markImported(session);
         return Optional.empty();

@@ -33,6 +33,9 @@ record Format1Tables(String schema, String prefix) {
         select format('alter table %s rename to %I', c.oid::regclass, ? || c.relname) from pg_class c
         where c.oid = ?::regclass or c.oid in (select indexrelid from pg_index where indrelid = ?::regclass)""";
 
+    /** The tables that take their ids from a sequence. */
+    static final List<String> NUMBERED = List.of("queue", "partition", "buffered_message", "message_archive");
+
     /** Empty if there are none, or if they have been imported. */
     static Optional<Format1Tables> find(MigrationSession session) {
         return Stream.of("", ASIDE)
@@ -62,7 +65,7 @@ record Format1Tables(String schema, String prefix) {
     Format1Tables setAside(MigrationSession session) {
         if (prefix.isEmpty()) {
             ALL.forEach(table -> rename(session, table));
-            Format1Import.NUMBERED.forEach(table -> rename(session, table + "_id_seq"));
+            NUMBERED.forEach(table -> rename(session, table + "_id_seq"));
             rename(session, "kv_version");
             FUNCTIONS.forEach(function -> session.execute(
                 "alter function " + name(function) + " rename to " + ASIDE + function.substring(0, function.indexOf('('))));

@@ -6,6 +6,7 @@ import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.Optional;
 
 /**
  * Makes the planner settings of Lockstep's own statements, and keeps them from the SQL of applications. A transaction of Lockstep alone makes
@@ -74,11 +75,9 @@ public class Planner {
         return transaction.getResource(Planner.class) == BORROWED;
     }
 
-    /** Adds the statement that restores the settings before the end of a pipeline, after which the transaction is shared. */
-    public void restore(Pipeline pipeline) {
-        if (makesSettings) {
-            pipeline.query(RESTORE, row -> null);
-        }
+    /** The statement that restores the settings before the end of a pipeline, after which the transaction is shared. */
+    public Optional<String> restoration() {
+        return makesSettings ? Optional.of(RESTORE) : Optional.empty();
     }
 
     /** Returns what the next pipeline needs, and notes that it runs. */

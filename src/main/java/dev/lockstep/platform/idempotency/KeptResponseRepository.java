@@ -34,6 +34,12 @@ public class KeptResponseRepository extends PipelineRepository {
             order by expires_at offset ? limit ? for update skip locked)
         delete from lockstep.kept_response r using due where r.tenant = due.tenant and r.key = due.key""";
 
+    /** Parameters are a tenant and the most rows to delete. */
+    public static final String PURGE_KEPT_RESPONSES = """
+        delete from lockstep.kept_response r
+        using (select tenant, key from lockstep.kept_response where tenant = ? limit ? for update skip locked) gone
+        where r.tenant = gone.tenant and r.key = gone.key""";
+
     /**
      * Locks the keys of calls of one tenant before the transaction does anything else. If a key has a response, the transaction fails, and
      * {@link #isNotFree} is true for the exception.

@@ -1,10 +1,13 @@
 package dev.lockstep.platform.json;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.filter.FilteringParserDelegate;
 import com.fasterxml.jackson.core.filter.JsonPointerBasedFilter;
 import com.fasterxml.jackson.core.filter.TokenFilter;
+import dev.lockstep.step.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -16,6 +19,13 @@ import java.util.HexFormat;
 
 /** Checks of JSON text that the parser omits, and conversions of the text itself. */
 public final class JsonText {
+    // clients choose the field names, and interned names would never be freed
+    static final JsonFactory FACTORY = JsonFactory.builder()
+        .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+        .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(Json.MAX_DEPTH)
+            .maxStringLength(Integer.MAX_VALUE).maxNumberLength(Integer.MAX_VALUE).maxNameLength(Integer.MAX_VALUE).build())
+        .build();
+
     private JsonText() {
     }
 
@@ -123,7 +133,7 @@ public final class JsonText {
      * @return null if there is nothing, or something else
      */
     public static String at(String json, String pointer) {
-        try (JsonParser parser = new FilteringParserDelegate(JsonBody.FACTORY.createParser(json), new JsonPointerBasedFilter(pointer),
+        try (JsonParser parser = new FilteringParserDelegate(FACTORY.createParser(json), new JsonPointerBasedFilter(pointer),
                 TokenFilter.Inclusion.ONLY_INCLUDE_ALL, false)) {
             JsonToken found = parser.nextToken();
             return found == null || !found.isScalarValue() || found == JsonToken.VALUE_NULL ? null : parser.getText();

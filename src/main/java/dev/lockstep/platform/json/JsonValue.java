@@ -1,10 +1,15 @@
 package dev.lockstep.platform.json;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.LimitRefusal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -14,6 +19,12 @@ import java.util.UUID;
  * only what they return.
  */
 public final class JsonValue {
+    /** The maximum number of elements of an array, and of fields of an object, that is parsed. */
+    public static final int MAX_ELEMENTS = 100_000;
+
+    /** The maximum number of values of a body that are parsed at once. */
+    private static final int MAX_VALUES = 1_000_000;
+
     /** The types of JSON values. */
     public enum Kind { OBJECT, ARRAY, STRING, NUMBER, TRUE, FALSE, NULL }
 
@@ -33,6 +44,71 @@ public final class JsonValue {
         this.kind = kind;
         this.elements = elements;
         this.fields = fields;
+    }
+
+    /** Reads the values of a parser whose input starts at {@code base} of the body, and counts them in {@code values}. */
+    record Reader(JsonParser parser, byte[] body, int base, int[] values) {
+        JsonValue read(int depth) throws IOException {
+            countValue();
+            int start = base + (int) parser.currentTokenLocation().getByteOffset();
+            JsonToken token = parser.currentToken();
+            List<JsonValue> elements = null;
+            Map<String, JsonValue> fields = null;
+            if (token == JsonToken.START_ARRAY && depth > 0) {
+                elements = elements(depth);
+            } else if (token == JsonToken.START_OBJECT && depth > 0) {
+                fields = fields(depth);
+            } else if (token.isStructStart()) {
+                parser.skipChildren();
+            } else {
+                parser.finishToken();
+            }
+            return new JsonValue(body, start, end(token, start), kind(token), elements, fields);
+        }
+
+        private void countValue() {
+            if (++values[0] > MAX_VALUES) {
+                throw tooMany("the body has more than " + MAX_VALUES + " values");
+            }
+            if (values[0] % CallMemory.VALUES_PER_UNIT == 0) {
+                CallMemory.takeForValues();
+            }
+        }
+
+        private static void requireRoom(int elements) {
+            if (elements >= MAX_ELEMENTS) {
+                throw tooMany("an array or object of the body has more than " + MAX_ELEMENTS + " elements");
+            }
+        }
+
+        private static LimitRefusal tooMany(String what) {
+            return new LimitRefusal(ErrorCode.TOO_LARGE, what + "; send them in several calls");
+        }
+
+        /** The end of a value. After a number that is the whole body, the parser has already read the spaces behind it. */
+        private int end(JsonToken token, int start) throws IOException {
+            return token.isNumeric() ? start + parser.getTextLength() : base + (int) parser.currentLocation().getByteOffset();
+        }
+
+        private List<JsonValue> elements(int depth) throws IOException {
+            List<JsonValue> elements = new ArrayList<>();
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                requireRoom(elements.size());
+                elements.add(read(depth - 1));
+            }
+            return elements;
+        }
+
+        private Map<String, JsonValue> fields(int depth) throws IOException {
+            Map<String, JsonValue> fields = new LinkedHashMap<>();
+            while (parser.nextToken() != JsonToken.END_OBJECT) {
+                requireRoom(fields.size());
+                String name = parser.currentName();
+                parser.nextToken();
+                fields.put(name, read(depth - 1));
+            }
+            return fields;
+        }
     }
 
     public Kind kind() {
@@ -56,7 +132,7 @@ public final class JsonValue {
     /** The decoded string. */
     public String string() {
         require(Kind.STRING);
-        try (JsonParser parser = JsonBody.FACTORY.createParser(body, start, end - start)) {
+        try (JsonParser parser = JsonText.FACTORY.createParser(body, start, end - start)) {
             parser.nextToken();
             return parser.getText();
         } catch (IOException e) {
@@ -139,12 +215,35 @@ public final class JsonValue {
     }
 
     private JsonValue expanded() {
-        return JsonBody.expand(body, start, end);
+        return expand(body, start, end);
     }
 
     private void require(Kind asked) {
         if (kind != asked) {
             throw new IllegalStateException("a JSON " + kind + " is not a " + asked);
+        }
+    }
+
+    private static JsonValue.Kind kind(JsonToken token) {
+        return switch (token) {
+            case START_OBJECT -> JsonValue.Kind.OBJECT;
+            case START_ARRAY -> JsonValue.Kind.ARRAY;
+            case VALUE_STRING -> JsonValue.Kind.STRING;
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> JsonValue.Kind.NUMBER;
+            case VALUE_TRUE -> JsonValue.Kind.TRUE;
+            case VALUE_FALSE -> JsonValue.Kind.FALSE;
+            case VALUE_NULL -> JsonValue.Kind.NULL;
+            default -> throw new IllegalStateException("no value starts with " + token);
+        };
+    }
+
+    /** Parses one level of a part of a checked body. */
+    static JsonValue expand(byte[] body, int start, int end) {
+        try (JsonParser parser = JsonText.FACTORY.createParser(body, start, end - start)) {
+            parser.nextToken();
+            return new Reader(parser, body, start, new int[1]).read(1);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

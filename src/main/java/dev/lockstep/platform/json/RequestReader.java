@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  */
 @ApplicationScoped
 public class RequestReader {
-    private static final ObjectMapper MAPPER = JsonMapper.builder(JsonBody.FACTORY.copy())
+    private static final ObjectMapper MAPPER = JsonMapper.builder(JsonText.FACTORY.copy())
         .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
         .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
         .addModule(new SimpleModule().addDeserializer(String.class, new StorableText()))

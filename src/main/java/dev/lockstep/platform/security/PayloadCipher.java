@@ -104,7 +104,7 @@ public class PayloadCipher {
         Optional<byte[]> payload = envelope.flatMap(
             found -> keys.stream().flatMap(candidate -> candidate.decrypt(found, place.bytes()).stream()).findFirst());
         if (payload.isEmpty()) {
-            unreadable.add(place, envelope.map(this::whyUnreadable).orElse(CHANGED));
+            unreadable.add(place.tenant(), place.queue(), place.messageId(), envelope.map(this::whyUnreadable).orElse(CHANGED));
         }
         return payload;
     }

@@ -1,7 +1,6 @@
 package dev.lockstep.platform.security;
 
 import dev.lockstep.platform.error.FailureLog;
-import dev.lockstep.platform.security.PayloadCipher.Place;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -30,10 +29,10 @@ final class UnreadablePayloads {
         this.nanos = nanos;
     }
 
-    synchronized void add(Place place, String reason) {
-        String text = "Message " + place.messageId() + " is handed out encrypted. " + reason;
-        log.add("tenant " + place.tenant() + ", queue " + place.queue() + ". " + text, null);
-        Queue queue = new Queue(place.tenant(), place.queue());
+    synchronized void add(UUID tenant, String name, UUID messageId, String reason) {
+        String text = "Message " + messageId + " is handed out encrypted. " + reason;
+        log.add("tenant " + tenant + ", queue " + name + ". " + text, null);
+        Queue queue = new Queue(tenant, name);
         latest.remove(queue);
         latest.put(queue, new Report(nanos.getAsLong(), text));
         if (latest.size() > MAX_QUEUES) {

@@ -52,7 +52,7 @@ class RequestReaderTest {
     /** Sixty megabytes of short texts would become gigabytes of strings. */
     @Test
     void refusesALongListBeforeItFillsTheHeap() {
-        String names = "\"\",".repeat(JsonBody.MAX_ELEMENTS) + "\"\"";
+        String names = "\"\",".repeat(JsonValue.MAX_ELEMENTS) + "\"\"";
 
         assertEquals(ErrorCode.TOO_LARGE, assertThrows(LimitRefusal.class, () -> read("{\"names\": [" + names + "]}")).code());
     }

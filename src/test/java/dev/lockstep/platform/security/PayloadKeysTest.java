@@ -83,7 +83,8 @@ class PayloadKeysTest {
         AtomicLong now = new AtomicLong();
         UnreadablePayloads unreadable = new UnreadablePayloads(now::get);
         for (int i = 0; i <= UnreadablePayloads.MAX_QUEUES; i++) {
-            unreadable.add(in("q" + i), "no key");
+            PayloadCipher.Place place = in("q" + i);
+            unreadable.add(place.tenant(), place.queue(), place.messageId(), "no key");
         }
         now.set(UnreadablePayloads.REMEMBERED.toNanos());
         assertEquals(UnreadablePayloads.MAX_QUEUES, unreadable.of(TENANT).size());

@@ -1,0 +1,18 @@
+package dev.lockstep.delivery.cursor;
+
+import dev.lockstep.platform.database.Newest;
+import org.jspecify.annotations.NullMarked;
+
+/** SQL that finds cursors. */
+@NullMarked
+public final class Cursors {
+    static final String KEY = "partition_id, consumer_group";
+
+    static final String WANTED = "a.partition_id, a.consumer_group";
+
+    /** The cursor of a pair {@code a}, to be joined laterally. */
+    public static final String NEWEST = Newest.of("lockstep.cursor", KEY, WANTED);
+
+    private Cursors() {
+    }
+}

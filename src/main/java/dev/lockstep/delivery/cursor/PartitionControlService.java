@@ -1,0 +1,144 @@
+package dev.lockstep.delivery.cursor;
+
+import dev.lockstep.delivery.cursor.CursorState.Lease;
+import dev.lockstep.platform.database.DatabaseException;
+import dev.lockstep.platform.database.DatabaseFailure;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.security.Caller;
+import dev.lockstep.step.Ack;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+
+/**
+ * What an operator does to a group that is blocked on a partition. It locks the cursor as an ack does, so one of the two comes first, and the
+ * other sees what it did. Every method refuses with {@code not_found} if the group has no position on the partition, and with {@code
+ * conflict} if the group has gone on, or a handler holds the message in its transaction.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.REQUIRED)
+public class PartitionControlService {
+    /** Acks hold a cursor for milliseconds, a handler in its transaction for as long as it works. */
+    private static final Duration LOCK_WAIT = Duration.ofSeconds(1);
+
+    @Inject
+    private CursorRepository cursors;
+    @Inject
+    private AckNotifier notifier;
+
+    private record Locked(AckState state, CursorChanges changes, CursorKey key) {
+        CursorState cursor() {
+            return changes.get(key);
+        }
+    }
+
+    /**
+     * Ends the lease of a group. Its messages are delivered again, and acks under the lease are refused.
+     *
+     * @return how many messages were leased and not settled
+     */
+    public long release(Caller caller, long partitionId, String group) {
+        Locked locked = lock(caller, Ack.of("", partitionId, group, null));
+        long ofSharedCursor = makeDue(locked, true);
+        if (ofSharedCursor > 0) {
+            return ofSharedCursor;
+        }
+        if (!isLeased(locked)) {
+            throw conflict("the group has leased no message of the partition");
+        }
+        Lease lease = locked.cursor().lease();
+        long released = LongStream.rangeClosed(Math.max(lease.start(), locked.cursor().committed() + 1), lease.end())
+            .filter(offset -> !lease.isGap(offset)).count();
+        locked.changes().put(locked.key(), locked.cursor().released(locked.cursor().committed(), locked.cursor().retriesUsed()));
+        write(locked, List.of());
+        return released;
+    }
+
+    /**
+     * Lets the next attempt begin now.
+     *
+     * @return whether it was delayed
+     */
+    public boolean retry(Caller caller, long partitionId, String group) {
+        Locked locked = lock(caller, Ack.of("", partitionId, group, null));
+        if (isLeased(locked)) {
+            throw conflict("the next message is leased; release the lease first");
+        }
+        boolean wasDelayed = cursors.endDelay(locked.key()) || makeDue(locked, false) > 0;
+        notifier.notifyAfterCommit(locked.key(), locked.state().partitions());
+        return wasDelayed;
+    }
+
+    /**
+     * Makes the group's next message a dead letter, also if it is leased. The rest of the lease is delivered again.
+     *
+     * @param transactionId of that message, so that no other one is skipped if the group has gone on
+     * @param reason what the dead letter records beside the error of the last attempt; null without one
+     */
+    public void skip(Caller caller, long partitionId, String group, String transactionId, String reason) {
+        Ack ack = new Ack(transactionId, partitionId, group, null, Ack.Status.DEAD_LETTER, null);
+        Locked locked = lock(caller, ack);
+        AckDecision decision = AckDecision.skip(caller.tenant(), ack, reason == null ? "" : reason, locked.state(), locked.changes());
+        if (!decision.results().get(0).outcome().isSuccess()) {
+            throw conflict("this is not the next message of the group any more");
+        }
+        write(locked, List.of(decision));
+    }
+
+    private Locked lock(Caller caller, Ack ack) {
+        Pipeline load = new Pipeline();
+        load.waitAtMost(LOCK_WAIT);
+        Supplier<AckState> loaded = cursors.lockAndLoad(load, List.of(ack));
+        try {
+            cursors.run(load);
+        } catch (DatabaseException e) {
+            throw DatabaseFailure.of(e) == DatabaseFailure.LOCKED ? conflict("a handler works on the next message in its transaction") : e;
+        }
+        AckState state = loaded.get();
+        CursorKey key = CursorKey.of(ack);
+        AckState.AckedPartition partition = state.partitions().get(ack.partitionId());
+        if (partition == null || !partition.tenant().equals(caller.tenant())) {
+            throw new Refusal(ErrorCode.NOT_FOUND, "Partition not found");
+        }
+        if (!state.cursors().containsKey(key)) {
+            throw new Refusal(ErrorCode.NOT_FOUND, "The group has no position on this partition");
+        }
+        return new Locked(state, new CursorChanges(state.cursors()), key);
+    }
+
+    /** Ends all leases of a shared cursor, or all delays, and returns how many messages had one. */
+    private long makeDue(Locked locked, boolean leased) {
+        if (!locked.cursor().isShared()) {
+            return 0;
+        }
+        Pipeline write = new Pipeline();
+        Rows<Void> messages = OpenMessageRepository.makeDue(write, locked.key(), leased);
+        cursors.run(write);
+        notifier.notifyAfterCommit(locked.key(), locked.state().partitions());
+        return messages.count();
+    }
+
+    private void write(Locked locked, List<AckDecision> decisions) {
+        Pipeline write = new Pipeline();
+        cursors.write(write, List.of(locked.changes()), decisions);
+        cursors.run(write);
+        notifier.notifyAfterCommit(decisions, List.of(locked.changes()), locked.state().partitions());
+    }
+
+    private static boolean isLeased(Locked locked) {
+        Lease lease = locked.cursor().lease();
+        return lease != null && lease.isLive(locked.state().now());
+    }
+
+    private static Refusal conflict(String why) {
+        return new Refusal(ErrorCode.CONFLICT, why);
+    }
+}

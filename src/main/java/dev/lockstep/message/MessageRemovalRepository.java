@@ -1,0 +1,58 @@
+package dev.lockstep.message;
+
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.DELETE;
+import org.jspecify.annotations.NullMarked;
+
+/** Deletes messages, partitions and queues. The caller has the locks. */
+@NullMarked
+@ApplicationScoped
+public class MessageRemovalRepository extends PipelineRepository {
+    private static final String DELETE = """
+        delete from lockstep.message m
+        using unnest(?, ?, ?) as a (partition_id, first, after_last)
+        where m.partition_id = a.partition_id and m.message_offset >= a.first and m.message_offset < a.after_last""";
+
+    private static final String MOVE_START = """
+        update lockstep.partition p
+        set log_start = a.log_start
+        from unnest(?, ?) as a (id, log_start)
+        where p.id = a.id""";
+
+    private static final String DROP = "delete from lockstep.partition where id = any (?)";
+
+    private static final String DELETE_MESSAGES = """
+        delete from lockstep.message m
+        using (select partition_id, message_offset from lockstep.message where partition_id = any (?) limit ?) gone
+        where m.partition_id = gone.partition_id and m.message_offset = gone.message_offset""";
+
+    /** Adds the statement that deletes a range of messages of each partition. */
+    public static Rows<Void> delete(Pipeline pipeline, SqlArray partitionIds, SqlArray from, SqlArray until) {
+        return pipeline.update(DELETE, partitionIds, from, until);
+    }
+
+    /** Adds the statement that sets the first offset of each partition. */
+    public static Rows<Void> moveStarts(Pipeline pipeline, SqlArray partitionIds, SqlArray starts) {
+        return pipeline.update(MOVE_START, partitionIds, starts);
+    }
+
+    /** Adds the statement that deletes partitions without their messages. */
+    public static Rows<Void> drop(Pipeline pipeline, SqlArray partitionIds) {
+        return pipeline.update(DROP, partitionIds);
+    }
+
+    /** Adds the statement that deletes messages of dropped partitions. */
+    public static Rows<Void> deleteSome(Pipeline pipeline, SqlArray partitionIds, int most) {
+        return pipeline.update(DELETE_MESSAGES, partitionIds, most);
+    }
+
+    /** Deletes a queue and its partitions, and by their foreign key its registrations. */
+    public void deleteQueue(long queueId) {
+        entities.createQuery("delete from Partition p where p.queueId = :id").setParameter("id", queueId).executeUpdate();
+        entities.createQuery("delete from Queue q where q.id = :id").setParameter("id", queueId).executeUpdate();
+    }
+}

@@ -1,0 +1,32 @@
+package dev.lockstep.transaction;
+
+import dev.lockstep.delivery.Delivery;
+import dev.lockstep.step.StepRefusedException;
+import dev.lockstep.step.StepResult;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outcome of a step.
+ *
+ * @param id created for this step; null if it is refused
+ * @param result null if the step is refused
+ * @param next what the pop of the step claimed; null if the step has none, or is refused
+ * @param refused null if the step is applied
+ * @param retried whether a message has failed and is delivered again
+ */
+@NullMarked
+public record Outcome(@Nullable UUID id, @Nullable StepResult result, @Nullable Delivery next, @Nullable StepRefusedException refused,
+        boolean retried) {
+    Outcome(@Nullable UUID id, @Nullable StepResult result, @Nullable Delivery next, @Nullable StepRefusedException refused) {
+        this(id, result, next, refused, false);
+    }
+
+    Outcome orThrow() {
+        if (refused != null) {
+            throw refused;
+        }
+        return this;
+    }
+}

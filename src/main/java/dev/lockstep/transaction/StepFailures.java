@@ -1,0 +1,36 @@
+package dev.lockstep.transaction;
+
+import dev.lockstep.platform.database.DatabaseFailure;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.step.StepFailedException;
+import dev.lockstep.step.StepRefusedException;
+import org.jspecify.annotations.NullMarked;
+
+/** Turns what a step has thrown into the exceptions of the Java API. */
+@NullMarked
+final class StepFailures {
+    private StepFailures() {
+    }
+
+    /** The exception for the caller. */
+    static RuntimeException failure(RuntimeException thrown) {
+        if (thrown instanceof StepRefusedException refused) {
+            refused.setStackTrace(new Throwable().getStackTrace());
+            return refused;
+        }
+        if (thrown instanceof Refusal refusal && refusal.code() == ErrorCode.RETRY) {
+            return new StepFailedException(refusal.code().wireName(), refusal.getMessage(), true, false, refusal);
+        }
+        if (thrown instanceof Refusal refusal) {
+            return failure(new StepRefusedException(refusal.code().wireName(), refusal.getMessage()));
+        }
+        DatabaseFailure failure = DatabaseFailure.of(thrown);
+        if (failure == DatabaseFailure.NONE) {
+            return thrown;
+        }
+        ErrorCode code = failure == DatabaseFailure.LOCKED ? ErrorCode.RESERVED : failure.code();
+        return new StepFailedException(code.wireName(), failure.message(), code.retryable(), failure == DatabaseFailure.OUTCOME_UNKNOWN,
+                thrown);
+    }
+}
