@@ -117,4 +117,18 @@ interface EncryptionAtRest extends OperatedServer {
         eventually().untilAsserted(() -> assertEquals(List.of(Json.write(SECRET)), payloads(queue)));
         assertSealed(stored(queue, "payload"));
     }
+
+    @Test
+    default void delaysFiltersAndExpiryWorkOnEncryptedPayloads() {
+        String queue = encryptingQueue();
+        JsonNode pushed = broker().push(List.of(Map.of("queue", queue, "payload", SECRET, "delayMs", 3_600_000),
+            Map.of("queue", queue, "payload", 1), Map.of("queue", queue, "payload", SECRET, "delayMs", 20, "ttlMs", 1),
+            Map.of("queue", queue, "payload", SECRET, "delayMs", 20))).json();
+        assertSealed(database().text("select payload from lockstep.delayed_message where message_id::text = ?",
+            pushed.at("/0/message_id").asText()));
+        List<JsonNode> popped = Broker.messages(
+            broker().pop(queue, "consumerGroup=g&subscriptionMode=all&wait=true&where=data.secret%20exists"));
+        assertEquals(List.of(Json.write(SECRET)), popped.stream().map(message -> Json.write(message.get("data"))).toList());
+        assertEquals(Json.write(SECRET), Json.write(broker().http().get("/api/v1/dlq?queue=" + queue).json().at("/messages/0/data")));
+    }
 }
