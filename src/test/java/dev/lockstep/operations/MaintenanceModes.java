@@ -213,7 +213,8 @@ interface MaintenanceModes extends OperatedServer {
     default void followsASwitchInTheDatabaseWithinSeconds() {
         database().execute("update lockstep.system_switch set is_on = true where name = 'pop_maintenance'");
         try {
-            eventually().until(() -> server().http().get("/api/v1/pop/queue/any?conflation=true&consumerGroup=g").status() == 204);
+            eventually().until(() -> server().http().get("/api/v1/pop/queue/any?conflation=true&consumerGroup=g").json(),
+                answer -> answer.path("paused").asBoolean() && answer.path("conflation").asBoolean());
         } finally {
             maintain("/pop", false);
         }
