@@ -7,6 +7,8 @@ import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepRefusedException;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,6 +20,10 @@ public class StepRules {
     private Settings settings;
     @Inject
     private Switches switches;
+
+    void start(@Observes @Initialized(ApplicationScoped.class) Object started) {
+        // creates the bean in Lockstep's naming context; a handler calls it in that of its own deployment
+    }
 
     /** Throws a {@link StepRefusedException} if the step is wrong or too large. */
     public void requireValid(Step step) {

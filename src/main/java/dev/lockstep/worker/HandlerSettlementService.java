@@ -15,6 +15,8 @@ import dev.lockstep.transaction.StepService;
 import dev.lockstep.transaction.StepsAtCommit;
 import dev.lockstep.worker.spi.WorkerEvent.Kind;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.util.List;
 
@@ -27,6 +29,10 @@ public class HandlerSettlementService implements ContextSteps {
     private StepRules rules;
     @Inject
     private StepsAtCommit atCommit;
+
+    void start(@Observes @Initialized(ApplicationScoped.class) Object started) {
+        // creates the bean in Lockstep's naming context; a handler calls it in that of its own deployment
+    }
 
     @Override
     public void requireValid(Step step) {

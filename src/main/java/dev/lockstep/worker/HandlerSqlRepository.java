@@ -2,6 +2,8 @@ package dev.lockstep.worker;
 
 import dev.lockstep.platform.database.PipelineRepository;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -18,6 +20,11 @@ public class HandlerSqlRepository extends PipelineRepository {
     @FunctionalInterface
     private interface Work<T> {
         T with(PreparedStatement statement) throws SQLException;
+    }
+
+    /** Payara finds the persistence unit in the deployment that first uses it, which must not be that of a handler. */
+    void start(@Observes @Initialized(ApplicationScoped.class) Object started) {
+        entities.getEntityManagerFactory();
     }
 
     /** The number of changed rows. */

@@ -55,6 +55,7 @@ class UndoneWorkIT {
             && bank.ask("observed", account).split(",").length >= observed.split(",").length);
         assertAll(
             () -> bank.assertBalance(100 - 10L * times, account),
+            () -> assertEquals(10 * times, broker.key("debited", account).path("value").asInt()),
             () -> assertEquals(observed, bank.ask("observed", account)),
             () -> assertEquals(times, database.number("select count(*) from bank_copy where debit = ?", account), "rows by XA"));
     }

@@ -10,7 +10,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
 
-/** Takes money, and does nothing else. */
+/** Takes money, and adds it up in a key. */
 @ApplicationScoped
 @QueueHandler(queue = "debits", group = "bank", subscription = Subscribe.ALL, concurrency = 2,
     retry = @Retry(delayMillis = 5, multiplier = 1, deadLetterOn = SecurityException.class))
@@ -20,6 +20,7 @@ public class DebitHandler implements MessageHandler<Debit> {
 
     @Override
     public HandlerResult onMessage(Debit debit, HandlerContext context) throws SQLException {
+        context.increment("debited", debit.account(), debit.amount());
         return teller.take(debit, context);
     }
 }
