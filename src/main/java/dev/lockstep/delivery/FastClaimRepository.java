@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.delivery.Claims.MessageRow;
 import dev.lockstep.delivery.cursor.Cursors;
 import dev.lockstep.delivery.cursor.LeaseId;
+import dev.lockstep.message.AttributesRepository;
 import dev.lockstep.message.QueueOptions;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
@@ -37,7 +38,7 @@ public class FastClaimRepository extends PipelineRepository {
         "completedRetentionSeconds", "maxWaitTimeSeconds", "maxQueueSize", "retryBackoff", "maxBacklog");
 
     /** Returns no row if the cursor is missing or locked, or has changed since the statement began. */
-    private static final String HOLD_NEXT = """
+    private static final String HOLD_NEXT = AttributesRepository.DELIVERED.in("""
         with next as materialized (
             select c.ctid as place, q.name as queue, p.name as partition, p.next_offset, m.*
             from (select ?::uuid as tenant, ?::bigint as partition_id, ?::text as consumer_group) a
@@ -61,8 +62,9 @@ public class FastClaimRepository extends PipelineRepository {
             lease_acquired_at = statement_timestamp(), attempt_offset = n.message_offset, attempt_count = 1, expired_offset = null
         from next n
         where c.ctid = n.place
-        returning n.*""".formatted(Cursors.NEWEST, Newest.of("lockstep.partition", "id", "a.partition_id"),
-            othersAtDefault(new ObjectMapper().convertValue(new QueueOptions(), new TypeReference<>() { })));
+        returning n.queue, n.partition, n.next_offset, n.partition_id, n.message_offset, n.message_id, n.transaction_id, n.payload,
+            n.created_at, n.encrypted, :attributes""".formatted(Cursors.NEWEST, Newest.of("lockstep.partition", "id", "a.partition_id"),
+            othersAtDefault(new ObjectMapper().convertValue(new QueueOptions(), new TypeReference<>() { }))));
 
     /** A statement of its own, so that it sees what was committed before the cursor was locked. */
     private static final String IS_RESERVED = """

@@ -11,6 +11,7 @@ import dev.lockstep.delivery.cursor.Cursors;
 import dev.lockstep.delivery.cursor.FailureRepository;
 import dev.lockstep.delivery.cursor.LeaseId;
 import dev.lockstep.group.SharedCursors;
+import dev.lockstep.message.AttributesRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -75,9 +76,10 @@ public class HandOutRepository extends PipelineRepository {
         where c.ctid = newest.place
         returning c.next_due""".formatted(Cursors.NEWEST, SharedCursors.inLane("a", "lane"));
 
-    private static final String MESSAGES = """
-        select m.* from unnest(?) as a (message_offset)
-        cross join lateral (select * from lockstep.message where partition_id = ? and message_offset = a.message_offset offset 0) m""";
+    private static final String MESSAGES = AttributesRepository.DELIVERED.in("""
+        select m.partition_id, m.message_offset, m.message_id, m.transaction_id, m.payload, m.created_at, m.encrypted, :attributes
+        from unnest(?) as a (message_offset)
+        cross join lateral (select * from lockstep.message where partition_id = ? and message_offset = a.message_offset offset 0) m""");
 
     /** The messages of one pop. Without a lease they are settled at once. */
     record Share(List<Item> items, @Nullable LeaseId lease, long leaseSeconds) {
