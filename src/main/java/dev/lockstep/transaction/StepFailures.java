@@ -5,6 +5,7 @@ import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
+import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 
 /** Turns what a step has thrown into the exceptions of the Java API. */
@@ -16,7 +17,8 @@ final class StepFailures {
     /** The exception for the caller. */
     static RuntimeException failure(RuntimeException thrown) {
         if (thrown instanceof StepRefusedException refused) {
-            refused.setStackTrace(new Throwable().getStackTrace());
+            refused.setStackTrace(Arrays.stream(new Throwable().getStackTrace())
+                .dropWhile(frame -> frame.getClassName().equals(StepFailures.class.getName())).toArray(StackTraceElement[]::new));
             return refused;
         }
         if (thrown instanceof Refusal refusal && refusal.code() == ErrorCode.RETRY) {
