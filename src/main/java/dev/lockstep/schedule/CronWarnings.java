@@ -23,8 +23,9 @@ final class CronWarnings {
             warnings.add("cron needs both the day of the month and the day of the week to fit, unlike crontab");
         }
         String[] texts = cron.strip().split("\\s+");
+        List<CronField> fields = List.of(CronField.values());
         for (int i = 0; i < texts.length; i++) {
-            int size = CronField.values()[CronField.values().length - texts.length + i].size();
+            int size = fields.get(fields.size() - texts.length + i).size();
             if (STEP.matcher(texts[i]).results().anyMatch(step -> Integer.parseInt(step.group(1)) > size)) {
                 warnings.add("cron has a step in '" + texts[i] + "' that is longer than its field (everySeconds takes any interval)");
             }
