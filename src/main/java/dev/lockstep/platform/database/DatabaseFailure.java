@@ -62,7 +62,7 @@ public enum DatabaseFailure {
         boolean committing = false;
         boolean unreachable = false;
         for (Throwable t = thrown; t != null; t = t.getCause() == t ? null : t.getCause()) {
-            if (t instanceof ConcurrentChangeException) {
+            if (t instanceof ConcurrentChangeException || isStalePlan(t)) {
                 return CONTENTION;
             }
             DatabaseFailure failure = t instanceof SQLException e ? ofState(e.getSQLState()) : NONE;
@@ -111,6 +111,11 @@ public enum DatabaseFailure {
     private static boolean isConnectionFailure(Throwable t) {
         return t instanceof SQLException e && (e.getSQLState() == null || e.getSQLState().isEmpty())
             || t.getClass().getName().startsWith("jakarta.resource.");
+    }
+
+    /** A migration has changed the columns of a prepared statement. The driver prepares it anew after this failure. */
+    private static boolean isStalePlan(Throwable t) {
+        return t instanceof SQLException e && "0A000".equals(e.getSQLState()) && String.valueOf(e.getMessage()).contains("cached plan");
     }
 
     private static boolean isConstraintViolation(Throwable t) {

@@ -156,4 +156,11 @@ class DatabaseFailureTest {
         assertEquals("40P01", new DatabaseException(sql("40P01")).sqlState());
         assertEquals("", new DatabaseException(new SQLException("closed", (String) null)).sqlState());
     }
+
+    @Test
+    void statementThatAMigrationOutdatedIsRepeated() {
+        assertEquals(DatabaseFailure.CONTENTION,
+            DatabaseFailure.of(new SQLException("ERROR: cached plan must not change result type", "0A000")));
+        assertEquals(DatabaseFailure.NONE, DatabaseFailure.of(new SQLException("ERROR: FOR UPDATE is not allowed with UNION", "0A000")));
+    }
 }
