@@ -26,11 +26,22 @@ public final class JsonText {
             .maxStringLength(Integer.MAX_VALUE).maxNumberLength(Integer.MAX_VALUE).maxNameLength(Integer.MAX_VALUE).build())
         .build();
 
+    /** Why the binary format of Queen's newer clients is refused. */
+    public static final String NO_BINARY = "binary bodies are not supported: turn the client's option binaryPush off";
+
     private JsonText() {
+    }
+
+    /** Whether the body starts as a binary push or step does. */
+    public static boolean isBinaryPush(byte[] body) {
+        return body.length >= 4 && body[0] == 'Q' && (body[1] == 'P' || body[1] == 'T') && body[2] == 'B' && body[3] == '1';
     }
 
     /** Returns why the bytes cannot be Unicode text for JSON; null if they can. */
     static String fault(byte[] body) {
+        if (isBinaryPush(body)) {
+            return NO_BINARY;
+        }
         // the parser would guess UTF-16 or UTF-32 from NUL bytes
         boolean ascii = true;
         boolean escapes = false;

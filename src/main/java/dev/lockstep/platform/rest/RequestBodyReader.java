@@ -7,6 +7,7 @@ import dev.lockstep.platform.connection.ClientConnection;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.CallMemory;
+import dev.lockstep.platform.json.JsonText;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -68,8 +69,10 @@ public class RequestBodyReader implements MessageBodyReader<byte[]> {
             if (body.length > limit) {
                 throw tooLarge(limit);
             }
-            if (body.length > 0 && body[0] != '{' && ParseableRequest.BINARY_PUSH.equals(headers.getFirst(HttpHeaders.CONTENT_TYPE))) {
-                throw new Refusal(ErrorCode.BAD_BODY, "binary bodies are not supported: turn the client's option binaryPush off");
+            // the known binary formats reach the route, which refuses them in the shape of its other errors
+            if (body.length > 0 && body[0] != '{' && !JsonText.isBinaryPush(body)
+                && ParseableRequest.BINARY_PUSH.equals(headers.getFirst(HttpHeaders.CONTENT_TYPE))) {
+                throw new Refusal(ErrorCode.BAD_BODY, JsonText.NO_BINARY);
             }
             return body;
         } catch (IOException clientHungUp) {
