@@ -48,7 +48,7 @@ class LockstepServiceTest {
     void refusalHasTheStackTraceOfTheCaller() {
         StepRefusedException thrown = new StepRefusedException(ErrorCode.DUPLICATE.wireName(), "why");
         assertEquals(0, thrown.getStackTrace().length);
-        assertEquals(LockstepService.class.getName(), refused(thrown).getStackTrace()[0].getClassName());
+        assertEquals(getClass().getName(), refused(thrown).getStackTrace()[0].getClassName());
     }
 
     @ParameterizedTest
