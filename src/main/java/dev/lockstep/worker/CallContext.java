@@ -16,12 +16,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** What a handler gets for one call. */
 @NullMarked
 final class CallContext implements HandlerContext {
+    private static final Pattern ROLLBACK = Pattern.compile("(?i)\\s*(rollback|abort)");
+
     private final Message message;
     private final int attempt;
     private final Signals signals;
@@ -149,13 +153,26 @@ final class CallContext implements HandlerContext {
     @Override
     public int execute(String sql, @Nullable Object... parameters) {
         requireTransaction();
-        return statements.execute(sql, parameters);
+        return run(sql, () -> statements.execute(sql, parameters));
     }
 
     @Override
     public List<Map<String, Object>> query(String sql, @Nullable Object... parameters) {
         requireTransaction();
-        return statements.query(sql, parameters);
+        return run(sql, () -> statements.query(sql, parameters));
+    }
+
+    /** A statement that fails or rolls back may end the database's transaction, and with it the guard against a handler's own commit. */
+    private <T> T run(String sql, Supplier<T> statement) {
+        if (ROLLBACK.matcher(sql).lookingAt()) {
+            output.endTransaction();
+        }
+        try {
+            return statement.get();
+        } catch (RuntimeException e) {
+            output.endTransaction();
+            throw e;
+        }
     }
 
     private void requireTransaction() {

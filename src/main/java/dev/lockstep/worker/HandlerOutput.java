@@ -34,6 +34,7 @@ public final class HandlerOutput {
     private final List<Write> writes = new ArrayList<>();
     private final List<KeyOperation> keys = new ArrayList<>();
     private final List<Position> positions = new ArrayList<>();
+    private boolean isLast;
 
     /** @param trace the trace that the messages continue, or null */
     HandlerOutput(TraceContext trace) {
@@ -98,7 +99,12 @@ public final class HandlerOutput {
 
     /** Whether it has parts whose effect the next call of the handler must see, and whose preconditions it must not change. */
     synchronized boolean endsTransaction() {
-        return !keys.isEmpty() || !positions.isEmpty();
+        return isLast || !keys.isEmpty() || !positions.isEmpty();
+    }
+
+    /** Lets no further message share the transaction. */
+    synchronized void endTransaction() {
+        isLast = true;
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -20,6 +21,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Handlers on work queues, and several messages in a transaction. */
@@ -110,5 +112,15 @@ class HandlerWorkQueuesIT {
         assertEquals(Stream.concat(Collections.nCopies(79, "1").stream(), Stream.of("2")).toList(), awaitAttempts(80));
         assertEquals(80, broker.drain(word).size());
         assertEquals(4, database.number("select count(*) from handled where word = ? group by xmin::text order by 1 desc limit 1", word));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Default,commit", "Default,rollback", "named,commit", "named,rollback"})
+    void noMessageJoinsATransactionThatAHandlerHasEnded(String partition, String end) {
+        use("quiet-sharing");
+        String completes = insert + "completed";
+        push(partition, IntStream.range(0, 12)
+            .mapToObj(i -> insert + "swallow:" + (i % 2 == 0 ? end : "commit") + "|completed;" + completes).toList());
+        assertEquals(Collections.nCopies(12, "2"), awaitAttempts(12));
     }
 }
