@@ -21,7 +21,7 @@
     <distribution.phase>package</distribution.phase>
     <test.forks>2</test.forks>
     <!-- the optimising compiler costs a short test run more than it gains -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.jvm>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>1</project.build.outputTimestamp>
     <server.directory>${project.build.directory}/server</server.directory>
@@ -319,7 +319,9 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
-        <configuration><includes><include>**/*Test.java</include></includes><argLine>${test.jvm}</argLine></configuration>
+        <configuration>
+          <includes><include>**/*Test.java</include></includes><argLine>${test.jvm}</argLine><forkCount>${test.forks}</forkCount>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.1</version>

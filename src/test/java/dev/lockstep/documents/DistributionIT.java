@@ -11,6 +11,7 @@ import dev.lockstep.testing.FreePorts;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Json;
 import dev.lockstep.testing.Programs;
+import dev.lockstep.testing.ShortRun;
 import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -145,7 +146,7 @@ class DistributionIT {
             .redirectErrorStream(true).redirectOutput(home.resolve(name + ".log").toFile());
         command.environment().clear();
         command.environment().putAll(Map.of("PATH", System.getenv("PATH"), "JAVA_HOME", System.getProperty("java.home"),
-            "JAVA_OPTS", "-Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC", "LOCKSTEP_PORT", Integer.toString(port),
+            "JAVA_OPTS", "-Xms384m -Xmx512m " + ShortRun.LINE, "LOCKSTEP_PORT", Integer.toString(port),
             "LOCKSTEP_MANAGEMENT_PORT", Integer.toString(managementPort), "LOCKSTEP_EMBEDDED_PORT", Integer.toString(FreePorts.next())));
         command.environment().putAll(settings);
         Process launcher = command.start();

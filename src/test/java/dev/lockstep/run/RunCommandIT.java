@@ -8,6 +8,7 @@ import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Folders;
 import dev.lockstep.testing.FreePorts;
 import dev.lockstep.testing.Http;
+import dev.lockstep.testing.ShortRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -36,7 +37,7 @@ class RunCommandIT {
         "LOCKSTEP_MANAGEMENT_PORT", Integer.toString(FreePorts.next()), "LOCKSTEP_EMBEDDED_PORT", Integer.toString(FreePorts.next()),
         "LOCKSTEP_DATA_DIR", folder.resolve("data").toString(),
         // the servers of this test end soon
-        "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        "JAVA_TOOL_OPTIONS", ShortRun.LINE);
     private Process command;
 
     @AfterEach

@@ -36,7 +36,7 @@ public final class ServerProcess implements AutoCloseable {
     private final int httpPort = FreePorts.next();
     private final int managementPort = FreePorts.next();
     private final Map<String, String> environment = new LinkedHashMap<>();
-    private final List<String> javaOptions = new ArrayList<>(List.of("-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+    private final List<String> javaOptions = new ArrayList<>(ShortRun.OPTIONS);
     private TestDatabase database;
     private LocalPostgres postgres;
     private Process process;
@@ -44,6 +44,7 @@ public final class ServerProcess implements AutoCloseable {
     private ServerProcess(String name, Path home) {
         this.name = name;
         this.home = home;
+        javaOptions.addAll(List.of("-Xms384m", "-Xmx512m"));
         this.folder = Path.of(System.getProperty("test.build.directory"), "processes", name);
         Folders.delete(folder);
         Folders.copy(home.resolve("standalone").resolve("configuration"), base().resolve("configuration"));
@@ -109,7 +110,8 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Installs Lockstep into the running server with the script of the distribution. */
     public void install() {
-        Programs.assertSucceeds(Distribution.unpacked().resolve("bin/install-into-wildfly"), home, "--controller=localhost:" + managementPort);
+        Programs.assertSucceeds("env", "JAVA_OPTS=" + ShortRun.LINE, Distribution.unpacked().resolve("bin/install-into-wildfly"), home,
+            "--controller=localhost:" + managementPort);
     }
 
     /** Executes CLI commands on the running server. */
@@ -122,7 +124,7 @@ public final class ServerProcess implements AutoCloseable {
     private void runCli(CliCommandBuilder cli, String commands) {
         try {
             Path script = Files.writeString(folder.resolve("commands.cli"), commands);
-            Process running = Launcher.of(cli.setScriptFile(script))
+            Process running = Launcher.of(cli.addJavaOptions(ShortRun.OPTIONS).setScriptFile(script))
                 .addEnvironmentVariable("JBOSS_HOME", home.toString())
                 .setRedirectErrorStream(true).redirectOutput(Redirect.appendTo(log().toFile())).launch();
             if (running.waitFor() != 0) {
@@ -143,7 +145,7 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Uses the JVM's default options, for measurements. Other tests turn off what pays only in a long run. */
     public ServerProcess asInProduction() {
-        javaOptions.removeIf(option -> option.startsWith("-XX"));
+        javaOptions.removeIf(option -> option.startsWith("-XX") || option.startsWith("-Xms"));
         return this;
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.lockstep.testing.FreePorts;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Management;
+import dev.lockstep.testing.ShortRun;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.Tokens;
 import java.io.IOException;
@@ -85,6 +86,7 @@ class ImageIT {
             Map.entry("LOCKSTEP_STOP_DELAY_S", 0),
             Map.entry("JWT_SECRET", SECRET), Map.entry("JWT_ISSUER", "a$$b"), Map.entry("LOCKSTEP_ENCRYPTION_KEY", "0f".repeat(32)))
             .forEach((name, value) -> command.environment().put(name, "\"" + value + "\"\r"));
+        command.environment().put("JAVA_TOOL_OPTIONS", ShortRun.LINE);
         return command.start();
     }
 

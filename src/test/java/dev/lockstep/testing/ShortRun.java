@@ -1,0 +1,15 @@
+package dev.lockstep.testing;
+
+import java.util.List;
+
+/** Options for a JVM that ends soon. Starting servers takes most of the tests' time. */
+public final class ShortRun {
+    /** No optimising compiler, no collections while the heap grows, fewer page faults (on Linux), no verification of classes. */
+    public static final List<String> OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m",
+        "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages", "-XX:+UnlockDiagnosticVMOptions",
+        "-XX:-BytecodeVerificationRemote");
+    public static final String LINE = String.join(" ", OPTIONS);
+
+    private ShortRun() {
+    }
+}
