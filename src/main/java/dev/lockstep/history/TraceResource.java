@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
 
-/** {@code /api/v1/traces}: what workers record about messages, found again by the message or by a name (contract section F.4). */
+/** {@code /api/v1/traces}: what workers record about messages, found again by the message or by a name. */
 @Path("/api/v1/traces")
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)

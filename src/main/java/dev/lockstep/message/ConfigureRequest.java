@@ -9,7 +9,7 @@ import dev.lockstep.platform.json.JsonValue;
 import java.util.Map;
 
 /**
- * The body of configure (contract section B.2). Unknown fields get a warning.
+ * The body of configure. Unknown fields get a warning.
  *
  * @param replace whether everything that the request does not name returns to its default; otherwise it keeps its value
  * @param options the new values, by option

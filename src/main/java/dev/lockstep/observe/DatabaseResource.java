@@ -13,7 +13,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 
-/** The part of {@code /api/v1/analytics} that shows how this node and its database are doing (contract section F.4). */
+/** The part of {@code /api/v1/analytics} that shows how this node and its database are doing. */
 @Path("/api/v1/analytics")
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)

@@ -16,7 +16,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 
-/** {@code POST /api/v1/ack} and {@code /api/v1/ack/batch}, which are the same (contract section B.4). */
+/** {@code POST /api/v1/ack} and {@code /api/v1/ack/batch}, which are the same. */
 @ApplicationScoped
 @Path("api/v1/ack")
 @Produces(MediaType.APPLICATION_JSON)
