@@ -734,6 +734,20 @@
         </plugins>
       </build>
     </profile>
+    <!-- `mvn -Pcitus verify -Dcitus.url=...`: the tests for a cluster of Citus that is already running (docs/scaling.md) -->
+    <profile>
+      <id>citus</id>
+      <properties><test.forks>1</test.forks><distribution.phase>none</distribution.phase></properties>
+      <build>
+        <plugins>
+          <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><skipTests>true</skipTests></configuration></plugin>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration><includes combine.self="override"><include>**/*OnCitus.java</include></includes></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- `mvn -Pquick verify`: what to run before each commit: all unit tests, and the integration tests that touch most -->
     <profile>
       <id>quick</id>
