@@ -39,6 +39,7 @@ public class UndertowExtension implements ServletExtension {
                 stopGate.begin();
                 exchange.addExchangeCompleteListener(UndertowExtension::completeOnIoThread);
                 MinimumReadRate.require(exchange);
+                WriteTimeout.confine(exchange);
                 receiver.handleRequest(exchange);
             };
         });
