@@ -190,7 +190,8 @@ public abstract class HandlerDeployment implements Workers {
         Queue<MessageHandler<Message>> first = new ConcurrentLinkedQueue<>(List.of(handlers.get()));
         Supplier<MessageHandler<Message>> proxies = contexts.createContextualProxy(() -> {
             MessageHandler<Message> handler = Optional.ofNullable(first.poll()).orElseGet(handlers);
-            MessageHandler<Message> inRequest = (message, context) -> inRequest(handler, message, context);
+            RequestContextController request = requests.get();
+            MessageHandler<Message> inRequest = (message, context) -> inRequest(request, handler, message, context);
             return contexts.createContextualProxy(inRequest, IN_TRANSACTION, MessageHandler.class);
         }, IN_TRANSACTION, Supplier.class);
         Queue<MessageHandler<Message>> idle = new ConcurrentLinkedQueue<>();
@@ -220,8 +221,8 @@ public abstract class HandlerDeployment implements Workers {
         }
     }
 
-    private HandlerResult inRequest(MessageHandler<Message> handler, Message message, HandlerContext context) throws Exception {
-        RequestContextController request = requests.get();
+    private HandlerResult inRequest(RequestContextController request, MessageHandler<Message> handler, Message message,
+                                    HandlerContext context) throws Exception {
         boolean opened = request.activate();
         try {
             enterTransaction();
@@ -230,7 +231,6 @@ public abstract class HandlerDeployment implements Workers {
             if (opened) {
                 request.deactivate();
             }
-            requests.destroy(request);
         }
     }
 
