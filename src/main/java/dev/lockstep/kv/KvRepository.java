@@ -114,7 +114,7 @@ public class KvRepository extends PipelineRepository {
                        from measured) found on true
          order by found.place, found.key""";
 
-    /** Stores values in rows that exist and are locked, and returns their versions. Versions follow the order of the values. */
+    /** Stores values in rows that exist and are locked. Versions follow the order of the values. */
     private static final String STORE = """
         insert into lockstep.kv (tenant, namespace, key, value, version, expires_at, created_at, updated_at)
         select ?, decided.namespace, decided.key, decided.value, nextval('lockstep.kv_version'), decided.expires_at, decided.created_at, ?
@@ -123,8 +123,14 @@ public class KvRepository extends PipelineRepository {
                  order by place) decided
             on conflict (tenant, namespace, key) do update
            set value = excluded.value, version = excluded.version, expires_at = excluded.expires_at, created_at = excluded.created_at,
-               updated_at = excluded.updated_at
-        returning namespace, key, version""";
+               updated_at = excluded.updated_at""";
+
+    private static final String VERSIONS = """
+        select kv.namespace, kv.key, kv.version
+          from unnest(?, ?) as wanted (namespace, key)
+          cross join lateral (
+              select k.namespace, k.key, k.version
+                from lockstep.kv k where k.tenant = ? and k.namespace = wanted.namespace and k.key = wanted.key offset 0) kv""";
 
     private static final String REMOVE = """
         delete from lockstep.kv
@@ -275,19 +281,21 @@ public class KvRepository extends PipelineRepository {
     /**
      * Adds the statements that store and remove what was decided. No two decisions may write the same key.
      *
-     * @return the versions of the stored keys, once the pipeline has run
+     * @param results gets what returns rows: the same pipeline, or one that runs behind it
+     * @return the versions of the stored keys, once that has run
      */
-    public Supplier<Map<KvKey, Long>> write(Pipeline pipeline, UUID tenant, List<KvDecision> decisions) {
+    public Supplier<Map<KvKey, Long>> write(Pipeline pipeline, Pipeline results, UUID tenant, List<KvDecision> decisions) {
         remove(pipeline, tenant, decisions.stream().flatMap(decision -> decision.removed().stream()).toList());
         List<Row> stored = decisions.stream().flatMap(decision -> decision.stored().stream()).toList();
         if (stored.isEmpty()) {
             return Map::of;
         }
-        Rows<Version> versions = pipeline.query(STORE,
-            row -> new Version(new KvKey(row.getString("namespace"), row.getString("key")), row.getLong("version")), tenant,
-            stored.get(0).updatedAt(),
-            SqlArray.texts(stored, row -> row.key().namespace()), SqlArray.texts(stored, row -> row.key().key()), SqlArray.texts(stored, Row::value),
+        SqlArray namespaces = SqlArray.texts(stored, row -> row.key().namespace());
+        SqlArray keys = SqlArray.texts(stored, row -> row.key().key());
+        pipeline.update(STORE, tenant, stored.get(0).updatedAt(), namespaces, keys, SqlArray.texts(stored, Row::value),
             SqlArray.instants(stored, Row::expiresAt), SqlArray.instants(stored, Row::createdAt));
+        Rows<Version> versions = results.query(VERSIONS,
+            row -> new Version(new KvKey(row.getString("namespace"), row.getString("key")), row.getLong("version")), namespaces, keys, tenant);
         return () -> versions.list().stream().collect(Collectors.toMap(Version::key, Version::version));
     }
 

@@ -46,7 +46,7 @@ public class KvService {
             throw new StepRefusedException(ErrorCode.KV_PRECONDITION.wireName(), "a required KV precondition failed", failed);
         });
         Pipeline write = new Pipeline();
-        Supplier<Map<KvKey, Long>> versions = repository.write(write, tenant, List.of(decision));
+        Supplier<Map<KvKey, Long>> versions = repository.write(write, write, tenant, List.of(decision));
         repository.run(write);
         return decision.results(versions.get());
     }

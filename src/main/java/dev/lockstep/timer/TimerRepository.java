@@ -50,7 +50,7 @@ public class TimerRepository extends PipelineRepository {
 
     /**
      * Schedules timers, all from one instant, in the order of their names, because a new row is a lock too. A row that existed keeps its
-     * created_at, and is known by the lock of its update. The year 9999 is the last one in responses.
+     * created_at, and is known by that. The year 9999 is the last one in responses.
      */
     private static final String SCHEDULE = """
         with moment as materialized (select clock_timestamp() as now)
@@ -68,9 +68,15 @@ public class TimerRepository extends PipelineRepository {
         set partition_name = excluded.partition_name, deliver_at = excluded.deliver_at, due_at = excluded.due_at,
             transaction_id = excluded.transaction_id, message_id = excluded.message_id, payload = excluded.payload,
             encrypted = excluded.encrypted, producer_sub = excluded.producer_sub, attempts = 0, last_error = null,
-            headers = excluded.headers, updated_at = excluded.updated_at
-        returning t.queue_name, t.timer_key, t.deliver_at, t.message_id, t.xmax <> 0 as replaced,
-            (extract(epoch from t.due_at - t.updated_at) * 1000000)::bigint as micros_left""";
+            headers = excluded.headers, updated_at = excluded.updated_at""";
+
+    private static final String SCHEDULED = """
+        select t.*
+        from unnest(?::text[], ?::text[]) as a (queue_name, timer_key)
+        cross join lateral (
+            select t.queue_name, t.timer_key, t.deliver_at, t.message_id, t.created_at <> t.updated_at as replaced,
+                (extract(epoch from t.due_at - t.updated_at) * 1000000)::bigint as micros_left
+            from lockstep.timer t where t.tenant = ? and t.queue_name = a.queue_name and t.timer_key = a.timer_key offset 0) t""";
 
     /** The message keeps its id, to which its payload may be encrypted. */
     private static final String MOVE = """
@@ -150,15 +156,17 @@ public class TimerRepository extends PipelineRepository {
     /**
      * Adds the statements that schedule and cancel timers. After the commit the clock of this server knows when the first one is due.
      *
+     * @param results gets what returns rows: the same pipeline, or one that runs behind it
      * @param encryptingQueues as {@link #lock} returned them
-     * @return one result for each timer, in order, once the pipeline has run
+     * @return one result for each timer, in order, once both have run
      */
-    public Supplier<List<TimerSet>> write(Pipeline pipeline, Caller caller, List<Timer> timers, Set<String> encryptingQueues) {
+    public Supplier<List<TimerSet>> write(Pipeline pipeline, Pipeline results, Caller caller, List<Timer> timers,
+                                          Set<String> encryptingQueues) {
         // timers that are due at once fire in this order, and then their ids, which are created in it too, need no later created_at
         List<Schedule> schedules = schedules(timers).stream().sorted(Comparator.comparing(Timer::queue).thenComparing(Timer::timerKey)).toList();
         List<Timer> cancels = timers.stream().filter(timer -> timer.type() == Timer.Type.CANCEL).toList();
-        Rows<Scheduled> scheduled = schedules.isEmpty() ? Rows.none() : schedule(pipeline, caller, schedules, encryptingQueues);
-        Rows<Cancelled> cancelled = cancels.isEmpty() ? Rows.none() : pipeline.query(CANCEL,
+        Rows<Scheduled> scheduled = schedules.isEmpty() ? Rows.none() : schedule(pipeline, results, caller, schedules, encryptingQueues);
+        Rows<Cancelled> cancelled = cancels.isEmpty() ? Rows.none() : results.query(CANCEL,
             row -> new Cancelled(key(row), row.getString("transaction_id")),
             SqlArray.texts(cancels, Timer::queue), SqlArray.texts(cancels, Timer::timerKey), caller.tenant());
         if (!schedules.isEmpty()) {
@@ -171,18 +179,21 @@ public class TimerRepository extends PipelineRepository {
         return timers.stream().filter(Schedule.class::isInstance).map(Schedule.class::cast).toList();
     }
 
-    private Rows<Scheduled> schedule(Pipeline pipeline, Caller caller, List<Schedule> schedules, Set<String> encryptingQueues) {
+    private Rows<Scheduled> schedule(Pipeline pipeline, Pipeline results, Caller caller, List<Schedule> schedules,
+                                     Set<String> encryptingQueues) {
         if (schedules.stream().anyMatch(schedule -> !schedule.headers().isEmpty())) {
             olderNodes.requireNone("headers");
         }
         List<Payload> payloads = schedules.stream().map(schedule -> stored(caller.tenant(), schedule, encryptingQueues)).toList();
-        return pipeline.query(SCHEDULE, TimerRepository::scheduled, caller.tenant(), caller.producerSub(),
+        pipeline.update(SCHEDULE, caller.tenant(), caller.producerSub(),
             SqlArray.texts(schedules, Schedule::queue), SqlArray.texts(schedules, Schedule::timerKey),
             SqlArray.texts(schedules, Schedule::partition), SqlArray.bigints(schedules, schedule -> micros(schedule.delay())),
             SqlArray.texts(schedules, Schedule::transactionId),
             SqlArray.uuids(payloads, Payload::messageId),
             SqlArray.bytes(payloads, Payload::bytes), SqlArray.booleans(payloads, Payload::isEncrypted),
             SqlArray.texts(schedules, schedule -> MessageHeaders.text(schedule.headers())));
+        return results.query(SCHEDULED, TimerRepository::scheduled, SqlArray.texts(schedules, Schedule::queue),
+            SqlArray.texts(schedules, Schedule::timerKey), caller.tenant());
     }
 
     private Payload stored(UUID tenant, Schedule schedule, Set<String> encryptingQueues) {

@@ -53,7 +53,7 @@ public class TimerService {
             storage.requireRoom();
         }
         Pipeline write = new Pipeline();
-        Supplier<List<TimerSet>> results = repository.write(write, caller, timers, encryptingQueues.get());
+        Supplier<List<TimerSet>> results = repository.write(write, write, caller, timers, encryptingQueues.get());
         repository.run(write);
         return results.get();
     }

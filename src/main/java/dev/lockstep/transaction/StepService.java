@@ -17,6 +17,7 @@ import dev.lockstep.message.PushDecision;
 import dev.lockstep.message.PushNotifier;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.database.NativeQueryRepository;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.security.Caller;
@@ -55,6 +56,8 @@ public class StepService {
 
     @Inject
     private StepRepository steps;
+    @Inject
+    private NativeQueryRepository jpa;
     @Inject
     private CursorRepository cursors;
     @Inject
@@ -183,7 +186,7 @@ public class StepService {
         }
     }
 
-    /** Adds the changes of the steps, runs the pipeline, and claims for their pops. */
+    /** Adds the changes of the steps, writes them, reads their results and claims for their pops. */
     private List<Outcome> write(Pipeline pipeline, List<StepDecision> decisions, State state, boolean together) {
         if (decisions.isEmpty()) {
             steps.run(pipeline);
@@ -192,10 +195,12 @@ public class StepService {
         Caller caller = decisions.get(0).call().caller();
         List<StepCall> calls = decisions.stream().map(StepDecision::call).toList();
         List<KvDecision> keys = decisions.stream().map(StepDecision::keys).filter(Objects::nonNull).toList();
-        Supplier<Map<KvKey, Long>> versions = kv.write(pipeline, caller.tenant(), keys);
+        boolean byJpa = jpa.fitsTransaction();
+        Pipeline reads = byJpa ? new Pipeline() : pipeline;
+        Supplier<Map<KvKey, Long>> versions = kv.write(pipeline, reads, caller.tenant(), keys);
         List<Timer> allTimers = StepRepository.all(calls, call -> call.step().timers());
         Supplier<List<TimerSet>> timersSet = allTimers.isEmpty() ? List::of
-            : timers.write(pipeline, caller, allTimers, state.encryptingQueues());
+            : timers.write(pipeline, reads, caller, allTimers, state.encryptingQueues());
         List<AckDecision> acks = decisions.stream().map(StepDecision::acks).filter(Objects::nonNull).toList();
         cursors.write(pipeline, decisions.stream().map(StepDecision::cursors).toList(), acks);
         List<PushDecision.Result> results = append(pipeline, calls, state);
@@ -204,8 +209,11 @@ public class StepService {
             history.add(pipeline, caller, decisions.stream().map(decision -> decision.recorded(transactionIds)).toList());
         }
         List<StepPop> wanted = calls.stream().map(StepCall::pop).filter(Objects::nonNull).toList();
-        Supplier<List<Delivery>> claims = wanted.isEmpty() ? List::of : pops.claimForSteps(pipeline, caller, wanted, together);
-        steps.run(pipeline);
+        Supplier<List<Delivery>> claims = wanted.isEmpty() ? List::of : pops.claimForSteps(reads, caller, wanted, together);
+        if (byJpa) {
+            jpa.write(pipeline);
+        }
+        steps.run(reads);
         notifyAfterCommit(decisions, state);
         Iterator<PushDecision.Result> pushed = results.iterator();
         Iterator<Delivery> next = claims.get().iterator();

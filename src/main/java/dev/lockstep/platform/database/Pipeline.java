@@ -30,7 +30,7 @@ public final class Pipeline {
     private boolean isFollowed;
     private boolean readsTables;
 
-    private record Result<T>(Rows<T> rows, RowReader<T> reader) {
+    private record Result<T>(String sql, Object[] values, Rows<T> rows, RowReader<T> reader) {
         void take(PreparedStatement statement) throws SQLException {
             if (reader == null) {
                 rows.changed(statement.getUpdateCount());
@@ -113,7 +113,7 @@ public final class Pipeline {
             parameters.add(value);
         }
         Rows<T> rows = new Rows<>();
-        results.add(new Result<>(rows, reader));
+        results.add(new Result<>(statement, values, rows, reader));
         return rows;
     }
 
@@ -129,17 +129,37 @@ public final class Pipeline {
         readsTables |= first.readsTables;
     }
 
+    /**
+     * The statements as native queries of JPA, in order. Such a query may have several statements only if none returns rows. No {@link Rows}
+     * are filled.
+     */
+    List<NativeStatements> asNativeQueries() {
+        List<Pipeline> parts = new ArrayList<>();
+        for (int i = 0; i < results.size(); i++) {
+            Result<?> next = results.get(i);
+            if (i == 0 || next.reader() != null || results.get(i - 1).reader() != null) {
+                parts.add(new Pipeline());
+            }
+            parts.get(parts.size() - 1).add(next.sql(), next.reader(), next.values());
+        }
+        return parts.stream().map(part -> {
+            SingleRow form = part.form();
+            return new NativeStatements(form.sql(), part.results.get(0).reader() != null, part.parameters.size(),
+                (statement, place) -> part.bind(statement, form, place - 1));
+        }).toList();
+    }
+
+    private SingleRow form() {
+        return planning == Planner.Mode.KEPT_PLANS && SingleRow.fits(parameters) ? SingleRow.of(sql.toString(), parameters)
+            : new SingleRow(sql.toString(), new BitSet());
+    }
+
     void runOn(Connection connection, Schema schema, Planner planner) {
         Planner.Frame frame = planner.frame(readsTables || planner.isBorrowed() ? planning : Planner.Mode.COMMANDS, isFollowed);
-        SingleRow form = planning == Planner.Mode.KEPT_PLANS && SingleRow.fits(parameters) ? SingleRow.of(sql.toString(), parameters)
-            : new SingleRow(sql.toString(), new BitSet());
+        SingleRow form = form();
         try (PreparedStatement statement = connection.prepareStatement(frame.before() + schema.sql(form.sql()) + frame.after())) {
             for (int i = 0; i < parameters.size(); i++) {
-                if (form.elements().get(i)) {
-                    ((SqlArray) parameters.get(i)).bindElement(statement, i + 1);
-                } else {
-                    bind(connection, statement, i + 1, parameters.get(i));
-                }
+                bind(statement, form, i);
             }
             statement.execute();
             boolean isAtResult = frame.before().isEmpty();
@@ -170,9 +190,13 @@ public final class Pipeline {
         }
     }
 
-    private static void bind(Connection connection, PreparedStatement statement, int place, Object value) throws SQLException {
-        if (value instanceof SqlArray array) {
-            statement.setArray(place, connection.createArrayOf(array.type(), array.elements()));
+    private void bind(PreparedStatement statement, SingleRow form, int index) throws SQLException {
+        int place = index + 1;
+        Object value = parameters.get(index);
+        if (form.elements().get(index)) {
+            ((SqlArray) value).bindElement(statement, place);
+        } else if (value instanceof SqlArray array) {
+            statement.setArray(place, statement.getConnection().createArrayOf(array.type(), array.elements()));
         } else if (value instanceof Instant at) {
             statement.setObject(place, at.atOffset(ZoneOffset.UTC));
         } else if (value instanceof String text) {

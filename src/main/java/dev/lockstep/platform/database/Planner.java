@@ -75,6 +75,10 @@ public class Planner {
         return makesSettings && transaction.getResource(Planner.class) == SHARED;
     }
 
+    boolean isShared() {
+        return transaction.getResource(Planner.class) == SHARED || isBorrowed();
+    }
+
     /** Whether the database takes planner settings. */
     public boolean makesSettings() {
         return makesSettings;

@@ -150,7 +150,7 @@ class RoundTripsIT {
         taken.addAll(Broker.messages(broker.pop("step", "consumerGroup=g&partitions=64&batch=64")));
         broker.push("out", "p", null, 0);
         atMost(4, "step: ack, push, 2 KV, timer, position", i -> broker.commit(whole(taken.get(i), "p", i)));
-        atMost(4, "the same, which makes a partition", i -> broker.commit(whole(taken.get(WARM_UP + CALLS + i), "new" + i, i)));
+        atMost(5, "the same, which makes a partition", i -> broker.commit(whole(taken.get(WARM_UP + CALLS + i), "new" + i, i)));
         broker.http().post("/api/v1/system/steps", Map.of("enabled", true));
         atMost(4, "step that is recorded", i -> broker.commit(new StepRequest().push("out", "p", null, i)));
         assertTrue(database.number(SCHEMA.sql("select count(*) from lockstep.recorded_step")) >= CALLS);
@@ -175,7 +175,7 @@ class RoundTripsIT {
     /** An Idempotency-Key needs one, to keep the response. */
     private void keyed() {
         atMost(4, "push with a key", i -> keyed("push", "/api/v1/push", i, Map.of("items", List.of(Broker.item("push", "p", null, i)))));
-        atMost(4, "step with a key", i -> keyed("step", "/api/v1/transaction", i, new StepRequest().push("out", "p", null, i).increment("steps", "n")));
+        atMost(5, "step with a key", i -> keyed("step", "/api/v1/transaction", i, new StepRequest().push("out", "p", null, i).increment("steps", "n")));
         atMost(4, "KV incr with a key", i -> keyed("kv", "/api/v1/kv", i,
             List.of(Map.of("op", "incr", "ns", "keys", "key", "counter", "delta", 1, "forever", true))));
         atMost(6, "repetition of a push", i -> keyed("push", "/api/v1/push", i, Map.of("items", List.of(Broker.item("push", "p", null, i)))));
