@@ -1,8 +1,7 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.ClaimDecision.Candidate;
+import dev.lockstep.delivery.Candidate.Measured;
 import dev.lockstep.delivery.ClaimDecision.Candidates;
-import dev.lockstep.delivery.ClaimDecision.Measured;
 import dev.lockstep.delivery.cursor.CursorState.Lease;
 import dev.lockstep.delivery.cursor.Cursors;
 import dev.lockstep.group.SubscriptionMode;
@@ -183,8 +182,8 @@ public class CandidateRepository extends PipelineRepository {
         loading.add(requests.stream().mapToLong(PopRequest::batch).max().orElseThrow());
         loading.add(ClaimDecision.MAX_BATCHED_BYTES / partitions);
         loading.add(ClaimDecision.MAX_BYTES);
-        loading.add((long) ClaimDecision.BYTES_PER_MESSAGE);
-        loading.add(ClaimDecision.LOOK_AHEAD);
+        loading.add((long) Candidate.BYTES_PER_MESSAGE);
+        loading.add(Candidate.LOOK_AHEAD);
         loading.add((queueMode ? SubscriptionMode.ALL : request.subscription().mode()).wireName());
         loading.add(request.subscription().from());
         loading.add(tenant);

@@ -18,7 +18,7 @@ final class Choice {
     }
 
     /** How many of the next messages to read. */
-    static long reach(ClaimDecision.Candidate partition, List<Long> offsets) {
+    static long reach(Candidate partition, List<Long> offsets) {
         return Math.max(0, Math.min(MAX_PASSED - 1, Collections.max(offsets) - partition.next()) + 1);
     }
 

@@ -1,10 +1,7 @@
 package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.cursor.CursorKey;
-import dev.lockstep.delivery.cursor.CursorState.Lease;
 import dev.lockstep.delivery.cursor.LeaseId;
-import dev.lockstep.group.FilteredPartition;
-import dev.lockstep.platform.wake.PartitionsReady;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -16,109 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Decides which candidates a pop claims, in their order, and when to look again at the others (contract section B.3, claim rules).
  */
 final class ClaimDecision {
-    /**
-     * A partition that a pop may claim, as read after the free cursors among the candidates were locked.
-     *
-     * @param lastCreatedAt of its newest message; later messages have later instants
-     * @param registered whether the group is registered on the queue, or does not need to be
-     * @param hasCursor whether the group has a cursor here
-     * @param locked whether this transaction has locked the cursor; if not, another transaction has
-     * @param nextRead the next offset that the group reads, by its cursor or by its subscription
-     * @param ripeEnd the first offset that delayed processing holds back, or that counts for another limit than the next message; or nextOffset
-     * @param ripeAt when the next message is no longer held back, null without delayed processing
-     * @param quietAt when the window buffer ends, null without one
-     * @param isAging whether retention may remove the next message at any moment
-     * @param lease null if the cursor records none
-     * @param notBefore when the delay of a retry or a reservation ends, null without one
-     * @param largestMessage the bytes of the largest message that was ever stored here
-     * @param measured null if the next messages are too small to be measured
-     * @param notForGroup which of the next {@link #LOOK_AHEAD} messages another group alone gets; null if there are none up to the end
-     * @param cap null if the queue does not limit deliveries without an ack
-     * @param limits null if the queue has none
-     * @param limitValue what the next message counts for if a field of the payload decides that, empty without the field
-     * @param sharing null if the partition is read in order
-     * @param sieve null if the group has no filter and none of the messages expires
-     */
-    record Candidate(long partitionId, String partition, long queueId, String queue, UUID tenant, long logStart, long nextOffset,
-                     Instant lastCreatedAt, long leaseSeconds, boolean registered, boolean hasCursor, boolean locked, long nextRead,
-                     long ripeEnd, Instant ripeAt, Instant quietAt, boolean conflation, boolean isAging, Lease lease, Instant notBefore,
-                     Long attemptOffset, int attemptCount, long largestMessage, Measured measured, List<Long> notForGroup,
-                     DeliveryCap cap, Limits limits, String limitValue, Sharing sharing, Sieve sieve) {
-        /** Whether {@link FastClaimRepository} is worth a try for its next message. */
-        boolean isPlain() {
-            return ripeAt == null && quietAt == null && !conflation && !isAging && cap == null && limits == null && sharing == null
-                && filter() == null;
-        }
-
-        Candidate with(Sieve sifted) {
-            return new Candidate(partitionId, partition, queueId, queue, tenant, logStart, nextOffset, lastCreatedAt, leaseSeconds,
-                registered, hasCursor, locked, nextRead, ripeEnd, ripeAt, quietAt, conflation, isAging, lease, notBefore, attemptOffset,
-                attemptCount, largestMessage, measured, notForGroup, cap, limits, limitValue, sharing, sifted);
-        }
-
-        /** The stored form of the group's filter; null without one. */
-        String filter() {
-            return sieve == null ? null : sieve.filter();
-        }
-
-        FilteredPartition filteredFor(String group) {
-            return new FilteredPartition(tenant, queueId, queue, partitionId, partition, group, filter());
-        }
-
-        /** The first stored offset that the group has not read. */
-        long next() {
-            return Math.max(nextRead, logStart);
-        }
-
-        /** Behind the newest message that a conflating group may get. */
-        long newestEnd() {
-            return Math.min(ripeEnd, endForGroup(next(), firstForGroup(next())));
-        }
-
-        /** Whether a lease, the delay of a retry or a reservation keeps the cursor where it is. */
-        boolean isHeldAt(Instant now) {
-            return lease != null && lease.isLive(now) || notBefore != null && notBefore.isAfter(now);
-        }
-
-        /** What its next messages count for when the group gets them. The queue has limits. */
-        Limits.Key limitKey(String group) {
-            return limits.key(queueId, partition, limitValue, group);
-        }
-
-        /** The next offset that is for the group; that after the last one looked at if none is. */
-        private long firstForGroup(long next) {
-            long first = next;
-            while (notForGroup != null && notForGroup.contains(first)) {
-                first++;
-            }
-            return first;
-        }
-
-        /** The end of the messages from there on that are all for the group, as far as it was looked at. */
-        private long endForGroup(long next, long start) {
-            return notForGroup == null ? nextOffset
-                : notForGroup.stream().filter(offset -> offset > start).findFirst().orElse(Math.min(nextOffset, next + LOOK_AHEAD));
-        }
-
-        /** The most bytes that so many of the next messages may have. */
-        private long bytes(long messages) {
-            long most = (largestMessage + BYTES_PER_MESSAGE) * messages;
-            return measured == null || measured.messages() == 0 || conflation ? most : Math.min(most, measured.bytes());
-        }
-    }
-
-    /** How many of the next messages fit into {@link #MAX_BYTES}, and their bytes. */
-    record Measured(long messages, long bytes) {
-    }
-
     /** @param now the database's clock, read once the cursors were locked */
     record Candidates(Instant now, Map<Long, Candidate> byId) {
         /** Decides for pops of one transaction. A partition that is read in order goes to the first that names it. */
@@ -155,63 +55,6 @@ final class ClaimDecision {
         }
     }
 
-    /**
-     * What a pop takes of a partition.
-     *
-     * @param start the first offset that it leases
-     * @param end the last offset that it leases
-     * @param deliverFrom the first offset that it delivers: the start, or the end if the group is delivered only the newest message
-     * @param attempt how often a claim has started here, this one included
-     */
-    record Claim(Candidate candidate, long start, long end, long deliverFrom, int attempt, long leaseSeconds) {
-        long partitionId() {
-            return candidate.partitionId();
-        }
-
-        /** Whether a filter may leave out some of the messages between the first and the last one. */
-        boolean mayHaveGaps() {
-            return candidate.filter() != null && deliverFrom < end;
-        }
-
-        /** The offsets that it delivers, if it may have gaps. */
-        List<Long> matches() {
-            return candidate.sieve().matches().stream().filter(offset -> deliverFrom <= offset && offset <= end).toList();
-        }
-
-        /** How many messages it delivers. */
-        long messages() {
-            return mayHaveGaps() ? matches().size() : end - deliverFrom + 1;
-        }
-
-        /** Its parts without gaps. */
-        Stream<Claim> runs() {
-            return !mayHaveGaps() ? Stream.of(this)
-                : matches().stream().map(offset -> new Claim(candidate, offset, offset, offset, attempt, leaseSeconds));
-        }
-
-        /** The first messages of the claim, at most so many. */
-        Claim first(long most) {
-            long messages = Math.min(most, messages());
-            long last = mayHaveGaps() ? matches().get((int) messages - 1) : deliverFrom + messages - 1;
-            return new Claim(candidate, start, last, deliverFrom, attempt, leaseSeconds);
-        }
-
-        /** Whether there were messages behind the last one. */
-        boolean leavesMore() {
-            return end + 1 < candidate.nextOffset();
-        }
-
-        /** Whether a consumer may have crashed with these messages before, on a queue that counts this. */
-        boolean isSuspect(Instant claimingSince) {
-            return candidate.cap() != null && candidate.hasCursor() && candidate.cap().isSuspect(start, candidate.lease(), claimingSince);
-        }
-
-        /** The event that another pop may have the messages. */
-        PartitionsReady released(String group) {
-            return new PartitionsReady(candidate.tenant(), candidate.queue(), candidate.queueId(), group, List.of(partitionId()));
-        }
-    }
-
     /** Messages up to an offset that the group passes, because another group alone gets them. */
     record Passed(Candidate candidate, long end) {
     }
@@ -234,13 +77,8 @@ final class ClaimDecision {
     static final long MAX_BYTES = Math.min(8L * 1024 * 1024, Runtime.getRuntime().maxMemory() / 64);
     /** A pop that claims more bytes does not fit into a batch. Its memory is counted, and its caller must release it. */
     static final long MAX_BATCHED_BYTES = MAX_BYTES / 8;
-    /** What a message needs besides its payload and its transactionId. */
-    static final int BYTES_PER_MESSAGE = 512;
     /** Of the transactionId of a message that was pushed without one. The largest message of a partition does not include them. */
     private static final int BYTES_OF_GENERATED_ID = 36;
-
-    /** How many of the next messages are looked at, where some of them are for one group alone. */
-    static final long LOOK_AHEAD = 1000;
 
     private final PopRequest request;
     private final List<Candidate> candidates = new ArrayList<>();
@@ -478,7 +316,7 @@ final class ClaimDecision {
             untouched.add(candidate.partitionId());
         } else {
             shared = candidate;
-            long one = candidate.largestMessage() + BYTES_OF_GENERATED_ID + BYTES_PER_MESSAGE;
+            long one = candidate.largestMessage() + BYTES_OF_GENERATED_ID + Candidate.BYTES_PER_MESSAGE;
             bytes = Math.max(one, Math.min(one * budget, MAX_BATCHED_BYTES));
         }
     }

@@ -1,7 +1,5 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.ClaimDecision.Candidate;
-import dev.lockstep.delivery.ClaimDecision.Claim;
 import dev.lockstep.delivery.cursor.LeaseId;
 import dev.lockstep.message.MessageAttributes;
 import dev.lockstep.platform.database.SqlArray;

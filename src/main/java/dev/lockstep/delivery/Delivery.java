@@ -1,6 +1,5 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.ClaimDecision.Claim;
 import dev.lockstep.platform.trace.SpanLinks;
 import java.util.List;
 import java.util.Objects;

@@ -161,7 +161,7 @@ final class HandOutDecision {
         long left = bytes;
         for (Optional<Item> first = first(); first.filter(allowed).isPresent() && taken.size() < messages; first = first()) {
             Item item = first.orElseThrow();
-            left -= item.bytes() + ClaimDecision.BYTES_PER_MESSAGE;
+            left -= item.bytes() + Candidate.BYTES_PER_MESSAGE;
             if (!taken.isEmpty() && (left < 0 || isSuspect(item) || isSuspect(taken.get(0)))) {
                 break;
             }

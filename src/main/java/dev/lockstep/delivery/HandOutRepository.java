@@ -1,6 +1,5 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.ClaimDecision.Candidate;
 import dev.lockstep.delivery.Claims.MessageRow;
 import dev.lockstep.delivery.HandOutDecision.GivenUp;
 import dev.lockstep.delivery.HandOutDecision.Item;

@@ -1,7 +1,5 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.ClaimDecision.Candidate;
-import dev.lockstep.delivery.ClaimDecision.Claim;
 import dev.lockstep.delivery.Claims.MessageRow;
 import dev.lockstep.delivery.HandOutDecision.Item;
 import dev.lockstep.delivery.HandOutRepository.Share;
@@ -22,6 +20,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -55,7 +54,7 @@ public class HandOuts {
     List<Delivery> serve(List<ClaimDecision> pops, boolean together) {
         Candidate partition = pops.get(0).shared();
         CursorKey cursor = new CursorKey(partition.partitionId(), pops.get(0).request().group());
-        long wanted = pops.stream().mapToLong(pop -> Math.min(pop.request().batch(), pop.bytes() / ClaimDecision.BYTES_PER_MESSAGE)).sum();
+        long wanted = pops.stream().mapToLong(pop -> Math.min(pop.request().batch(), pop.bytes() / Candidate.BYTES_PER_MESSAGE)).sum();
         Optional<Locked> locked = partition.filter() == null ? lock(partition, cursor, wanted, together)
             : lockFiltered(partition, cursor, wanted, together);
         return serve(pops, cursor, locked, HandOutDecision::new, together);
@@ -110,7 +109,7 @@ public class HandOuts {
         Optional<Locked> locked = cursors.lock(partition, cursor, wanted, together);
         // messages that nobody gets seldom come alone
         return locked.isPresent() && locked.get().state().items().stream().anyMatch(item -> item.isExpired() || !item.isWanted())
-            ? cursors.lock(partition, cursor, wanted + ClaimDecision.LOOK_AHEAD, together) : locked;
+            ? cursors.lock(partition, cursor, wanted + Candidate.LOOK_AHEAD, together) : locked;
     }
 
     private Optional<Locked> lockFiltered(Candidate partition, CursorKey cursor, long wanted, boolean together) {
@@ -123,7 +122,7 @@ public class HandOuts {
                 judge.next(locked.state().committed() + 1, locked.state().scanned() + 1, most, Sifter.MAX_COST));
             Locked filtered = upTo.apply(wanted);
             return Optional.of(filtered.state().items().stream().anyMatch(Item::isExpired)
-                ? upTo.apply(wanted + ClaimDecision.LOOK_AHEAD) : filtered);
+                ? upTo.apply(wanted + Candidate.LOOK_AHEAD) : filtered);
         });
     }
 
@@ -152,7 +151,8 @@ public class HandOuts {
     }
 
     private static Limits.Key limitKey(Candidate partition, CursorKey cursor, Item item) {
-        return partition.limits().key(partition.queueId(), partition.partition(), item.limitValue(), cursor.group());
+        return Objects.requireNonNull(partition.limits())
+            .key(partition.queueId(), partition.partition(), item.limitValue(), cursor.group());
     }
 
     private static Share take(ClaimDecision pop, CursorKey cursor, HandOutDecision decision, Optional<Allowance> allowance) {

@@ -1,6 +1,5 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.ClaimDecision.Claim;
 import dev.lockstep.delivery.cursor.CursorKey;
 import dev.lockstep.platform.wake.PartitionsReady;
 import dev.lockstep.step.Ack;
@@ -25,7 +24,7 @@ public record HeldMessage(PoppedMessage message, String group, long partitionId,
      * @param isSettled whether the claim has completed the message already, so that only a rollback brings it back
      */
     record Origin(long committed, long start, long behind, boolean isSettled) {
-        static Origin of(ClaimDecision.Claim claim, PoppedMessage message) {
+        static Origin of(Claim claim, PoppedMessage message) {
             return new Origin(claim.candidate().nextRead() - 1, claim.start(), claim.candidate().nextOffset() - message.offset() - 1, false);
         }
     }

@@ -1,6 +1,5 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.ClaimDecision.Candidate;
 import dev.lockstep.delivery.ClaimDecision.Candidates;
 import dev.lockstep.delivery.HeldMessage.LeasedBatch;
 import dev.lockstep.delivery.WorkQueue.HoldAttempt;

@@ -92,8 +92,8 @@ public class HeldRepository extends PipelineRepository {
     }
 
     /** Adds the statement that creates the cursors of a group that is new on partitions, before their first messages. */
-    static void createCursors(Pipeline pipeline, String group, List<ClaimDecision.Candidate> partitions) {
-        pipeline.update(CREATE_CURSORS, group, SqlArray.bigints(partitions, ClaimDecision.Candidate::partitionId),
+    static void createCursors(Pipeline pipeline, String group, List<Candidate> partitions) {
+        pipeline.update(CREATE_CURSORS, group, SqlArray.bigints(partitions, Candidate::partitionId),
             SqlArray.bigints(partitions, partition -> partition.nextRead() - 1));
     }
 

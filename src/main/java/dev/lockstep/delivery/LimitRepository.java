@@ -1,7 +1,6 @@
 package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.Allowance.Leased;
-import dev.lockstep.delivery.ClaimDecision.Claim;
 import dev.lockstep.delivery.cursor.CursorKey;
 import dev.lockstep.delivery.cursor.Cursors;
 import dev.lockstep.group.SharedCursors;

@@ -1,6 +1,5 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.ClaimDecision.Claim;
 import dev.lockstep.delivery.ClaimDecision.Expired;
 import dev.lockstep.delivery.ClaimDecision.Passed;
 import dev.lockstep.delivery.Claims.MessageRow;

@@ -87,7 +87,7 @@ public class Pulls {
             if (!delivery.isEmpty()) {
                 return Optional.of(new LeasedBatch(request, delivery));
             }
-            ClaimDecision.Candidate shared = delivery.decision().shared();
+            Candidate shared = delivery.decision().shared();
             // one transaction moves a shared cursor only so far
             if (shared == null || shared.next() <= reached || shared.next() > Collections.max(offsets)) {
                 break;

@@ -1,7 +1,5 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.ClaimDecision.Candidate;
-import dev.lockstep.delivery.ClaimDecision.Claim;
 import dev.lockstep.delivery.ClaimDecision.Expired;
 import dev.lockstep.delivery.KnownPartitions.Paused;
 import dev.lockstep.delivery.ReadinessRepository.Found;

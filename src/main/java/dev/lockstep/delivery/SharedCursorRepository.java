@@ -1,6 +1,5 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.ClaimDecision.Candidate;
 import dev.lockstep.delivery.HandOutDecision.Item;
 import dev.lockstep.delivery.HandOutDecision.Source;
 import dev.lockstep.delivery.cursor.CursorKey;
@@ -171,7 +170,8 @@ public class SharedCursorRepository extends PipelineRepository {
      */
     Optional<Locked> lock(Candidate partition, CursorKey cursor, long most, boolean together) {
         Pipeline pipeline = new Pipeline();
-        if (together && (!partition.locked() || partition.sharing().mayBeRemoved())) {
+        Sharing sharing = Objects.requireNonNull(partition.sharing());
+        if (together && (!partition.locked() || sharing.mayBeRemoved())) {
             pipeline.waitAMoment();
         }
         if (!partition.hasCursor()) {
@@ -180,11 +180,11 @@ public class SharedCursorRepository extends PipelineRepository {
         if (!partition.locked()) {
             CursorRepository.lock(pipeline, List.of(cursor));
         }
-        if (!partition.sharing().hasBegun()) {
+        if (!sharing.hasBegun()) {
             pipeline.update(OPEN_LEASE, cursor.partitionId(), cursor.group());
             pipeline.update(SHARE, cursor.partitionId(), cursor.group());
         }
-        if (partition.sharing().mayBeRemoved()) {
+        if (sharing.mayBeRemoved()) {
             pipeline.query(KEEP, row -> true, cursor.partitionId());
         }
         List<Item> items = new ArrayList<>();

@@ -1,6 +1,5 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.ClaimDecision.Candidate;
 import dev.lockstep.delivery.cursor.Cursors;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -9,6 +8,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /** The statements of {@link Sifter}. */
@@ -32,7 +32,7 @@ public class SieveRepository extends PipelineRepository {
     /** Those of the messages that have expired, and whether each is stored encrypted. */
     Map<Long, Boolean> expired(Candidate partition, List<Long> offsets) {
         Map<Long, Boolean> expired = new HashMap<>();
-        if (partition.sieve().mayExpire() && !offsets.isEmpty()) {
+        if (Objects.requireNonNull(partition.sieve()).mayExpire() && !offsets.isEmpty()) {
             Pipeline pipeline = new Pipeline();
             pipeline.query(EXPIRED, row -> expired.put(row.getLong("message_offset"), row.getBoolean("encrypted")),
                 SqlArray.bigints(offsets), partition.partitionId());

@@ -1,6 +1,5 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.ClaimDecision.Candidate;
 import dev.lockstep.delivery.ClaimDecision.Candidates;
 import dev.lockstep.delivery.cursor.AckNotifier;
 import dev.lockstep.delivery.cursor.CursorKey;
@@ -15,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -98,12 +98,12 @@ public class Sifter {
             if (cost >= MAX_COST) {
                 return;
             }
-            long wanted = Math.min(request.batch(), ClaimDecision.MAX_BYTES / ClaimDecision.BYTES_PER_MESSAGE);
+            long wanted = Math.min(request.batch(), ClaimDecision.MAX_BYTES / Candidate.BYTES_PER_MESSAGE);
             MatchRun next = next(candidate, wanted);
             Map<Long, Boolean> expired = sieves.expired(candidate, next.offsets());
             if (!candidate.conflation() && !expired.isEmpty() && expired.containsKey(next.offsets().get(0))) {
                 // expired messages seldom come alone
-                next = next(candidate, wanted + ClaimDecision.LOOK_AHEAD);
+                next = next(candidate, wanted + Candidate.LOOK_AHEAD);
                 expired = sieves.expired(candidate, next.offsets());
             }
             giveUp(candidate, next.offsets().stream().takeWhile(expired::containsKey).toList(), expired);
@@ -116,7 +116,7 @@ public class Sifter {
                 passed.put(candidate.partitionId(), start - 1);
             }
             if (!live.isEmpty() && !mayHaveNewer) {
-                found.put(candidate.partitionId(), candidate.sieve().found(live.get(live.size() - 1) + 1, live));
+                found.put(candidate.partitionId(), Objects.requireNonNull(candidate.sieve()).found(live.get(live.size() - 1) + 1, live));
             }
         }
 
@@ -148,9 +148,9 @@ public class Sifter {
         }
 
         private void giveUp(Candidate candidate, List<Long> offsets, Map<Long, Boolean> isEncrypted) {
-            cost += (long) offsets.size() * ClaimDecision.BYTES_PER_MESSAGE;
+            cost += (long) offsets.size() * Candidate.BYTES_PER_MESSAGE;
             notifier.countExpiredAfterCommit(offsets.size());
-            if (!offsets.isEmpty() && candidate.sieve().deadLetters()) {
+            if (!offsets.isEmpty() && Objects.requireNonNull(candidate.sieve()).deadLetters()) {
                 messages.giveUp(candidate, new CursorKey(candidate.partitionId(), request.group()), offsets.stream().map(offset ->
                     new HandOutDecision.GivenUp(offset, isEncrypted.getOrDefault(offset, false), 0, FailureRepository.EXPIRED)).toList());
                 notifier.countDeadLettersAfterCommit(offsets.size());

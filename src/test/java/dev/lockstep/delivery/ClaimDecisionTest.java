@@ -1,6 +1,6 @@
 package dev.lockstep.delivery;
 
-import static dev.lockstep.delivery.ClaimDecision.BYTES_PER_MESSAGE;
+import static dev.lockstep.delivery.Candidate.BYTES_PER_MESSAGE;
 import static dev.lockstep.delivery.ClaimDecision.MAX_BYTES;
 import static dev.lockstep.delivery.DeliverySamples.NOW;
 import static dev.lockstep.delivery.DeliverySamples.autoAcking;
@@ -12,7 +12,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.delivery.ClaimDecision.Claim;
 import dev.lockstep.delivery.ClaimDecision.Later;
 import dev.lockstep.delivery.DeliverySamples.Partition;
 import dev.lockstep.delivery.cursor.LeaseId;
@@ -86,10 +85,10 @@ class ClaimDecisionTest {
 
     @Test
     void looksAgainBehindManyMessagesOfAnotherGroup() {
-        Long[] others = LongStream.range(0, ClaimDecision.LOOK_AHEAD).boxed().toArray(Long[]::new);
+        Long[] others = LongStream.range(0, Candidate.LOOK_AHEAD).boxed().toArray(Long[]::new);
         ClaimDecision decision = decide(request(9, 1), new Partition(7, 0, 5000).notForGroup(others));
         later(SOON, decision);
-        assertEquals(ClaimDecision.LOOK_AHEAD - 1, decision.passed().get(0).end());
+        assertEquals(Candidate.LOOK_AHEAD - 1, decision.passed().get(0).end());
     }
 
     @Test

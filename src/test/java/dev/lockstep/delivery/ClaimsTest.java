@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.delivery.ClaimDecision.Claim;
 import dev.lockstep.delivery.Claims.MessageRow;
 import dev.lockstep.delivery.DeliverySamples.Partition;
 import dev.lockstep.delivery.cursor.LeaseId;

@@ -1,6 +1,5 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.ClaimDecision.Candidate;
 import dev.lockstep.delivery.ClaimDecision.Candidates;
 import dev.lockstep.delivery.PopRequest.Subscription;
 import dev.lockstep.delivery.cursor.AckState.RetryPolicy;
@@ -100,7 +99,7 @@ public final class DeliverySamples {
         private boolean aging;
         private Lease lease;
         private long largestMessage;
-        private ClaimDecision.Measured measured;
+        private Candidate.Measured measured;
         private List<Long> notForGroup;
         private Long attemptOffset;
         private int attemptCount;
@@ -215,7 +214,7 @@ public final class DeliverySamples {
         }
 
         Partition measured(long messages, long bytes) {
-            measured = new ClaimDecision.Measured(messages, bytes);
+            measured = new Candidate.Measured(messages, bytes);
             return this;
         }
 
