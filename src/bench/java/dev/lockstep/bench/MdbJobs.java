@@ -31,6 +31,8 @@ record MdbJobs(ServerProcess server, Management management, Http applications, b
     private static final String PROPERTY = """
         <activation-config-property><activation-config-property-name>%s</activation-config-property-name>
         <activation-config-property-value>%s</activation-config-property-value></activation-config-property>""";
+    /** With the default, a few of Artemis' sessions would fetch all jobs of a turn. */
+    private static final String SMALL_WINDOW = PROPERTY.formatted("consumerWindowSize", 16_384);
     private static final String RESOURCES = """
         <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
           <env-entry><env-entry-name>table</env-entry-name><env-entry-type>java.lang.String</env-entry-type>
@@ -50,7 +52,7 @@ record MdbJobs(ServerProcess server, Management management, Http applications, b
             + REFERENCE.formatted("factory", onArtemis ? "java:/JmsXA" : "java:/jms/lockstep") + REFERENCE.formatted("jobs", "java:/"
             + table()) + REFERENCE.formatted("next", "java:/" + next());
         String properties = PROPERTY.formatted("destinationLookup", "java:/" + table()) + PROPERTY.formatted("destinationType",
-            "jakarta.jms.Queue") + PROPERTY.formatted("maxSession", AT_ONCE);
+            "jakarta.jms.Queue") + PROPERTY.formatted("maxSession", AT_ONCE) + (onArtemis ? SMALL_WINDOW : "");
         Path file = server.log().resolveSibling(table() + ".war");
         ShrinkWrap.create(WebArchive.class).addPackage(JobBean.class.getPackage())
             .setWebXML(new StringAsset(RESOURCES.formatted(table(), references + (onArtemis ? "" : queues))))

@@ -10,7 +10,10 @@ import org.awaitility.Awaitility;
 
 /** The same message-driven bean on Lockstep and on Artemis with XA: by turns, in one WildFly as it is distributed, on one PostgreSQL. */
 record MdbScenario(String name) implements Scenario {
-    /** Artemis has room for all jobs in memory, and both sides have pools that are large enough. */
+    /**
+     * Artemis has room for all jobs in memory, its journal waits no longer than a fast disk needs, and Narayana logs into a journal. Both
+     * sides have pools that are large enough.
+     */
     private static final String SETUP = """
         xa-data-source add --name=xa --jndi-name=java:/jdbc/xa --driver-name=lockstep-postgresql --max-pool-size=32 --use-ccm=false \
         --xa-datasource-class=org.postgresql.xa.PGXADataSource --user-name=postgres --password=%s \
@@ -18,6 +21,8 @@ record MdbScenario(String name) implements Scenario {
         /subsystem=ejb3/strict-max-bean-instance-pool=mdb-strict-max-pool:undefine-attribute(name=derive-size)
         /subsystem=ejb3/strict-max-bean-instance-pool=mdb-strict-max-pool:write-attribute(name=max-pool-size,value=32)
         /subsystem=messaging-activemq/server=default/address-setting=#:write-attribute(name=max-size-bytes,value=-1)
+        /subsystem=messaging-activemq/server=default:write-attribute(name=journal-buffer-timeout,value=200000)
+        /subsystem=transactions:write-attribute(name=use-journal-store,value=true)
         reload""";
 
     @Override
