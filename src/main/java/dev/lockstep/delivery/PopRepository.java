@@ -22,6 +22,7 @@ import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -106,11 +107,15 @@ public class PopRepository extends PipelineRepository {
         returning partition_id""".formatted(CLAIMS);
 
     private static final String MESSAGES = AttributesRepository.DELIVERED.in("""
-        select m.partition_id, m.message_offset, m.message_id, m.transaction_id, m.payload, m.created_at, m.encrypted, :attributes
+        select m.*
         from unnest(?, ?, ?) as a (partition_id, first, last)
-        cross join lateral (select * from lockstep.message where partition_id = a.partition_id and message_offset between a.first and a.last
-                            order by message_offset offset 0) m
-        order by a.partition_id, m.message_offset""");
+        cross join lateral (
+            select partition_id, message_offset, message_id, transaction_id, payload, created_at, encrypted, :attributes
+            from lockstep.message where partition_id = a.partition_id and message_offset between a.first and a.last
+            order by message_offset offset 0) m""");
+    /** The database would copy each payload to sort it. */
+    private static final Comparator<MessageRow> IN_ORDER =
+        Comparator.comparingLong(MessageRow::partitionId).thenComparingLong(MessageRow::offset);
 
     /** Tells acks which messages the leases of a filtered group have. The cursors are locked. */
     private static final String NOTE_MATCHES = """
@@ -214,7 +219,8 @@ public class PopRepository extends PipelineRepository {
                 SqlArray.texts(withGaps, one -> one.matches().stream().map(String::valueOf).collect(Collectors.joining(",", "{", "}"))));
         }
         Rows<MessageRow> messages = pipeline.query(MESSAGES, row -> message(row, claims), claims.batches());
-        return () -> claims.deliveries(messages.list().stream().filter(message -> claimed.contains(message.partitionId())).toList());
+        return () -> claims.deliveries(
+            messages.list().stream().filter(message -> claimed.contains(message.partitionId())).sorted(IN_ORDER).toList());
     }
 
     /** Moves the group over messages that are not for it or are given up, without a claim. */

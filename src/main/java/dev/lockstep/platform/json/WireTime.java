@@ -5,6 +5,7 @@ import dev.lockstep.platform.error.Refusal;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -31,7 +32,15 @@ public final class WireTime {
 
     /** Six fractional digits and Z, for messages, timers, leases and dead letters. */
     public static String micros(Instant at) {
-        return at == null ? null : MICROS.format(at);
+        if (at == null) {
+            return null;
+        }
+        if (at.isBefore(Instant.EPOCH)) {
+            return MICROS.format(at);
+        }
+        // much faster than the formatter, and needed for each message. With an odd number of nanoseconds all nine digits are printed.
+        String nanos = LocalDateTime.ofEpochSecond(at.getEpochSecond(), at.getNano() | 1, ZoneOffset.UTC).toString();
+        return nanos.substring(0, nanos.length() - 3) + 'Z';
     }
 
     /** Three fractional digits and Z, for lists. */
