@@ -35,7 +35,8 @@ final class BuildProperties {
      * is the number of the fork, and the last tells HTTP (1), management (2) and PostgreSQL (3) apart. FreePorts uses others.
      */
     private static String ports() {
-        int chosen = new Random().ints(1000, 0, 200).filter(n -> isFree(10_001 + 10 * n) && isFree(20_001 + 10 * n)).findFirst().orElse(0);
+        int chosen = new Random().ints(1000, 0, 200)
+            .filter(n -> isFree(10_001 + 10 * n) && isFree(20_001 + 10 * n) && isFree(30_001 + 10 * n)).findFirst().orElse(0);
         return String.format(Locale.ROOT, "%03d", chosen);
     }
 
