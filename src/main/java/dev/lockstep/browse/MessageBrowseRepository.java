@@ -1,44 +1,29 @@
 package dev.lockstep.browse;
 
-import dev.lockstep.browse.MessageViews.BusStatus;
-import dev.lockstep.browse.MessageViews.Copy;
-import dev.lockstep.browse.MessageViews.GivenUp;
-import dev.lockstep.browse.MessageViews.GroupProgress;
-import dev.lockstep.browse.MessageViews.MessageDetail;
+import dev.lockstep.browse.MessageRowRepository.Row;
 import dev.lockstep.browse.MessageViews.MessageList;
-import dev.lockstep.browse.MessageViews.MessageView;
 import dev.lockstep.browse.MessageViews.Readers;
-import dev.lockstep.browse.MessageViews.StoredAt;
 import dev.lockstep.group.SharedCursors;
-import dev.lockstep.message.Queue;
-import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
-import dev.lockstep.platform.database.SqlArray;
-import dev.lockstep.platform.database.TransactionIds;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.rest.Page;
 import dev.lockstep.platform.rest.Parameters;
-import dev.lockstep.platform.security.PayloadCipher;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Reads messages and what their groups have done with them. Nothing is locked.
+ * Lists messages and what their groups have done with them. Nothing is locked.
  *
  * <p>There is no index of all messages by age, because every push would have to maintain it. Lists are merged from partitions instead, in
  * which offsets are dense and {@code created_at} never falls: a status is a range of offsets, given by the cursors, and of each range only
@@ -47,8 +32,6 @@ import java.util.stream.Collectors;
  */
 @ApplicationScoped
 public class MessageBrowseRepository extends PipelineRepository {
-    private static final String BYTES = PayloadRows.MESSAGE + " + octet_length(transaction_id)";
-
     /** The partitions asked for, each with the offset at which the time asked for ends. */
     private static final String PARTITIONS = """
         with bounds as materialized (
@@ -168,29 +151,8 @@ public class MessageBrowseRepository extends PipelineRepository {
         )
         """;
 
-    /** Message {@code m} in partition {@code p} of queue {@code q}, with {@link #PROGRESS}; the payload is an expression. */
-    private static final String COLUMNS = """
-        select m.message_id, m.transaction_id, hashtextextended(m.transaction_id, 0) as hash, m.partition_id, q.id as queue_id,
-               q.name as queue, p.name as partition, q.namespace, q.task, q.priority, m.message_offset, %s as payload, m.trace_id,
-               m.producer_sub, m.created_at, m.encrypted, m.only_group, m.headers, m.priority as own_priority, m.expires_at, f.*,
-               exists (select from lockstep.dead_letter d where d.partition_id = m.partition_id and d.message_offset = m.message_offset
-                       and d.message_offset >= 0) as dead
-        """;
-
-    private static final String PROGRESS = """
-        cross join lateral (
-            select count(*) filter (where c.consumer_group <> '__QUEUE_MODE__') as groups,
-                   count(*) filter (where c.consumer_group <> '__QUEUE_MODE__' and c.has_settled) as consumed,
-                   coalesce(bool_or(c.consumer_group = '__QUEUE_MODE__'), false) as queue_mode,
-                   coalesce(bool_or(c.consumer_group = '__QUEUE_MODE__' and c.has_settled), false) as queue_mode_consumed,
-                   coalesce(bool_or(c.consumer_group = '__QUEUE_MODE__' and c.until is not null), false) as queue_mode_leased,
-                   max(c.until) as leased_until
-            from (select k.consumer_group, %s as has_settled, %s as until
-                  from lockstep.cursor k where k.partition_id = m.partition_id offset 0) c) f
-        """.formatted(SharedCursors.hasSettled("k", "m"), SharedCursors.leasedUntil("k", "m", "clock_timestamp()"));
-
     /** The messages of the page; the last parameter is the limit of payload bytes. */
-    private static final String SHOWN = COLUMNS.formatted("case when g.before < ? then m.payload end") + """
+    static final String SHOWN = MessageRowRepository.COLUMNS.formatted("case when g.before < ? then m.payload end") + """
         from (select g.*, sum(octet_length(m.payload)) over w - octet_length(m.payload) as before
               from page g
               join lockstep.message m on m.partition_id = g.partition_id and m.message_offset = g.message_offset
@@ -198,40 +160,8 @@ public class MessageBrowseRepository extends PipelineRepository {
         join lockstep.message m on m.partition_id = g.partition_id and m.message_offset = g.message_offset
         join lockstep.partition p on p.id = m.partition_id
         join lockstep.queue q on q.id = p.queue_id
-        """ + PROGRESS + """
+        """ + MessageRowRepository.PROGRESS + """
         order by g.created_at desc, g.partition_id desc, g.message_offset desc""";
-
-    /**
-     * Looks for a text in the payloads and headers of the page.
-     * Returns those that have it, and the last one. What is encrypted cannot be searched.
-     * Whitespace does not count: people copy text from pages that show payloads in another form than they are stored.
-     */
-    private static final String SEARCHED = """
-        , looked as materialized (
-            select g.*, m.encrypted,
-                   (position(translate(?, E' \\t\\n\\r', '') in t.payload) > 0
-                       or coalesce(position(translate(?, E' \\t\\n\\r', '') in t.payload) > 0, false)) as matches,
-                   row_number() over (order by g.created_at desc, g.partition_id desc, g.message_offset desc) as place,
-                   row_number() over (partition by g.created_at order by g.partition_id desc, g.message_offset desc) as place_at_instant
-            from page g
-            join lockstep.message m on m.partition_id = g.partition_id and m.message_offset = g.message_offset
-            cross join lateral (
-              select translate(concat(m.headers, case when not m.encrypted then m.payload end), E' \\t\\n\\r', '') as payload offset 0) t)
-        select l.*, (select count(*) from looked e where e.encrypted and e.place <= l.place) as encrypted_before
-        from looked l
-        where l.matches or l.place = (select count(*) from looked)
-        order by l.place""";
-
-    private static final String CHOSEN = """
-        with page as materialized (
-            select m.partition_id, m.message_offset, m.created_at
-            from unnest(?, ?) as a (partition_id, message_offset)
-            join lockstep.message m on m.partition_id = a.partition_id and m.message_offset = a.message_offset)
-        """;
-
-    private static final String LARGEST = """
-        select coalesce(max(p.largest_message), 0) as bytes
-        from lockstep.partition p join lockstep.queue q on q.id = p.queue_id where q.tenant = ?""";
 
     private static final String READERS = """
         select coalesce(bool_or(c.consumer_group = '__QUEUE_MODE__'), false) as queue_mode,
@@ -241,55 +171,8 @@ public class MessageBrowseRepository extends PipelineRepository {
         join lockstep.cursor c on c.partition_id = p.id
         where q.tenant = ?""";
 
-    /** The newest message with a transactionId, or the one at an offset: replays and pushes outside the dedup window repeat it. */
-    private static final String MESSAGE = COLUMNS.formatted("m.payload") + """
-        from lockstep.partition p
-        join lockstep.queue q on q.id = p.queue_id and q.tenant = ?
-        cross join (select cast(? as text) as transaction_id) sought
-        join lockstep.message m on m.message_offset >= p.log_start and %s
-        """.formatted(TransactionIds.same("m", "p.id", "sought.transaction_id")) + PROGRESS + """
-        where p.id = ? and coalesce(m.message_offset = ?::bigint, true)
-        order by m.message_offset desc
-        limit 1""";
-
-    private static final String COPIES = """
-        select * from (
-            select m.message_offset, m.only_group, m.created_at
-            from lockstep.partition p
-            cross join (select cast(? as text) as transaction_id) sought
-            join lockstep.message m on m.message_offset >= p.log_start and m.message_offset <> ? and %s
-            where p.id = ?
-            order by m.message_offset desc
-            limit 100) newest
-        order by message_offset""".formatted(TransactionIds.same("m", "p.id", "sought.transaction_id"));
-
-    private static final String GROUPS = """
-        select c.consumer_group, c.committed, %s as consumed, %s as lease_until, m.message_offset as failed_offset,
-               coalesce(o.error, f.error) as error, coalesce(o.failures, f.attempt) as failed_attempt,
-               coalesce(o.failed_at, f.failed_at) as failed_at, coalesce(o.detail, f.detail) as detail, o.attempts as deliveries,
-               case when o.lease_id is null and o.due_at > clock_timestamp() then o.due_at end as next_attempt_at,
-               d.id as dead_id, d.error as dead_error, d.skip_reason, d.retry_count, d.failed_at as dead_at
-        from lockstep.cursor c
-        join lockstep.message m on m.partition_id = c.partition_id and m.message_offset = ?
-        left join lockstep.dead_letter d on d.partition_id = c.partition_id and d.consumer_group = c.consumer_group
-             and d.message_offset = m.message_offset and d.message_offset >= 0
-        left join lockstep.failed_attempt f on f.partition_id = c.partition_id and f.consumer_group = c.consumer_group
-             and f.message_offset = m.message_offset and f.message_offset > c.committed
-        left join lockstep.open_message o on o.partition_id = c.partition_id and o.consumer_group = c.consumer_group
-             and o.message_offset = m.message_offset
-        where c.partition_id = ?
-        order by c.consumer_group
-        limit 1000""".formatted(HAS_SETTLED, SharedCursors.leasedUntil("c", "m", "clock_timestamp()"));
-
-    private static final String NEWEST_DEAD_LETTER = """
-        select error, detail, retry_count
-        from lockstep.dead_letter
-        where partition_id = ? and message_offset = ? and message_offset >= 0
-        order by failed_at desc
-        limit 1""";
-
     @Inject
-    private PayloadCipher cipher;
+    private MessageRowRepository messages;
 
     /**
      * Which messages are asked for; null = all.
@@ -316,18 +199,15 @@ public class MessageBrowseRepository extends PipelineRepository {
         }
     }
 
-    /** A message with the columns that its response does not show. */
-    private record Row(MessageView view, long queueId, MessageStatus.Progress progress) {
-    }
-
     MessageList list(UUID tenant, Filter filter, Page page) {
         Conditions asked = filter.conditions();
         long toTheEnd = page.offset() + page.limit();
         Object[] paging = filter.status() == MessageStatus.DEAD_LETTER ? new Object[] {page.limit(), page.offset(), Page.PAYLOAD_BYTES}
             : new Object[] {toTheEnd, toTheEnd, toTheEnd, page.limit(), page.offset(), Page.PAYLOAD_BYTES};
         Pipeline pipeline = Pipeline.ofSearches();
-        PayloadRows<Row> found = new PayloadRows<>(pipeline, PARTITIONS.formatted(asked.sql()) + page(filter.status()) + SHOWN, BYTES,
-            row -> message(row, tenant, WireTime::millis), asked.between(Arrays.asList(filter.from(), filter.to(), tenant), paging));
+        PayloadRows<Row> found = new PayloadRows<>(pipeline, PARTITIONS.formatted(asked.sql()) + page(filter.status()) + SHOWN,
+            MessageRowRepository.BYTES, row -> messages.read(row, tenant, WireTime::millis),
+            asked.between(Arrays.asList(filter.from(), filter.to(), tenant), paging));
         Rows<Readers> readers = pipeline.query(READERS + asked.sql(),
             row -> Readers.of(row.getBoolean("queue_mode"), row.getInt("groups")), asked.between(List.of(tenant)));
         run(pipeline);
@@ -335,52 +215,9 @@ public class MessageBrowseRepository extends PipelineRepository {
         return new MessageList(rows.stream().map(Row::view).toList(), rows.size(), page, readers.first().orElseThrow());
     }
 
-    /**
-     * A message that a search has looked at.
-     *
-     * @param place how many messages the statement had looked at, this one included; {@code encrypted} of them could not be searched
-     * @param placeAtInstant the same for the messages of its {@code createdAt}
-     */
-    record Looked(long partitionId, long offset, Instant createdAt, boolean matches, long place, long placeAtInstant, long encrypted) {
-    }
-
-    /** The bytes of the largest message that the filter's partitions ever had. */
-    long largestMessage(UUID tenant, Filter filter) {
-        Conditions asked = filter.conditions();
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<Long> bytes = pipeline.query(LARGEST + asked.sql(), row -> row.getLong("bytes"), asked.between(List.of(tenant)));
-        run(pipeline);
-        return bytes.first().orElse(0L);
-    }
-
-    /** Searches the payloads of a page of messages: those that have the text, and the last one of the page. */
-    List<Looked> search(UUID tenant, Filter filter, String text, Page page, long millis) {
-        Conditions asked = filter.conditions();
-        long toTheEnd = page.offset() + page.limit();
-        Pipeline pipeline = Pipeline.ofSearches();
-        pipeline.query("select set_config('statement_timeout', ?, true)", row -> null, Long.toString(millis));
-        Rows<Looked> looked = pipeline.query(PARTITIONS.formatted(asked.sql()) + MERGED.formatted(ALL, "") + SEARCHED,
-            row -> new Looked(row.getLong("partition_id"), row.getLong("message_offset"), Columns.instant(row, "created_at"),
-                row.getBoolean("matches"), row.getLong("place"), row.getLong("place_at_instant"), row.getLong("encrypted_before")),
-            asked.between(Arrays.asList(filter.from(), filter.to(), tenant), toTheEnd, toTheEnd, toTheEnd, page.limit(), page.offset(), text,
-                escaped(text)));
-        run(pipeline);
-        return looked.list();
-    }
-
-    /** The text as clients send it that write JSON in ASCII, such as Python's; null if that is the same. */
-    private static String escaped(String text) {
-        return text.chars().allMatch(c -> c < 128) ? null
-            : text.chars().mapToObj(c -> c < 128 ? Character.toString(c) : "\\u%04x".formatted(c)).collect(Collectors.joining());
-    }
-
-    /** The messages that a search has found, the newest first. */
-    List<MessageView> show(UUID tenant, List<Looked> found) {
-        Pipeline pipeline = Pipeline.ofSearches();
-        PayloadRows<Row> rows = new PayloadRows<>(pipeline, CHOSEN + SHOWN, BYTES, row -> message(row, tenant, WireTime::millis),
-            SqlArray.bigints(found, Looked::partitionId), SqlArray.bigints(found, Looked::offset), Page.PAYLOAD_BYTES);
-        run(pipeline);
-        return rows.read(this, Pipeline::ofSearches).stream().map(Row::view).toList();
+    /** SQL for a {@code page} of messages of any status, with the parameters of {@link #PARTITIONS} and {@link #MERGED}. */
+    static String pageOfAll(Conditions asked) {
+        return PARTITIONS.formatted(asked.sql()) + page(null);
     }
 
     private static String page(MessageStatus status) {
@@ -393,59 +230,5 @@ public class MessageBrowseRepository extends PipelineRepository {
             case COMPLETED -> MERGED.formatted(SETTLED_BY_ALL, NOT_OPEN);
             case DEAD_LETTER -> DEAD;
         };
-    }
-
-    /** Empty if the message does not exist. @param offset null for the newest message with the transactionId */
-    Optional<MessageDetail> detail(UUID tenant, long partitionId, String transactionId, Long offset) {
-        Pipeline pipeline = Pipeline.ofSearches();
-        PayloadRows<Row> message = new PayloadRows<>(pipeline, MESSAGE, BYTES, row -> message(row, tenant, WireTime::micros),
-            tenant, transactionId, partitionId, offset);
-        run(pipeline);
-        return message.read(this, Pipeline::ofSearches).stream().findFirst().map(row -> detail(row, partitionId));
-    }
-
-    private MessageDetail detail(Row message, long partitionId) {
-        record Failure(String error, String detail, long retries) {
-        }
-        long offset = message.view().offset();
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<GroupProgress> groups = pipeline.query(GROUPS, row -> new GroupProgress(row.getString("consumer_group"),
-            row.getLong("committed"), row.getBoolean("consumed"), WireTime.micros(Columns.instant(row, "lease_until")),
-            PartitionBrowseRepository.lastError(row), GivenUp.of(Columns.uuid(row, "dead_id"), row.getString("dead_error"), row.getString("skip_reason"),
-                row.getLong("retry_count"), WireTime.micros(Columns.instant(row, "dead_at"))),
-            row.getObject("deliveries", Integer.class), WireTime.micros(Columns.instant(row, "next_attempt_at"))), offset, partitionId);
-        Rows<Copy> copies = pipeline.query(COPIES, row -> new Copy(row.getLong("message_offset"), row.getString("only_group"),
-            WireTime.micros(Columns.instant(row, "created_at"))), message.view().transactionId(), offset, partitionId);
-        Rows<Failure> failure = pipeline.query(NEWEST_DEAD_LETTER, row -> new Failure(row.getString("error"), row.getString("detail"),
-            row.getLong("retry_count")), partitionId, offset);
-        run(pipeline);
-        Queue queue = entities.find(Queue.class, message.queueId());
-        return new MessageDetail(message.view(), failure.first().map(Failure::error).orElse(null),
-            failure.first().map(Failure::detail).orElse(null),
-            failure.first().map(Failure::retries).orElse(0L), queue == null ? null : queue.options(),
-            Readers.of(message.progress().queueMode(), message.progress().groups()), groups.list(), copies.list());
-    }
-
-    private Row message(ResultSet row, UUID tenant, Function<Instant, String> createdAt) throws SQLException {
-        Instant leasedUntil = Columns.instant(row, "leased_until");
-        MessageStatus.Progress progress = new MessageStatus.Progress(row.getBoolean("dead"), row.getInt("groups"), row.getInt("consumed"),
-            row.getBoolean("queue_mode"), row.getBoolean("queue_mode_consumed"), leasedUntil != null, row.getBoolean("queue_mode_leased"));
-        MessageStatus queueStatus = progress.queueStatus();
-        UUID id = Columns.uuid(row, "message_id");
-        long offset = row.getLong("message_offset");
-        String queue = row.getString("queue");
-        String partition = row.getString("partition");
-        String stored = row.getString("payload");
-        boolean encrypted = row.getBoolean("encrypted");
-        String payload = stored == null || !encrypted ? stored
-            : cipher.decryptJson(stored, new PayloadCipher.Place(tenant, queue, partition, id));
-        MessageView view = new MessageView(id, row.getString("transaction_id"), "%016x".formatted(row.getLong("hash")), payload,
-            Columns.uuid(row, "trace_id"), row.getString("producer_sub"), createdAt.apply(Columns.instant(row, "created_at")), offset,
-            queue, partition, row.getString("partition_id"), progress.status().wireName(),
-            queueStatus == null ? null : queueStatus.wireName(), new BusStatus(progress.consumed(), progress.groups()),
-            queue + "/" + partition, row.getString("namespace"), row.getString("task"), row.getLong("priority"), stored != null,
-            WireTime.millis(leasedUntil), encrypted, new StoredAt(offset, 0), row.getString("only_group"), row.getString("headers"),
-            row.getObject("own_priority", Integer.class), WireTime.micros(Columns.instant(row, "expires_at")));
-        return new Row(view, row.getLong("queue_id"), progress);
     }
 }

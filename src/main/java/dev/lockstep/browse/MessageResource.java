@@ -49,6 +49,8 @@ public class MessageResource {
     @Inject
     private MessageBrowseRepository messages;
     @Inject
+    private MessageDetailRepository details;
+    @Inject
     private ReplayService replays;
     @Inject
     private ReplayResponses replayResponses;
@@ -86,7 +88,7 @@ public class MessageResource {
         OptionalLong partition = Parameters.partitionId(Names.ofSegment(partitionId));
         String txn = Names.ofSegment(transactionId);
         return partition.stream().boxed()
-            .flatMap(id -> transactions.call(() -> messages.detail(caller.get().tenant(), id, txn, at)).stream())
+            .flatMap(id -> transactions.call(() -> details.detail(caller.get().tenant(), id, txn, at)).stream())
             .findFirst().orElseThrow(() -> new Refusal(ErrorCode.NOT_FOUND, "Message not found"));
     }
 

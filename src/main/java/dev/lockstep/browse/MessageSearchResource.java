@@ -1,7 +1,7 @@
 package dev.lockstep.browse;
 
 import dev.lockstep.browse.MessageBrowseRepository.Filter;
-import dev.lockstep.browse.MessageBrowseRepository.Looked;
+import dev.lockstep.browse.MessageSearchRepository.Looked;
 import dev.lockstep.browse.MessageViews.MessageView;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Transactions;
@@ -44,7 +44,7 @@ public class MessageSearchResource {
     private static final long MAX_STEP_BYTES = 16L * 1024 * 1024;
 
     @Inject
-    private MessageBrowseRepository messages;
+    private MessageSearchRepository messages;
     @Inject
     private CurrentCaller caller;
     @Inject
