@@ -5,6 +5,7 @@ import dev.lockstep.browse.QueueViews.Depth;
 import dev.lockstep.browse.QueueViews.PartitionDepth;
 import dev.lockstep.group.Backlog;
 import dev.lockstep.group.GroupTraitsRepository;
+import dev.lockstep.group.GroupTraitsRepository.Traits;
 import dev.lockstep.message.DelayedMessageRepository;
 import dev.lockstep.message.Queue;
 import dev.lockstep.message.QueueFilter;
@@ -20,6 +21,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -153,8 +155,9 @@ public class BacklogRepository extends PipelineRepository {
     /** @param group null = the slowest one */
     Depth depth(Queue queue, String group) {
         long waiting = delayed.count(queue.id());
-        boolean isFiltered = group != null
-            && traits.find(queue.tenant(), queue.name(), group).map(GroupTraitsRepository.Traits::filter).isPresent();
+        Optional<Traits> registered = group == null ? Optional.empty() : traits.find(queue.tenant(), queue.name(), group);
+        boolean isFiltered = registered.map(Traits::filter).isPresent();
+        boolean conflates = registered.filter(Traits::conflation).isPresent();
         List<PartitionDepth> partitions = new ArrayList<>();
         RowReader<Depth> reader = row -> {
             long pending = row.getLong("pending");
@@ -167,7 +170,7 @@ public class BacklogRepository extends PipelineRepository {
         Rows<Depth> rows = group == null ? pipeline.query(DEPTH_OF_SLOWEST, reader, queue.id(), MAX_PARTITIONS)
             : pipeline.query(DEPTH_OF_GROUP, reader, queue.id(), group, MAX_PARTITIONS);
         run(pipeline);
-        return rows.first().orElseGet(() -> Depth.of(queue.name(), group, 0, 0, 0, 0, false, partitions)).with(waiting, isFiltered);
+        return rows.first().orElseGet(() -> Depth.of(queue.name(), group, 0, 0, 0, 0, conflates, partitions)).with(waiting, isFiltered);
     }
 
     /**
