@@ -162,7 +162,7 @@ public class KvRepository extends PipelineRepository {
         using (select tenant, namespace, key from lockstep.kv where tenant = ? order by namespace, key limit ? for update) gone
         where k.tenant = gone.tenant and k.namespace = gone.namespace and k.key = gone.key""";
 
-    /** What the single keys that a call gets may have together, without being measured first. */
+    /** What the stored values of the single keys that a call gets or writes may have together, without being measured first. */
     private static final long MOST_UNCOUNTED = 1024 * 1024;
 
     private long maxValueBytes;
@@ -199,8 +199,7 @@ public class KvRepository extends PipelineRepository {
         List<KvKey> named = operations.stream().filter(SingleKey.class::isInstance).map(operation -> KvKey.of((SingleKey) operation)).distinct()
             .toList();
         List<Integer> reads = KvReads.order(operations);
-        boolean mayBeLarge = !reads.isEmpty()
-            || operations.stream().filter(KeyOperation.Get.class::isInstance).count() * maxValueBytes > MOST_UNCOUNTED;
+        boolean mayBeLarge = !reads.isEmpty() || named.size() * maxValueBytes > MOST_UNCOUNTED;
         String sql = reads.isEmpty() ? LOAD : LOAD_WITH_READS;
         Object[] values = reads.isEmpty() ? new Object[] {namespaces(named), keys(named), tenant}
             : withReads(tenant, reads.stream().map(operations::get).toList(), named, written);

@@ -6,6 +6,7 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.ConcurrentChangeException;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -138,7 +139,7 @@ public class ScheduleRepository extends PipelineRepository {
 
     /** Schedules in byte order of their names, behind one of them. */
     List<Schedule> list(UUID tenant, String after, int limit) {
-        takeMemoryFor("select octet_length(payload) from lockstep.schedule where tenant = ? and name > ? order by name limit ?",
+        takeMemoryFor("select " + PayloadRows.MESSAGE + " from lockstep.schedule where tenant = ? and name > ? order by name limit ?",
             tenant, after, limit);
         return entities.createQuery("select s from Schedule s where s.tenant = :tenant and s.name > :after order by s.name", Schedule.class)
             .setParameter("tenant", tenant).setParameter("after", after).setMaxResults(limit).getResultList();

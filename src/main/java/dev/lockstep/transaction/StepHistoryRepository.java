@@ -110,6 +110,7 @@ public class StepHistoryRepository extends PipelineRepository {
     }
 
     public Optional<RecordedStep> find(UUID tenant, long id) {
+        takeMemoryFor("select octet_length(parts) from lockstep.recorded_step where tenant = ? and id = ?", tenant, id);
         return entities.createQuery("select s from RecordedStep s where s.tenant = :tenant and s.id = :id", RecordedStep.class)
             .setParameter("tenant", tenant).setParameter("id", id).getResultStream().findFirst();
     }

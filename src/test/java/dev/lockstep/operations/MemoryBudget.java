@@ -1,14 +1,17 @@
 package dev.lockstep.operations;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.HttpLine;
 import dev.lockstep.testing.Race;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -46,25 +49,70 @@ interface MemoryBudget extends OperatedServer {
         http.post("/api/v1/traces", Map.of("transactionId", "m", "traceNames", List.of(queue), "data", large));
         http.post("/api/v1/kv", IntStream.range(0, 40)
             .mapToObj(i -> Map.of("op", "put", "ns", queue, "key", "k" + i, "value", "x".repeat(60_000), "ttlSeconds", 600)).toList());
-        List<Supplier<Response>> reads = new ArrayList<>();
+        JsonNode secret = leaseEncrypted(queue + "-secret", large);
+        long step = recordStepWithTimer(queue, large);
+        List<String> schedules = IntStream.range(0, 40).mapToObj(i -> "/api/v1/schedules/" + queue + i).toList();
+        schedules.forEach(route -> http.put(route, Map.of("cron", "@yearly", "queue", queue, "payload", "x".repeat(60_000))));
+        String query = http.post("/streams/v1/queries", Map.of("name", queue, "source_queue", queue, "config_hash", "h")).json()
+            .get("query_id").asText();
+        http.post("/streams/v1/cycle", Map.of("query_id", query, "partition_id", "" + partition, "consumer_group", "stream",
+            "state_ops", List.of(Map.of("type", "upsert", "key", "k", "value", large))));
+        List<?> writes = IntStream.range(0, 40)
+            .mapToObj(i -> Map.of("op", "putIfAbsent", "ns", queue, "key", "k" + i, "value", 1, "ttlSeconds", 600)).toList();
+
+        Map<String, Supplier<Response>> reads = new HashMap<>();
         Stream.of("messages?queue=" + queue, "messages/" + partition + "/m", "dlq?queue=" + queue, "archive?queue=" + queue,
-            "traces/by-name/" + queue).forEach(route -> reads.add(() -> http.get("/api/v1/" + route)));
-        reads.add(() -> http.post("/api/v1/resources/kv/list", Map.of("namespace", queue)));
-        reads.add(() -> http.post("/api/v1/kv", List.of(Map.of("op", "getPrefix", "ns", queue, "prefix", "k"))));
-        reads.add(() -> http.post("/api/v1/fetch", Map.of("entries", List.of(Map.of("queue", queue, "partition", "p", "offset", 0)))));
+                "traces/by-name/" + queue, "timers/" + queue + "/k", "schedules?after=" + queue, "steps", "steps/" + step)
+            .forEach(route -> reads.put(route, () -> http.get("/api/v1/" + route)));
+        reads.put("list of keys", () -> http.post("/api/v1/resources/kv/list", Map.of("namespace", queue)));
+        reads.put("prefix", () -> http.post("/api/v1/kv", List.of(Map.of("op", "getPrefix", "ns", queue, "prefix", "k"))));
+        reads.put("old values", () -> http.post("/api/v1/kv", writes));
+        reads.put("old values in a step", () -> http.post("/api/v1/transaction", Map.of("kv", writes)));
+        reads.put("state", () -> http.post("/streams/v1/state/get", Map.of("query_id", query, "partition_id", "" + partition)));
+        reads.put("fetch",
+            () -> http.post("/api/v1/fetch", Map.of("entries", List.of(Map.of("queue", queue, "partition", "p", "offset", 0)))));
+        List<String> names = List.copyOf(reads.keySet());
 
         List<HttpLine> slow = Stream.generate(() -> HttpLine.to(server().httpPort()).get("/api/v1/messages?queue=" + queue + "-held"))
             .limit(3).toList();
         try {
             slow.forEach(client -> assertEquals(200, client.status()));
             CompletableFuture<Response> export = http.sendAsync("GET", "/api/v1/dlq/export?queue=" + queue, null);
-            assertEquals(Collections.nCopies(reads.size(), 429), Race.of(reads.size(), i -> reads.get(i).get().status()));
+            CompletableFuture<Response> ack = CompletableFuture.supplyAsync(() -> broker().ack(secret, "dlq"));
+            assertEquals(List.of(), Race.of(names.size(), i -> reads.get(names.get(i)).get().status() + " " + names.get(i)).stream()
+                .filter(answer -> !answer.startsWith("429 ")).toList());
+            assertEquals(429, ack.join().status());
             assertEquals("overloaded", export.join().json().path("code").asText());
             assertEquals(200, http.get("/api/v1/messages?queue=" + queue + "-small").status());
         } finally {
             slow.forEach(HttpLine::reset);
         }
-        reads.forEach(read -> eventually().until(() -> read.get().text().length() > 2_000_000));
-        Stream.of(queue, queue + "-held").forEach(name -> http.delete("/api/v1/resources/queues/" + name));
+        reads.forEach((name, read) -> eventually().alias(name).until(() -> read.get().text().length() > 2_000_000));
+        assertTrue(broker().ack(secret, "dlq").json().at("/0/dlq").asBoolean());
+        schedules.forEach(http::delete);
+        http.delete("/api/v1/timers/" + queue + "/k");
+        Stream.of("", "-held", "-secret", "-step").forEach(suffix -> http.delete("/api/v1/resources/queues/" + queue + suffix));
+    }
+
+    private JsonNode leaseEncrypted(String queue, String payload) {
+        configure(queue, Map.of("encryptionEnabled", true));
+        broker().push(queue, "p", "m", payload);
+        return Broker.messages(broker().pop(queue, "")).get(0);
+    }
+
+    /** Returns the id of the step. Its record is large because of its transactionIds. */
+    private long recordStepWithTimer(String queue, String payload) {
+        Http http = server().http();
+        List<?> items = IntStream.range(0, 40).mapToObj(i -> Broker.item(queue + "-step", "p", i + "x".repeat(60_000), i)).toList();
+        Map<String, Object> timer = Map.of("op", "schedule", "queue", queue, "timerKey", "k", "txn", "t", "delayMs", 600_000,
+            "payload", Base64.getEncoder().encodeToString(('"' + payload + '"').getBytes(StandardCharsets.UTF_8)));
+        http.post("/api/v1/system/steps", Map.of("enabled", true));
+        try {
+            assertEquals(200, http.post("/api/v1/transaction",
+                Map.of("operations", List.of(Map.of("type", "push", "items", items)), "timers", List.of(timer))).status());
+        } finally {
+            http.post("/api/v1/system/steps", Map.of("enabled", false));
+        }
+        return database().number("select max(id) from lockstep.recorded_step");
     }
 }
