@@ -8,6 +8,7 @@ import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,20 @@ interface PurgesAndArchive extends OperatedServer {
             eventually().until(() -> storedMessages(partitionId(queue, "Default")) == 1);
         }
         assertEquals("duplicate", broker().push(queue, "Default", "m5", 5).json().at("/0/status").asText());
+    }
+
+    @Test
+    default void deletesTheArchiveOfATenantWithIt() {
+        UUID tenant = UUID.randomUUID();
+        String queue = Broker.unique("archived");
+        push(queue, "p", 1);
+        database().execute("select lockstep.archive_message(?, 0, 'g' || n) from generate_series(0, 1200) n", partitionId(queue, "p"));
+        database().execute("update lockstep.message_archive set tenant = ? where queue_name = ? and consumer_group <> 'g0'", tenant, queue);
+        assertEquals(1200, database().number("select count(*) from lockstep.message_archive where tenant = ?", tenant));
+
+        assertEquals(200, server().http().delete("/api/v1/resources/tenant?tenant=" + tenant).status());
+
+        assertEquals(List.of("g0"), database().texts("select consumer_group from lockstep.message_archive where queue_name = ?", queue));
     }
 
     @Test
