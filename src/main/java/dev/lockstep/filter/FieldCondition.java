@@ -41,6 +41,12 @@ record FieldCondition(String field, Operator operator, JsonNode operand) {
         return field.equals("data") || field.startsWith("data.");
     }
 
+    /** Whether a field that is always a string is compared with something else. */
+    boolean mixesTypes() {
+        return !readsPayload() && operator != Operator.EXISTS
+            && !(operator == Operator.IN ? FilterValues.elements(operand) : Stream.of(operand)).allMatch(JsonNode::isTextual);
+    }
+
     boolean holds(MessageFilter.Subject message) {
         if (readsPayload()) {
             String payload = message.payload();
@@ -83,14 +89,13 @@ record FieldCondition(String field, Operator operator, JsonNode operand) {
     }
 
     String text() {
-        return field + " " + operator.text() + switch (operator) {
-            case EXISTS -> "";
-            case IN -> FilterValues.elements(operand).map(FieldCondition::literal).collect(Collectors.joining(", ", " (", ")"));
-            default -> " " + literal(operand);
-        };
+        return field + " " + operator.text() + (operator == Operator.EXISTS ? "" : " " + literal(operand));
     }
 
     private static String literal(JsonNode value) {
+        if (value.isArray()) {
+            return FilterValues.elements(value).map(FieldCondition::literal).collect(Collectors.joining(", ", "(", ")"));
+        }
         return value.isTextual() ? "'" + value.textValue().replace("\\", "\\\\").replace("'", "''") + "'" : FilterValues.json(value);
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.lockstep.filter.FieldCondition.Operator;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.configuration.InputLimits;
+import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Warnings;
 import java.nio.charset.StandardCharsets;
@@ -34,12 +35,23 @@ public final class WhereParser {
         require(where.conditions().stream().allMatch(one -> one.operator() != Operator.IN || one.operand().size() <= limits.inValues()),
             "in needs a list of at most " + limits.inValues() + " values");
         require(StandardCharsets.UTF_8.newEncoder().canEncode(where.stored()), "it holds half of a surrogate pair");
+        where.conditions().stream().filter(FieldCondition::mixesTypes).forEach(one -> Warnings.add("where: " + one.field()
+            + " is always a string, and no value of another type equals it or compares with it; put the value in quotes"));
         return where;
     }
 
     /** The {@link Where#stored stored form} of an option; null if that is blank. */
     public static @Nullable String storedOrNull(String option) {
         return option.isBlank() ? null : parse(option).stored();
+    }
+
+    /** The same for a filter that Java code declares. Nobody would see a warning, so it is a refusal. */
+    public static @Nullable String declaredOrNull(String option) {
+        List<String> warnings = Warnings.of(() -> storedOrNull(option));
+        if (!warnings.isEmpty()) {
+            throw new Refusal(ErrorCode.BAD_WHERE, String.join(". ", warnings));
+        }
+        return storedOrNull(option);
     }
 
     /** Reads the stored form, which may be longer than what the caller wrote, and beyond the limits of this node. */
@@ -68,7 +80,11 @@ public final class WhereParser {
             case LESS, AT_MOST, GREATER, AT_LEAST ->
                 require(operand.isNumber() || operand.isTextual(), operator.text() + " needs a number or a string");
             case IN -> require(operand.isArray(), "in needs a list of values");
-            case EXISTS -> require(operand.isNull() || operand.booleanValue(), "exists takes no value");
+            case EXISTS -> {
+                if (!operand.isNull() && !operand.booleanValue()) {
+                    Warnings.add("where: the value of exists is ignored, so the condition holds if " + Warnings.shown(field) + " is there");
+                }
+            }
             case PREFIX, NO_PREFIX -> require(operand.isTextual(), operator.text() + " needs a string");
         }
         return new FieldCondition(field, operator, operator == Operator.EXISTS ? none : operand);

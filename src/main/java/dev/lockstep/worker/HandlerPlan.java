@@ -89,7 +89,7 @@ record HandlerPlan(String name, String queue, String group, Boolean fromStart, M
         int batch = options.mode() == Mode.TRANSACTIONAL ? options.messagesPerTransaction() : inFlight / options.concurrency();
         return new HandlerPlan(type.getName(), options.queue(), group, fromStart, options.mode(), options.concurrency(), batch,
             options.leaseSeconds(), options.timeoutSeconds(), RetryRule.of(options.retry()), options.startOnDeployment(),
-            WhereParser.storedOrNull(options.where()));
+            WhereParser.declaredOrNull(options.where()));
     }
 
     private static void requireConcurrency(int concurrency) {

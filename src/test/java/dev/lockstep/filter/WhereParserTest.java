@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.step.Json;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.IntFunction;
@@ -44,10 +46,32 @@ class WhereParserTest {
     @ParameterizedTest
     @ValueSource(strings = {"data = 1 or data = 2", "offset = 0", "data. = 1", "headers.A = ''", "headers exists", "data = 'x", "data = x",
         "data = 01", "data < true", "data prefix 1", "data in (1]", "data in (1,)", "data = 1e999", "data = 1 and", "[1]", "[[\"data\"]]",
-        "[[\"data\",\"=\",1,2]]", "[{\"field\":\"data\",\"op\":\"=\",\"val\":1}]", "[[\"data\",\"exists\",false]]",
+        "[[\"data\",\"=\",1,2]]", "[{\"field\":\"data\",\"op\":\"=\",\"val\":1}]",
         "[[\"data\",\"=\",\"\\ud800\"]]", "[] x"})
     void refuses(String filter) {
         assertRefused(filter);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"false", "0", "\"no\""})
+    void ignoresTheValueOfExistsWithAWarning(String value) {
+        String filter = "[[\"data.n\",\"exists\"," + value + "]]";
+        assertEquals(WhereParser.parse("data.n exists").stored(), WhereParser.parse(filter).stored());
+        assertEquals(1, Warnings.of(() -> WhereParser.parse(filter)).size());
+        assertEquals(List.of(), Warnings.of(() -> WhereParser.parse(filter.replace(value, "true"))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"headers.n > 5", "partition = 5", "transactionId != 5", "headers.n in ('a', 5)"})
+    void warnsOfANumberWhereTheFieldIsAlwaysAString(String filter) {
+        assertEquals(1, Warnings.of(() -> WhereParser.parse(filter)).size());
+        assertEquals(List.of(), Warnings.of(() -> WhereParser.parse(filter.replace("5", "'5'") + " and data = 5 and queue exists")));
+        assertEquals(List.of(), Warnings.of(() -> WhereParser.ofStored(filter)));
+    }
+
+    @Test
+    void showsArraysInRoundBrackets() {
+        assertEquals("data = ('a', (1, 2))", WhereParser.parse("[[\"data\",\"=\",[\"a\",[1,2]]]]").text());
     }
 
     @Test

@@ -57,6 +57,20 @@ class HandlerPlanTest {
         assertNull(plan(ByDefault.class).fromStart());
     }
 
+    @QueueHandler(queue = "q", group = "g", where = "headers.n > 5")
+    private static class NeverMatching {
+    }
+
+    @QueueHandler(queue = "q", group = "g", where = "[[\"data.n\",\"exists\",false]]")
+    private static class MatchingTheOpposite {
+    }
+
+    @Test
+    void refusesAFilterThatAPopIsWarnedOf() {
+        assertThrows(IllegalArgumentException.class, () -> plan(NeverMatching.class));
+        assertThrows(IllegalArgumentException.class, () -> plan(MatchingTheOpposite.class));
+    }
+
     @QueueHandler(queue = "")
     private static class NoQueue {
     }
