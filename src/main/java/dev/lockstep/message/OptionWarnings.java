@@ -25,6 +25,7 @@ final class OptionWarnings {
         "retentionSeconds", List.of("retentionEnabled"),
         "completedRetentionSeconds", List.of("retentionEnabled"),
         "retentionEnabled", List.of("retentionSeconds", "completedRetentionSeconds"),
+        "keepWithoutReaders", List.of("completedRetentionSeconds"),
         "rateInterval", List.of("rateLimit"),
         "limitKey", List.of("maxLeased", "rateLimit"),
         "sharedLimits", List.of("maxLeased", "rateLimit"));

@@ -128,7 +128,9 @@ public class QueueOptions {
             JsonValue value = object.field(option.getName());
             if (value != null) {
                 values.put(option.getName(), value.is(JsonValue.Kind.NULL) ? defaults.get(option) : parse(option, value));
-                if (!value.is(JsonValue.Kind.NULL)) {
+                if (value.is(JsonValue.Kind.NULL)) {
+                    ValueWarnings.ofReset(option.getName(), values.get(option.getName()));
+                } else {
                     ValueWarnings.ofValue(option.getName(), values.get(option.getName()));
                 }
             }

@@ -4,6 +4,7 @@ import dev.lockstep.platform.input.Warnings;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Warnings about the value of one option, whatever the others are. */
 @NullMarked
@@ -26,10 +27,20 @@ final class ValueWarnings {
     private ValueWarnings() {
     }
 
-    /** Warns of a value that is only stored. To turn such an option off is no mistake. */
+    /** Warns of a value that is only stored, or cut short. To turn an option off is no mistake. */
     static void ofValue(String option, Object value) {
         if (WITHOUT_EFFECT.containsKey(option) && !OFF.contains(value)) {
             Warnings.add(option + " has no effect: " + WITHOUT_EFFECT.get(option));
+        }
+        if (value instanceof RetryBackoff backoff && backoff.maxMs() < backoff.initialMs()) {
+            Warnings.add(option + " waits only " + backoff.maxMs() + " ms, because maxMs is less than initialMs");
+        }
+    }
+
+    /** Warns of a null that gives an option the operator's default, where it would otherwise turn it off. */
+    static void ofReset(String option, @Nullable Object value) {
+        if (value instanceof RetryBackoff backoff && backoff.initialMs() > 0) {
+            Warnings.add(option + " is now the default of this server, which waits; for no wait set initialMs to 0");
         }
     }
 
