@@ -96,8 +96,9 @@ function pauseOrResume(queue, { consumerGroup, waiting }, pauses) {
   return known ? html`<button class="plain" @click=${() => resume(known)}>Resume ${group(consumerGroup)}…</button>`
     : html`<button class="plain" @click=${() => pause({ queue, consumerGroup }, waiting)}>Pause ${group(consumerGroup)}…</button>`
 }
+const filterOf = ({ where }) => where ? html`<small class="code" title=${where}>where ${where}</small>` : nothing
 const groups = (name, { figures, capturedAt, pauses }, me) => html`<table class="rows"><thead><tr><th scope="col">Group</th><th scope="col">State</th><th scope="col" class="n">Waiting</th><th scope="col" class="n">Leased</th><th scope="col" class="n">Oldest</th><th scope="col"><span class="hidden">Actions</span></th></tr></thead>
-  <tbody>${repeat(figures.groups, one => one.consumerGroup, one => html`<tr><th scope="row">${group(one.consumerGroup)}</th>${cell('State', badge(one.state), 'w')}
+  <tbody>${repeat(figures.groups, one => one.consumerGroup, one => html`<tr><th scope="row">${group(one.consumerGroup)}${filterOf(one)}</th>${cell('State', badge(one.state), 'w')}
     ${cell('Waiting', compact(one.waiting))}${cell('Leased', number(one.leased))}${cell('Oldest', age(one.oldestAt, capturedAt))}
     <td class="do">${me.mayOperate ? html`<button class="plain" @click=${() => seek(name, one.consumerGroup, undefined, one.waiting + one.leased)}>Change position…</button>${pauseOrResume(name, one, pauses)}` : nothing}</td></tr>`)}</tbody></table>`
 

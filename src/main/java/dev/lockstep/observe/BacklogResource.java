@@ -1,5 +1,7 @@
 package dev.lockstep.observe;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.lockstep.filter.WhereParser;
 import dev.lockstep.observe.Figures.Group;
 import dev.lockstep.observe.Figures.Queue;
 import dev.lockstep.observe.Figures.Tenant;
@@ -84,12 +86,14 @@ public class BacklogResource {
         }
     }
 
-    /** A group on a queue; its fields mean the same as those of the queue. */
-    public record GroupBacklog(String consumerGroup, String state, long waiting, long leased, String oldestAt) {
+    /** A group on a queue; its fields mean the same as those of the queue. {@code where} is its filter, if it has one. */
+    public record GroupBacklog(String consumerGroup, String state, long waiting, long leased, String oldestAt,
+                               @JsonInclude(JsonInclude.Include.NON_NULL) String where) {
         private static GroupBacklog of(Queue queue, Group group, Instant now) {
             GroupRow row = group.row();
             return new GroupBacklog(row.group(), Attention.state(queue, group, now).wireName(), row.unsettled() - row.leased(), row.leased(),
-                row.first() == null ? null : WireTime.millis(row.first().at()));
+                row.first() == null ? null : WireTime.millis(row.first().at()),
+                row.filter() == null ? null : WhereParser.ofStored(row.filter()).text());
         }
     }
 

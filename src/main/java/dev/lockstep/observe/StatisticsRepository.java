@@ -114,13 +114,14 @@ public class StatisticsRepository extends PipelineRepository {
                   where p.queue_id not in (select queue_id from queue_group)) u
             group by u.queue_id
         )
-        select s.queue_id, s.consumer_group, s.unsettled, s.leased, coalesce(s.settled, 0) as settled, s.settled_at,
+        select s.queue_id, s.consumer_group, s.unsettled, s.leased, coalesce(s.settled, 0) as settled, s.settled_at, r.message_filter,
                s.first[1] as first_at, s.first[2] as first_id, f.name as first_name,
                s.due[1] as due_at, s.due[2] as due_id, w.name as due_name,
                s.held[1] as held_at, s.held[2] as held_id, h.name as held_name, e.error as held_error,
                -s.failing[2] as attempts, s.failing[3] as failing_at, s.failing[4] as failing_id, s.failing[5] as behind,
                g.name as failing_name, d.error as failing_error, coalesce(k.since, case when s.first is null then s.paused_at end) as paused_at
         from summed s
+        left join lockstep.consumer_group r on r.queue_id = s.queue_id and r.name = s.consumer_group
         left join part f on f.id = s.first[2]
         left join part w on w.id = s.due[2]
         left join part h on h.id = s.held[2]
@@ -225,7 +226,7 @@ public class StatisticsRepository extends PipelineRepository {
      * @param due the message that has waited longest for a consumer, and since when; null if that is {@code first}
      */
     record GroupRow(long queueId, String group, long unsettled, long leased, long settled, Instant settledAt, Place first, Place held,
-                    Place failing, long attempts, long behind, Instant pausedAt, Place due) {
+                    Place failing, long attempts, long behind, Instant pausedAt, Place due, String filter) {
         GroupRow {
             due = due == null ? first : due;
         }
@@ -234,7 +235,8 @@ public class StatisticsRepository extends PipelineRepository {
             return new GroupRow(row.getLong("queue_id"), row.getString("consumer_group"), row.getLong("unsettled"), row.getLong("leased"),
                 row.getLong("settled"), Columns.instant(row, "settled_at"), Place.of(row, "first", null),
                 Place.of(row, "held", row.getString("held_error")), Place.of(row, "failing", row.getString("failing_error")),
-                row.getLong("attempts"), row.getLong("behind"), Columns.instant(row, "paused_at"), Place.of(row, "due", null));
+                row.getLong("attempts"), row.getLong("behind"), Columns.instant(row, "paused_at"), Place.of(row, "due", null),
+                row.getString("message_filter"));
         }
     }
 

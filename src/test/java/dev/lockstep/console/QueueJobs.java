@@ -28,6 +28,7 @@ interface QueueJobs {
         browser.press("Configure…");
         assertEquals("minutes", browser.await("#field-leaseTimeUnit").getDomProperty("value"));
         browser.fill("field-maxBacklog", "7");
+        browser.await("#field-keepWithoutReaders").sendKeys(" ");
         browser.fill("field-retentionSeconds", "2");
         browser.fill("field-leaseTime", "0.001");
         browser.press("Save");
@@ -47,6 +48,19 @@ interface QueueJobs {
         JsonNode options = Http.ofTestServer().get("/api/v1/resources/queues/" + queue).json().get("options");
         assertEquals("[false, 5400, 7, true, 604800, 0]", Stream.of("ordered", "leaseTime", "maxBacklog", "retentionEnabled",
             "completedRetentionSeconds", "retentionSeconds").map(options::get).toList().toString());
+        assertEquals("false", options.get("keepWithoutReaders").asText());
+    }
+
+    @Test
+    default void showsTheFilterOfAGroupAsText() {
+        String queue = Broker.unique("filtered");
+        Broker.ofTestServer().push(queue, "p", "m", 1);
+        Broker.ofTestServer().pop(queue, "consumerGroup=north&where=headers.region%3D'%3Cb%3Enorth'");
+        Http.ofTestServer().post("/api/v1/stats/refresh", null);
+        browser().wide("light");
+        browser().open("#/queues/" + queue);
+        browser().awaitText("main", "where headers.region = '<b>north'");
+        browser().picture("filtered-group");
     }
 
     private void create(String queue, String kind) {
