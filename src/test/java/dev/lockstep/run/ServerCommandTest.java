@@ -24,6 +24,15 @@ class ServerCommandTest {
     private Path home;
 
     @ParameterizedTest
+    @ValueSource(strings = {"--help", "-h"})
+    void theScriptExplainsItselfWithoutStartingAnything(String option) throws Exception {
+        Process script = new ProcessBuilder("sh", "src/run/bin/lockstep", option).redirectErrorStream(true).start();
+
+        assertEquals("Usage: lockstep [arguments for WildFly]", script.inputReader().lines().toList().get(0));
+        assertEquals(0, script.waitFor());
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"LOCKSTEP_PG_PASSWORD", "JWT_SECRET"})
     void readsASecretFromAFileWithoutItsLastLineBreak(String name) throws IOException {
         ProcessBuilder server = server(Map.of(name + "_FILE", file("a 'hidden' $word\n")));
