@@ -20,7 +20,7 @@
     <provision.phase>package</provision.phase>
     <distribution.phase>package</distribution.phase>
     <adapter.phase>${distribution.phase}</adapter.phase>
-    <test.forks>2</test.forks>
+    <test.forks>3</test.forks>
     <!-- the optimising compiler costs a short test run more than it gains -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.jvm>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

@@ -201,7 +201,7 @@ public final class ServerProcess implements AutoCloseable {
         }
         StandaloneCommandBuilder command = StandaloneCommandBuilder.of(home)
                 .setBaseDirectory(base())
-                .addJavaOptions(javaOptions);
+                .addJavaOptions(javaOptions).addJavaOptions(sharesClasses() ? SharedClasses.options() : List.of());
         try {
             process = Launcher.of(command)
                     .addEnvironmentVariables(environment)
@@ -295,6 +295,9 @@ public final class ServerProcess implements AutoCloseable {
     public void close() {
         try (LocalPostgres own = postgres) {
             if (process != null) {
+                if (sharesClasses()) {
+                    SharedClasses.keep(process);
+                }
                 stop();
             }
         } finally {
@@ -302,6 +305,10 @@ public final class ServerProcess implements AutoCloseable {
                 process.destroyForcibly();
             }
         }
+    }
+
+    private boolean sharesClasses() {
+        return home.equals(Path.of(System.getProperty("test.server.home"))) && javaOptions.containsAll(ShortRun.OPTIONS);
     }
 
     private static String read(Path file) {
