@@ -2,7 +2,6 @@ package dev.lockstep.transaction;
 
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.database.Planner;
-import dev.lockstep.platform.database.SecondDataSource;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.platform.security.Caller;
@@ -62,9 +61,7 @@ public class LockstepService implements Lockstep {
             applied = true;
             return result;
         } catch (RuntimeException e) {
-            throw transaction.getTransactionStatus() != Status.STATUS_NO_TRANSACTION && SecondDataSource.caused(e)
-                ? new StepFailedException(ErrorCode.INTERNAL.wireName(), SecondDataSource.MESSAGE, false, false,
-                        e) : StepFailures.failure(e);
+            throw transaction.getTransactionStatus() == Status.STATUS_NO_TRANSACTION ? StepFailures.failure(e) : StepFailures.ofJoined(e);
         } finally {
             if (!applied) {
                 markForRollback();

@@ -1,6 +1,7 @@
 package dev.lockstep.transaction;
 
 import dev.lockstep.platform.database.DatabaseFailure;
+import dev.lockstep.platform.database.SecondDataSource;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.step.StepFailedException;
@@ -12,6 +13,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class StepFailures {
     private StepFailures() {
+    }
+
+    /** The exception for a caller whose transaction the step has joined. */
+    static RuntimeException ofJoined(RuntimeException thrown) {
+        return SecondDataSource.caused(thrown)
+            ? new StepFailedException(ErrorCode.INTERNAL.wireName(), SecondDataSource.MESSAGE, false, false, thrown) : failure(thrown);
     }
 
     /** The exception for the caller. */

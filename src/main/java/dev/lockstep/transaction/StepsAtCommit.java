@@ -56,7 +56,7 @@ public class StepsAtCommit {
         try {
             applyBefore(List.of());
         } catch (RuntimeException e) {
-            throw StepFailures.failure(e);
+            throw StepFailures.ofJoined(e);
         }
     }
 

@@ -115,6 +115,7 @@ class ApplicationSetupIT extends SetupCase {
         JsonNode seen = awaitReplies(1).get(0);
         assertAll(
             () -> assertTrue(seen.path(0).asText().matches("retryable false: .*jdbc/lockstep.*"), seen::toString),
+            () -> assertEquals(seen.path(0), seen.path(2)),
             () -> assertEquals("5min 301000, then 29s 30000", seen.path(1).asText()),
             () -> Awaitility.await().atMost(Duration.ofMinutes(1)).until(() ->
                 broker.http().get("/api/v1/dlq?queue=second-source").text().contains("use jdbc/lockstep")),

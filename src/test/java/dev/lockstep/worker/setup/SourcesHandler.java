@@ -13,6 +13,7 @@ import jakarta.annotation.Resource;
 import jakarta.ejb.EJB;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.transaction.RollbackException;
 import jakarta.transaction.UserTransaction;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -36,7 +37,8 @@ public class SourcesHandler implements MessageHandler<String> {
 
     @Override
     public HandlerResult onMessage(String replyTo, HandlerContext context) throws Exception {
-        lockstep.apply(new Step().push(replyTo, List.of(stepAfterSecondSource(replyTo), longStatement())));
+        lockstep.apply(new Step().push(replyTo, List.of(stepAfterSecondSource(replyTo), longStatement(),
+            commitAfterSecondSource(replyTo))));
         return HandlerResult.completed();
     }
 
@@ -50,6 +52,20 @@ public class SourcesHandler implements MessageHandler<String> {
             return "retryable " + e.isRetryable() + ": " + e.getMessage();
         } finally {
             transaction.rollback();
+        }
+    }
+
+    private String commitAfterSecondSource(String queue) throws Exception {
+        transaction.begin();
+        try (Connection connection = second.getConnection()) {
+            text(connection, "select 1");
+            lockstep.applyAtCommit(new Step().push(queue, 1));
+        }
+        try {
+            transaction.commit();
+            return "applied";
+        } catch (RollbackException e) {
+            return "retryable " + ((StepFailedException) e.getCause()).isRetryable() + ": " + e.getCause().getMessage();
         }
     }
 
