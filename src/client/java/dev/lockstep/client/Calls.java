@@ -118,6 +118,10 @@ final class Calls {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(servers.get(server) + path)).timeout(timeout.plus(wait))
             .header("Content-Type", "application/json");
         String bearer = token.get();
-        return bearer == null ? request : request.header("Authorization", "Bearer " + bearer);
+        try {
+            return bearer == null ? request : request.header("Authorization", "Bearer " + bearer.strip());
+        } catch (IllegalArgumentException quotesTheToken) {
+            throw new IllegalArgumentException("the token has a character that an HTTP header cannot hold");
+        }
     }
 }

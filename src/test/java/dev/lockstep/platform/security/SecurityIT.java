@@ -7,7 +7,7 @@ import org.junit.jupiter.api.BeforeAll;
 
 /** A server with tokens and tenants. It starts once for all tests. */
 class SecurityIT implements RoleMatrix, TenantSeparation, TenantLists, ProducerNames, KeyRotation, QueueLimits,
-    ConsoleOfReaders, BehindProxy, ConfiguredInputLimits {
+    ConsoleOfReaders, BehindProxy, ConfiguredInputLimits, MessagingTokens {
     private static JwksServer provider;
     private static ServerProcess server;
 
