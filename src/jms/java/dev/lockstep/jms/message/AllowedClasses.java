@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class AllowedClasses {
     private static final String OF_THE_JDK =
-        "java.lang.*;java.util.*;java.time.*;java.math.*;java.sql.Date;java.sql.Time;java.sql.Timestamp";
+        "java.lang.*;java.util.*;java.time.*;java.math.*;java.net.URI;java.sql.Date;java.sql.Time;java.sql.Timestamp";
     /** A hash table may be longer than its serialized form. */
     private static final int ELEMENTS_PER_BYTE = 16;
 

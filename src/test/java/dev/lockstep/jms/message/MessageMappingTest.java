@@ -22,6 +22,7 @@ import jakarta.jms.MessageNotWriteableException;
 import jakarta.jms.ObjectMessage;
 import jakarta.jms.StreamMessage;
 import java.io.Serializable;
+import java.net.URI;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -102,6 +103,16 @@ class MessageMappingTest {
         assertEquals(Map.of("a", order), sent(message, "com.example.*, dev.lockstep.**").getObject());
         assertTrue(assertThrows(MessageFormatException.class, sent(message, "com.example.*")::getObject).getMessage()
             .startsWith(Order.class.getName()));
+    }
+
+    @Test
+    void allowsAUriButNoUrlWhichWouldLookUpItsHost() throws Exception {
+        URI uri = URI.create("file:/orders");
+        ObjectMessage message = new JmsObjectMessage(new AllowedClasses(""));
+        message.setObject(uri);
+        assertEquals(uri, sent(message, "").getObject());
+        message.setObject(uri.toURL());
+        assertThrows(MessageFormatException.class, sent(message, "")::getObject);
     }
 
     @Test
