@@ -104,9 +104,10 @@ public final class NamedSubscription {
                 throw new IllegalStateException("the subscription " + name + " is not shared, and has a consumer");
             }
             if (differs && durable) {
-                Provider.LOG.log(System.Logger.Level.WARNING, "The subscription {0} has another topic or selector now, and begins anew",
-                    name);
-                delete(stored);
+                if (delete(stored)) {
+                    Provider.LOG.log(System.Logger.Level.WARNING, "The subscription {0} has another topic or selector now, and begins anew",
+                        name);
+                }
                 continue;
             }
             String group = durable ? name : isUsed ? stored.group() : Source.newGroup();
