@@ -416,7 +416,7 @@
           <execution>
             <id>libraries</id><phase>generate-test-sources</phase><goals><goal>add-test-source</goal></goals>
             <configuration>
-              <sources><source>src/testkit/java</source><source>src/client/java</source><source>src/jms/java</source><source>src/run/java</source><source>src/bench/java</source></sources>
+              <sources><source>src/testkit/java</source><source>src/client/java</source><source>src/jms/java</source><source>src/jms/wildfly</source><source>src/run/java</source><source>src/bench/java</source></sources>
             </configuration>
           </execution>
           <execution>

@@ -45,6 +45,10 @@ final class BeanActivation {
             options.requireValid();
             // only this thread knows the JNDI names of the application
             destination = options.resolve();
+            if (destination.queue().matches("DLQ|ExpiryQueue")) {
+                Provider.LOG.log(System.Logger.Level.WARNING, "The message-driven bean {0} reads {1}, where Lockstep puts nothing: failed"
+                    + " and expired messages are dead letters of their own queue", bean, destination);
+            }
             start(destination);
         } catch (JMSException | ResourceException | NoSuchMethodException | RuntimeException e) {
             boolean isAway = e.getCause() instanceof EJBException || e.getCause() instanceof StepFailedException;
@@ -113,7 +117,7 @@ final class BeanActivation {
     }
 
     private String why(Exception failure) {
-        return "the message-driven bean " + bean + " cannot start: " + failure.getMessage();
+        return "the message-driven bean " + bean + " cannot start: " + BeanOptions.reworded(String.valueOf(failure.getMessage()));
     }
 
     /** Whether it boots or resumes. */

@@ -123,6 +123,28 @@ public class BeanOptions implements ActivationSpec {
         handler.put("multiplier", read("redeliveryMultiplier", value, Double::valueOf));
     }
 
+    /** Refused, like the next three. The server would only warn of it, and the bean would read a queue that nobody sends to. */
+    public void setConnectionParameters(String value) {
+        refuseOtherBroker("connectionParameters");
+    }
+
+    public void setConnectorClassName(String value) {
+        refuseOtherBroker("connectorClassName");
+    }
+
+    public void setDiscoveryAddress(String value) {
+        refuseOtherBroker("discoveryAddress");
+    }
+
+    public void setJndiParams(String value) {
+        refuseOtherBroker("jndiParams");
+    }
+
+    private void refuseOtherBroker(String property) {
+        fault = "the activation property " + property + " is wrong: Lockstep connects to no other broker. Remove it, or give the bean"
+            + " the resource adapter of that broker";
+    }
+
     private String oneOf(String property, String value, String... allowed) {
         return read(property, value, text -> Stream.of(allowed).filter(text::equalsIgnoreCase).findFirst()
             .orElseThrow(() -> new IllegalArgumentException("it is " + String.join(" or ", allowed) + ", not " + text)));
@@ -141,6 +163,12 @@ public class BeanOptions implements ActivationSpec {
     /** By their names in {@code QueueHandler} and {@code Retry}. */
     Map<String, Object> ofHandler() {
         return handler;
+    }
+
+    /** A refusal of these options, with the names of the activation properties. */
+    static String reworded(String refusal) {
+        return refusal.replace("concurrency must", "maxSession must").replace("timeoutSeconds must", "transactionTimeout must")
+            .replace("the multiplier must", "redeliveryMultiplier must");
     }
 
     /** Looks up what the properties name. */

@@ -39,6 +39,7 @@ public class LockstepExtension implements Extension {
 
     @Override
     public void initialize(ExtensionContext context) {
+        MessagingInternals.requireKnownServer();
         SubsystemRegistration subsystem = context.registerSubsystem(NAME, ModelVersion.create(1));
         subsystem.registerSubsystemModel(new SimpleResourceDefinition(PATH, NonResolvingResourceDescriptionResolver.INSTANCE,
             new Addition(), ReloadRequiredRemoveStepHandler.INSTANCE))
@@ -53,7 +54,7 @@ public class LockstepExtension implements Extension {
                 @Override
                 protected void execute(DeploymentProcessorTarget target) {
                     // when all definitions are read, and none is bound yet
-                    target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE, new DeclaredDestinations());
+                    target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE, new DeclaredResources());
                 }
             }, OperationContext.Stage.RUNTIME);
         }

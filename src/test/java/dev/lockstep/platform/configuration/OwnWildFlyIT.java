@@ -1,12 +1,17 @@
 package dev.lockstep.platform.configuration;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.jms.DeadLetterBean;
+import dev.lockstep.jms.DeclaringServlet;
 import dev.lockstep.jms.GarbledBean;
 import dev.lockstep.jms.LostBean;
 import dev.lockstep.jms.MessageDrivenShop;
+import dev.lockstep.jms.PatientBean;
+import dev.lockstep.jms.RemoteBean;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.FreePorts;
 import dev.lockstep.testing.Http;
@@ -61,21 +66,39 @@ class OwnWildFlyIT {
         await().until(() -> server.database().texts("select home from message").equals(List.of("beside true")));
 
         server.administer("undeploy beside.war", script("jms-default.cli"), "deploy " + file(MessageDrivenShop.archive()));
-        Path lost = file(ShrinkWrap.create(WebArchive.class, "lost.war").addClasses(LostBean.class, GarbledBean.class));
+        Path lost = file(ShrinkWrap.create(WebArchive.class, "lost.war").addClasses(LostBean.class, GarbledBean.class, RemoteBean.class,
+            PatientBean.class, DeadLetterBean.class));
         new MessageDrivenShop(new Broker(server.http()), applications, server.database()).check(server::kill9, () -> {
             // a bean that cannot start keeps neither this boot nor the later reloads from succeeding
             server.deploying(lost).launch();
         });
-        assertTrue(Files.readString(server.log()).contains("LostBean cannot start: no destination has the JNDI name java:/nowhere"));
-        assertTrue(Files.readString(server.log()).contains("GarbledBean cannot start: the activation property messageSelector is wrong"));
+        assertAll(
+            () -> assertLogged("LostBean cannot start: no destination has the JNDI name java:/nowhere"),
+            () -> assertLogged("GarbledBean cannot start: the activation property messageSelector is wrong"),
+            () -> assertLogged("RemoteBean cannot start: the activation property connectionParameters is wrong"),
+            () -> assertLogged("transactionTimeout must be 0 to 110"),
+            () -> assertLogged("DeadLetterBean reads DLQ"),
+            this::bindsWhatAnApplicationDeclares);
         assertThrows(AssertionError.class, () -> server.administer("deploy --name=refused.war --runtime-name=refused.war " + lost));
 
-        server.administer("undeploy mdb.war", "undeploy ROOT.war", "reload --start-mode=admin-only", DEDICATED,
+        server.administer("undeploy mdb.war", "undeploy own.war", "undeploy ROOT.war", "reload --start-mode=admin-only", DEDICATED,
             "/system-property=lockstep.context-root:add(value=/queues)", script("server.cli"));
         await().until(() -> server.http().get("/queues/health").status() == 200);
         assertTrue(server.http().get("/later/").text().startsWith("jdbc:postgresql:"));
         assertEquals(200, server.http().get("/openapi").status());
         assertThrows(UncheckedIOException.class, () -> applications.get("/"));
+    }
+
+    private void bindsWhatAnApplicationDeclares() {
+        server.administer("deploy " + file(ShrinkWrap.create(WebArchive.class, "own.war").addClass(DeclaringServlet.class)));
+        assertEquals(List.of("global/q", "app/own/q", "module/own/own/q", "module/own/own/env/q"),
+            applications.get("/own/").text().lines().toList());
+        assertEquals(List.of("local"), Broker.messages(server.http().get("/api/v1/pop/queue/declared?batch=2")).stream()
+            .map(message -> message.get("data").asText()).toList());
+    }
+
+    private void assertLogged(String text) throws IOException {
+        assertTrue(Files.readString(server.log()).contains(text), text);
     }
 
     private static ConditionFactory await() {

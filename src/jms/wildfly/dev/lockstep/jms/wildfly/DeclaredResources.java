@@ -1,27 +1,27 @@
 package dev.lockstep.jms.wildfly;
 
-import java.lang.reflect.Field;
+import static dev.lockstep.jms.wildfly.MessagingInternals.field;
+
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jboss.as.ee.component.Attachments;
 import org.jboss.as.ee.component.BindingConfiguration;
 import org.jboss.as.ee.component.EEModuleDescription;
-import org.jboss.as.server.deployment.AttachmentKey;
+import org.jboss.as.ee.component.InjectionSource;
+import org.jboss.as.ee.component.LookupInjectionSource;
 import org.jboss.as.server.deployment.DeploymentPhaseContext;
 import org.jboss.as.server.deployment.DeploymentUnit;
 import org.jboss.as.server.deployment.DeploymentUnitProcessor;
 import org.jboss.dmr.ModelNode;
 import org.jspecify.annotations.NullMarked;
 
-/** Binds the destinations that a deployment declares to Lockstep's, if they name its adapter or if that is the default. */
+/** Binds the destinations and factories that a deployment declares to Lockstep's, if they name its adapter or if that is the default. */
 @NullMarked
-final class DeclaredDestinations implements DeploymentUnitProcessor {
-    private static final String MESSAGING = "org.wildfly.extension.messaging.activemq.deployment.";
-
+final class DeclaredResources implements DeploymentUnitProcessor {
     @Override
     public void deploy(DeploymentPhaseContext phase) {
         DeploymentUnit unit = phase.getDeploymentUnit();
@@ -35,11 +35,11 @@ final class DeclaredDestinations implements DeploymentUnitProcessor {
             module.getDefaultResourceJndiNames().setJmsConnectionFactory(null);
             return;
         }
-        UnaryOperator<BindingConfiguration> ours = binding -> replaced(binding, isDefault);
+        UnaryOperator<BindingConfiguration> ours = binding -> replaced(binding, module, isDefault);
         module.getBindingConfigurations().replaceAll(ours);
         module.getClassDescriptions().forEach(type -> type.getBindingConfigurations().replaceAll(ours));
         module.getComponentDescriptions().forEach(component -> component.getBindingConfigurations().replaceAll(ours));
-        if (isDefault && unit.removeAttachment(parsedFiles()) instanceof List<?> files) {
+        if (isDefault && unit.removeAttachment(MessagingInternals.parsedFiles()) instanceof List<?> files) {
             for (Object file : files) {
                 bind(module, field(file, "queues"), false);
                 bind(module, field(file, "topics"), true);
@@ -47,23 +47,54 @@ final class DeclaredDestinations implements DeploymentUnitProcessor {
         }
     }
 
-    private static BindingConfiguration replaced(BindingConfiguration binding, boolean isDefault) {
+    private static BindingConfiguration replaced(BindingConfiguration binding, EEModuleDescription module, boolean isDefault) {
         Object definition = binding.getSource();
-        if (!definition.getClass().getName().equals(MESSAGING + "JMSDestinationDefinitionInjectionSource")) {
+        boolean isFactory = MessagingInternals.definesFactory(definition);
+        if (!isFactory && !MessagingInternals.definesDestination(definition)) {
             return binding;
         }
         String adapter = (String) field(definition, "resourceAdapter");
         if (adapter.isEmpty() ? !isDefault : !adapter.matches("lockstep-jms(\\.rar)?")) {
             return binding;
         }
-        requireNoOptions(binding.getName(), ((Map<?, ?>) field(definition, "properties")).keySet());
+        String jndiName = binding.getName();
+        return new BindingConfiguration(jndiName, isFactory ? factory(jndiName, definition) : destination(jndiName, definition, module));
+    }
+
+    /** The sizes of its pool do not matter, because a connection holds nothing. */
+    private static InjectionSource factory(String jndiName, Object definition) {
+        Set<Object> options = new TreeSet<>(((Map<?, ?>) field(definition, "properties")).keySet());
+        Stream.of("password", "clientId").filter(name -> !field(definition, name).equals("")).forEach(options::add);
+        if (field(definition, "interfaceName").toString().contains(".XA")) {
+            options.add("XA");
+        }
+        if (!options.isEmpty()) {
+            throw new IllegalArgumentException("the connection factory " + jndiName + " has " + options
+                + ", which Lockstep does not support in a definition");
+        }
+        return new LookupInjectionSource(DestinationSource.FACTORY + ((Boolean) field(definition, "transactional") ? "" : "-local"));
+    }
+
+    private static InjectionSource destination(String jndiName, Object definition, EEModuleDescription module) {
+        requireNoOptions(jndiName, ((Map<?, ?>) field(definition, "properties")).keySet());
         String name = (String) field(definition, "destinationName");
         String type = (String) field(definition, "interfaceName");
         if (!type.matches("(jakarta|javax)\\.jms\\.(Queue|Topic)")) {
-            throw new IllegalArgumentException("the destination " + binding.getName() + " is a " + type + ", and no queue or topic");
+            throw new IllegalArgumentException("the destination " + jndiName + " is a " + type + ", and no queue or topic");
         }
-        return new BindingConfiguration(binding.getName(), new DestinationSource(name.isEmpty() ? binding.getName()
-            .replaceFirst("^java:/?", "") : name, type.endsWith("Topic")));
+        return new DestinationSource(name.isEmpty() ? nameOf(jndiName, module) : name, type.endsWith("Topic"));
+    }
+
+    /** Two applications may each have a {@code java:app/jobs}, and must not get each other's messages. */
+    private static String nameOf(String jndiName, EEModuleDescription module) {
+        String path = jndiName.substring(jndiName.indexOf('/') + 1);
+        if (jndiName.startsWith("java:app/")) {
+            return String.join("/", "app", module.getApplicationName(), path);
+        }
+        if (jndiName.startsWith("java:module/") || jndiName.startsWith("java:comp/")) {
+            return String.join("/", "module", module.getApplicationName(), module.getModuleName(), path);
+        }
+        return jndiName.replaceFirst("^java:/?", "");
     }
 
     private static void bind(EEModuleDescription module, Object destinations, boolean areTopics) {
@@ -83,31 +114,5 @@ final class DeclaredDestinations implements DeploymentUnitProcessor {
         if (!Set.of("durable").containsAll(options)) {
             throw new IllegalArgumentException("the destination " + destination + " has " + options + ", which Lockstep does not support");
         }
-    }
-
-    private static AttachmentKey<?> parsedFiles() {
-        try {
-            Field key = Class.forName(MESSAGING + "MessagingAttachments").getDeclaredField("PARSE_RESULT");
-            key.setAccessible(true);
-            return (AttachmentKey<?>) key.get(null);
-        } catch (ReflectiveOperationException e) {
-            throw unknownServer(e);
-        }
-    }
-
-    /** An empty text for null. */
-    private static Object field(Object owner, String name) {
-        try {
-            Field field = Stream.of(owner.getClass(), owner.getClass().getSuperclass()).flatMap(type -> Stream.of(type.getDeclaredFields()))
-                .filter(one -> one.getName().equals(name)).findFirst().orElseThrow(() -> new NoSuchFieldException(name));
-            field.setAccessible(true);
-            return Objects.requireNonNullElse(field.get(owner), "");
-        } catch (ReflectiveOperationException e) {
-            throw unknownServer(e);
-        }
-    }
-
-    private static RuntimeException unknownServer(Exception cause) {
-        return new UnsupportedOperationException("the subsystem lockstep-jms does not fit this version of WildFly", cause);
     }
 }
