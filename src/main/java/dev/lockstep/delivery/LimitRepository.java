@@ -96,7 +96,7 @@ public class LimitRepository extends PipelineRepository {
     /** A new row keeps the queue from being deleted before it can be deleted with it. */
     private static final String CREATE = """
         insert into lockstep.delivery_limit (queue_id, consumer_group, limit_key, partition_ids, groups, full_at)
-        select w.*
+        select w.queue_id, w.consumer_group, w.limit_key, w.partition_ids, w.groups, coalesce(w.full_at, clock_timestamp())
         from %s
         cross join lateral (select 1 from lockstep.queue q where q.id = w.queue_id for key share) kept
         where not exists %s""".formatted(VALUES, NEWEST);

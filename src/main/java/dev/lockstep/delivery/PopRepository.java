@@ -120,8 +120,8 @@ public class PopRepository extends PipelineRepository {
     /** Tells acks which messages the leases of a filtered group have. The cursors are locked. */
     private static final String NOTE_MATCHES = """
         update lockstep.cursor c
-        set lease_matches = a.matches::bigint[]
-        from (select *, ?::text as consumer_group from unnest(?, ?) as i (partition_id, matches)) a
+        set lease_matches = a.matches
+        from (select partition_id, matches::bigint[], ?::text as consumer_group from unnest(?, ?) as i (partition_id, matches) offset 0) a
         cross join lateral %s newest
         where c.ctid = newest.place""".formatted(CURSOR);
 

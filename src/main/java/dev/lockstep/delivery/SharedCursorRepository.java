@@ -40,7 +40,7 @@ public class SharedCursorRepository extends PipelineRepository {
     private static final String OPEN_LEASE = """
         insert into lockstep.open_message (partition_id, consumer_group, message_offset, priority, lease_id, due_at, attempts, failures,
             alone)
-        select a.partition_id, a.consumer_group, n, %d, c.lease_id, coalesce(c.lease_until, c.not_before, statement_timestamp()),
+        select a.partition_id, a.consumer_group, n, %d, c.lease_id, coalesce(c.lease_until, c.not_before, clock_timestamp()),
             c.attempt_count, case when n = c.committed + 1 then c.retries_used else 0 end, c.lease_start is not distinct from c.lease_end
         from %s
         cross join lateral %s c

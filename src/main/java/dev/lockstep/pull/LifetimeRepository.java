@@ -19,7 +19,7 @@ public class LifetimeRepository extends PipelineRepository {
     private static final String END = "delete from lockstep.lifetime where " + SAME + " and (? or ends_at <= statement_timestamp())";
     private static final String BEGIN = """
         insert into lockstep.lifetime (queue_id, name, consumer_group, seconds, ends_at)
-        select q.id, a.name, nullif(a.name, ''), a.seconds, statement_timestamp() + make_interval(secs => a.seconds)
+        select q.id, a.name, nullif(a.name, ''), a.seconds, clock_timestamp() + make_interval(secs => a.seconds)
         from (select ?::text as name, ?::int as seconds) a join lockstep.queue q on q.tenant = ? and q.name = ?""";
     private static final String ENDED = """
         select q.tenant, q.name as queue, l.name from lockstep.lifetime l join lockstep.queue q on q.id = l.queue_id

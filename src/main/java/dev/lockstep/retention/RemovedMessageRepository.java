@@ -33,7 +33,7 @@ public class RemovedMessageRepository extends PipelineRepository {
             select s.partition_id, s.message_offset, s.message_id, s.transaction_id, s.created_at
             from lockstep.message s
             where s.partition_id = a.partition_id and s.message_offset >= a.first and s.message_offset < a.after_last
-              and s.only_group is null and s.created_at > statement_timestamp() - w.span
+              and s.only_group is null and s.created_at > (select clock_timestamp()) - w.span
             offset 0) m""".formatted(OF_PARTITION);
 
     private static final String LOCK_DUE = """

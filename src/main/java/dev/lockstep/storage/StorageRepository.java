@@ -58,7 +58,7 @@ public class StorageRepository extends PipelineRepository {
 
     private static final String RECORD = """
         insert into lockstep.storage_sample (sampled_at, used_bytes)
-        select statement_timestamp(), ?
+        select clock_timestamp(), ?
         where not exists (select from lockstep.storage_sample where sampled_at > statement_timestamp() - interval '10 minutes')
         on conflict do nothing""";
 

@@ -160,8 +160,10 @@ public class CursorRepository extends PipelineRepository {
     /** The cursors are locked. Up to 2^53 microseconds the multiplication is exact. */
     private static final String DELAY = """
         update lockstep.cursor c
-        set not_before = statement_timestamp() + a.millis::float8 * interval '1 millisecond'
-        from unnest(?, ?, ?) as a (partition_id, consumer_group, millis) cross join lateral %s newest
+        set not_before = a.due_at
+        from (select *, statement_timestamp() + millis::float8 * interval '1 millisecond' as due_at
+              from unnest(?, ?, ?) as i (partition_id, consumer_group, millis) offset 0) a
+        cross join lateral %s newest
         where c.ctid = newest.place and c.lease_id is null and c.scanned is null""".formatted(Cursors.NEWEST);
 
     private static final String END_DELAY = """

@@ -64,11 +64,12 @@ public final class OpenMessageRepository {
 
     private static final String GIVE_BACK = """
         update lockstep.open_message o
-        set lease_id = null, due_at = statement_timestamp() + a.millis::float8 * interval '1 millisecond',
+        set lease_id = null, due_at = a.due_at,
             failures = o.failures + a.failed::int, error = coalesce(left(a.error, 10000), o.error),
             detail = case when a.error is null then o.detail else ? end,
-            failed_at = case when a.failed or a.error is not null then statement_timestamp() else o.failed_at end
-        from unnest(?, ?, ?, ?, ?, ?) as a (partition_id, consumer_group, message_offset, failed, millis, error)
+            failed_at = case when a.failed or a.error is not null then a.now else o.failed_at end
+        from (select *, statement_timestamp() as now, statement_timestamp() + millis::float8 * interval '1 millisecond' as due_at
+              from unnest(?, ?, ?, ?, ?, ?) as i (partition_id, consumer_group, message_offset, failed, millis, error) offset 0) a
         where %s""".formatted(SAME);
 
     /** Runs before the messages become due, so that it has the earlier clock. */
@@ -86,7 +87,7 @@ public final class OpenMessageRepository {
     /** Unless a seek has moved the group since. */
     private static final String REOPEN = """
         insert into lockstep.open_message (partition_id, consumer_group, message_offset, priority, due_at, attempts, failures, alone)
-        select a.partition_id, a.consumer_group, m.message_offset, coalesce(m.priority, %d), statement_timestamp(), 0, 0, false
+        select a.partition_id, a.consumer_group, m.message_offset, coalesce(m.priority, %d), (select clock_timestamp()), 0, 0, false
         from (select ?::bigint as partition_id, ?::text as consumer_group) a
         cross join lateral %s c
         join lockstep.message m on m.partition_id = a.partition_id and m.message_offset = any (?)

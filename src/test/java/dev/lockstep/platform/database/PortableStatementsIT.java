@@ -34,15 +34,20 @@ class PortableStatementsIT {
     static void read() throws ReflectiveOperationException {
         database = TestDatabase.create("portable-statements");
         new SchemaMigration(database.dataSource(), new Schema(Schema.IN_CODE), "a test's database").run(Duration.ofSeconds(60));
-        statements = new TreeMap<>();
+        statements = statementsOfRepositories();
+        assertTrue(statements.values().stream().filter(sql -> CHANGES_ROWS.matcher(sql).find()).count() > 50);
+    }
+
+    static Map<String, String> statementsOfRepositories() throws ReflectiveOperationException {
+        Map<String, String> all = new TreeMap<>();
         for (JavaField field : new ClassFileImporter().withImportOption(new DoNotIncludeTests()).importPackages("dev.lockstep").stream()
                 .filter(type -> type.getSimpleName().endsWith("Repository")).flatMap(type -> type.getFields().stream())
                 .filter(field -> field.getRawType().isEquivalentTo(String.class) && field.getModifiers().contains(JavaModifier.STATIC)).toList()) {
             Field constant = field.reflect();
             constant.setAccessible(true);
-            statements.put(field.getFullName(), (String) constant.get(null));
+            all.put(field.getFullName(), (String) constant.get(null));
         }
-        assertTrue(statements.values().stream().filter(sql -> CHANGES_ROWS.matcher(sql).find()).count() > 50);
+        return all;
     }
 
     /** The instant of an update is {@code statement_timestamp()} or a parameter. */
@@ -53,6 +58,17 @@ class PortableStatementsIT {
             .filter(statement -> CHANGES_ROWS.matcher(statement.getValue()).find())
             .flatMap(statement -> CALL.matcher(statement.getValue()).results().map(call -> call.group(1))
                 .filter(volatileFunctions::contains).map(function -> statement.getKey() + " calls " + function)).toList());
+    }
+
+    /** Citus computes the time before it sends the statement, and refuses to where that depends on a condition. */
+    @Test
+    void updatesAndDeletionsDoNotReadTheTimeInACaseOrCoalesce() {
+        String untilClosed = "(?:[^()]|\\([^()]*+\\))*?";
+        Pattern conditional =
+            Pattern.compile("(coalesce\\(" + untilClosed + "|\\bcase\\b(?:(?!\\bend\\b).)*?)statement_timestamp", Pattern.DOTALL);
+        assertEquals(List.of(), statements.entrySet().stream()
+            .filter(statement -> CHANGES_ROWS.matcher(statement.getValue()).lookingAt() && conditional.matcher(statement.getValue()).find())
+            .map(Map.Entry::getKey).toList());
     }
 
     /** Such a statement is executed in parts, and a row may have moved between them. */
@@ -72,6 +88,18 @@ class PortableStatementsIT {
         assertEquals(List.of(), statements.entrySet().stream()
             .filter(statement -> numbered.stream().anyMatch(table -> Pattern.compile(
                 "insert into lockstep\\." + table + " .*\\bselect\\b.*\\b(from|join) lockstep\\.", Pattern.DOTALL).matcher(statement.getValue()).find()))
+            .map(Map.Entry::getKey).toList());
+    }
+
+    /** Citus 13.2 sends invalid SQL to the worker if such a statement has a stable function or cast, and no volatile one. */
+    @Test
+    void aQueryOfTablesThatFillsATableReadsTheTimeFromTheClock() {
+        Pattern fills = Pattern.compile("insert into lockstep\\..*\\b(from|join) lockstep\\.", Pattern.DOTALL);
+        Pattern stable = Pattern.compile("statement_timestamp\\(|now\\(|interval|::timestamptz|::\\w+\\[]");
+        Set<String> volatileFunctions = new HashSet<>(database.texts("select proname from pg_proc where provolatile = 'v'"));
+        assertEquals(List.of(), statements.entrySet().stream()
+            .filter(statement -> fills.matcher(statement.getValue()).lookingAt() && stable.matcher(statement.getValue()).find())
+            .filter(statement -> CALL.matcher(statement.getValue()).results().noneMatch(call -> volatileFunctions.contains(call.group(1))))
             .map(Map.Entry::getKey).toList());
     }
 
