@@ -43,7 +43,7 @@ public class ReservationRepository extends PipelineRepository {
                   ?::bigint as last, ?::int as attempt) a
         cross join lateral %s newest
         where c.ctid = newest.place and c.scanned is null and (c.lease_id = a.token
-            or c.committed = a.committed and coalesce(c.lease_until <= statement_timestamp(), true)
+            or c.committed = a.committed and (c.lease_until is null or c.lease_until <= statement_timestamp())
                 and a.attempt = case when c.attempt_offset = a.first then c.attempt_count + 1 else 1 end)"""
         .formatted(Cursors.NEWEST);
 
@@ -51,6 +51,7 @@ public class ReservationRepository extends PipelineRepository {
     private static final Duration LOCK_WAIT = Duration.ofSeconds(5);
 
     void reserve(HeldMessage held) {
+        giveWayToMove();
         Pipeline pipeline = new Pipeline();
         pipeline.update(RESERVE, held.partitionId(), held.group(), held.token());
         run(pipeline);

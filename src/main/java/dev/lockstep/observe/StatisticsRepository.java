@@ -1,12 +1,14 @@
 package dev.lockstep.observe;
 
 import dev.lockstep.group.Backlog;
+import dev.lockstep.platform.database.Citus;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.RowReader;
 import dev.lockstep.platform.database.Rows;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -191,6 +193,9 @@ public class StatisticsRepository extends PipelineRepository {
                    case when n.created_at > s.sampled_at - interval '1 hour' then 0 else s.consumed end as consumed
             from lockstep.queue n where n.id = s.queue_id) q""";
 
+    @Inject
+    private Citus citus;
+
     /**
      * What happened in the database.
      *
@@ -280,17 +285,18 @@ public class StatisticsRepository extends PipelineRepository {
     record Backlogs(List<QueueRow> queues, List<GroupRow> groups) {
     }
 
-    /** Without any count the clock stands in for it: nothing was written, or the tables are on another machine, which counts for itself. */
+    /** The clock stands in for the count if there is none, or if the parameter says that the tables are on another machine. */
     private static String written(String tables) {
         return """
             (select coalesce(nullif(sum(pg_stat_get_tuples_inserted(t) + pg_stat_get_tuples_updated(t) + pg_stat_get_tuples_deleted(t)), 0),
                              extract(epoch from clock_timestamp()) * 1000000)::bigint
-             from unnest(array[%s]::regclass[]) t)""".formatted(tables);
+             from unnest(array[%s]::regclass[]) t where not ?)""".formatted(tables);
     }
 
     Activity activity() {
+        boolean away = citus.isDistributed();
         return read(new Pipeline(), ACTIVITY, row -> new Activity(Columns.instant(row, "now"), row.getLong("backlogs"),
-            row.getLong("timers"), row.getLong("dead_letters"), row.getDouble("oldest_snapshot_seconds"))).get(0);
+            row.getLong("timers"), row.getLong("dead_letters"), row.getDouble("oldest_snapshot_seconds")), away, away, away).get(0);
     }
 
     Backlogs backlogs() {

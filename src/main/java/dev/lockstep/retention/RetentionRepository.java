@@ -20,6 +20,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 
@@ -47,7 +48,7 @@ public class RetentionRepository extends PipelineRepository {
         select d.partition_id, l.id is not null as is_locked, exists (select from lockstep.partition p where p.id = d.partition_id) as is_present
         from due d left join locked l on l.id = d.partition_id""";
 
-    private static final String LIMIT_LOCK_WAIT = "select set_config('lock_timeout', '1000', true)";
+    private static final Duration LOCK_WAIT = Duration.ofMillis(1000);
 
     private static final String LOCK_ONE = "select id from lockstep.partition where id = ? for update";
 
@@ -110,7 +111,7 @@ public class RetentionRepository extends PipelineRepository {
     /** Locks one partition, waiting up to a second for it; false if it is gone. */
     boolean lock(long partitionId) {
         Pipeline pipeline = new Pipeline();
-        pipeline.query(LIMIT_LOCK_WAIT, row -> null);
+        pipeline.waitAtMost(LOCK_WAIT);
         Rows<Long> locked = pipeline.query(LOCK_ONE, row -> row.getLong("id"), partitionId);
         run(pipeline);
         return !locked.list().isEmpty();

@@ -2,6 +2,7 @@ package dev.lockstep.storage;
 
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.database.Citus;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.FullDisk;
 import dev.lockstep.platform.database.Pipeline;
@@ -42,11 +43,14 @@ public class DiskReserve implements PeriodicJob, Polled {
 
     @Inject
     private Settings settings;
+    @Inject
+    private Citus citus;
 
     private volatile Reserve state = Reserve.NONE;
     private volatile @Nullable Run running;
     private volatile long seenFailures;
     private volatile boolean hasRefusedLately;
+    private volatile boolean isRetired;
     private long runs;
     private long refusedAtRun = -REPORTED_RUNS;
     private long attemptedAtRun = -RUNS_PER_ATTEMPT;
@@ -75,7 +79,7 @@ public class DiskReserve implements PeriodicJob, Polled {
         return () -> {
             adopt(stored.get());
             Run run = running;
-            if (run != null && state == Reserve.HELD && FullDisk.failures() != seenFailures) {
+            if (run != null && (citus.isDistributed() ? !isRetired : state == Reserve.HELD && FullDisk.failures() != seenFailures)) {
                 run.repeat();
             }
         };
@@ -105,7 +109,12 @@ public class DiskReserve implements PeriodicJob, Polled {
 
     private void tend(boolean wasFull, long bytes) {
         Reserve before = state;
-        if (before == Reserve.NONE) {
+        if (citus.isDistributed()) {
+            if (!isRetired) {
+                adopt(transactions.call(repository::retire));
+                isRetired = true;
+            }
+        } else if (before == Reserve.NONE) {
             if (bytes > 0 && storage.fileBytes() >= bytes && runs - attemptedAtRun >= RUNS_PER_ATTEMPT) {
                 fill(before, bytes);
             }

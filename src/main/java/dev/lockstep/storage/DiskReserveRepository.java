@@ -86,6 +86,16 @@ public class DiskReserveRepository extends PipelineRepository {
         return Reserve.NONE;
     }
 
+    /** A distributed cell has no reserve: its files cannot be seen from here, and Citus moves no schema with an unlogged table. */
+    Reserve retire() {
+        if (number("select count(*) from pg_class where oid = 'lockstep.disk_reserve'::regclass and relpersistence = 'u'") > 0) {
+            lock();
+            giveUp();
+            execute("alter table lockstep.disk_reserve set logged");
+        }
+        return Reserve.NONE;
+    }
+
     private void execute(String sql, @Nullable Object... values) {
         Pipeline pipeline = Pipeline.ofSearches();
         pipeline.update(sql, values);

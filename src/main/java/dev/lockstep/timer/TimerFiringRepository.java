@@ -18,6 +18,7 @@ import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,7 @@ import java.util.function.Supplier;
 @ApplicationScoped
 public class TimerFiringRepository extends PipelineRepository {
     /** A partition that is locked for long must not delay the timers of others. */
-    private static final String LIMIT_LOCK_WAIT = "select set_config('lock_timeout', '500', true)";
+    private static final Duration LOCK_WAIT = Duration.ofMillis(500);
 
     private static final String COLUMNS = """
         tenant, queue_name, timer_key, partition_name, transaction_id, message_id, payload, encrypted, producer_sub, headers, attempts,
@@ -148,7 +149,7 @@ public class TimerFiringRepository extends PipelineRepository {
     /** Locks those of a tenant's timers that are still due and that nothing else locks. */
     List<DueTimer> lock(UUID tenant, List<TimerKey> keys) {
         Pipeline pipeline = new Pipeline();
-        pipeline.query(LIMIT_LOCK_WAIT, row -> null);
+        pipeline.waitAtMost(LOCK_WAIT);
         Rows<DueTimer> due = pipeline.query(LOCK, this::dueTimer, queues(keys), names(keys), tenant);
         run(pipeline);
         return due.list();

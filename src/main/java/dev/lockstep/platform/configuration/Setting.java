@@ -74,7 +74,7 @@ public enum Setting {
         "How often a connection executes a statement before it prepares it. Use 0 behind a pooler that keeps no prepared statements "
             + "(the server's)."),
     PLANNER_SETTINGS("lockstep.pg.planner-settings", Shape.flag(true),
-        "Whether transactions tell PostgreSQL how to plan their statements. Citus accepts that only as false."),
+        "Whether transactions tell PostgreSQL how to plan their statements. They never do in a cell that Citus distributes."),
     DATABASE_WAIT_S("lockstep.database-wait-s", Shape.number("seconds", 1, 3600, 60),
         "How long the start waits for the database."),
     NOTIFICATIONS("lockstep.notifications", Shape.flag(true),

@@ -7,6 +7,7 @@ import jakarta.transaction.RollbackException;
 import jakarta.transaction.SystemException;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** What a failure of the database, or of the connection to it, means for the caller. */
 public enum DatabaseFailure {
@@ -31,6 +32,9 @@ public enum DatabaseFailure {
     private static final String INTEGRITY_CLASS = "23";
     /** WildFly's pool and Payara's report this only in their messages. */
     private static final List<String> NO_FREE_CONNECTION = List.of("IJ000655", "In-use connections equal max-pool-size");
+    /** Citus reports a connection to a worker that breaks during a statement as an internal error, in the words of libpq. */
+    private static final Pattern LOST_WORKER =
+        Pattern.compile("(connection|SSL|data (from|to) server).*while executing command on", Pattern.DOTALL);
 
     private final ErrorCode code;
     private final String message;
@@ -65,7 +69,7 @@ public enum DatabaseFailure {
             if (t instanceof ConcurrentChangeException || isStalePlan(t)) {
                 return CONTENTION;
             }
-            DatabaseFailure failure = t instanceof SQLException e ? ofState(e.getSQLState()) : NONE;
+            DatabaseFailure failure = t instanceof SQLException e ? ofReport(e) : NONE;
             if (NO_FREE_CONNECTION.stream().anyMatch(String.valueOf(t.getMessage())::contains)) {
                 return POOL_EXHAUSTED;
             }
@@ -100,7 +104,7 @@ public enum DatabaseFailure {
     /** Whether the database or its driver reported the failure by an SQLSTATE. Without one, anybody may have thrown the exception. */
     public static boolean isReportedByDatabase(Throwable thrown) {
         for (Throwable t = thrown; t != null; t = t.getCause() == t ? null : t.getCause()) {
-            if (t instanceof SQLException e && ofState(e.getSQLState()) != NONE) {
+            if (t instanceof SQLException e && ofReport(e) != NONE) {
                 return true;
             }
         }
@@ -125,6 +129,11 @@ public enum DatabaseFailure {
     private static boolean isCommitFailure(Throwable t) {
         return t instanceof RollbackException || t instanceof HeuristicMixedException || t instanceof HeuristicRollbackException
             || t instanceof SystemException;
+    }
+
+    private static DatabaseFailure ofReport(SQLException e) {
+        boolean isLostWorker = "XX000".equals(e.getSQLState()) && LOST_WORKER.matcher(String.valueOf(e.getMessage())).find();
+        return isLostWorker ? DISCONNECTED : ofState(e.getSQLState());
     }
 
     private static DatabaseFailure ofState(String state) {

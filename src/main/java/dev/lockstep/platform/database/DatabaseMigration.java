@@ -35,6 +35,8 @@ public class DatabaseMigration {
     @Inject
     private DatabaseProbe probe;
     @Inject
+    private Citus citus;
+    @Inject
     private PayloadCipher cipher;
     @Inject
     private UnopenedData unopened;
@@ -58,6 +60,7 @@ public class DatabaseMigration {
         Duration uptime = Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime());
         EarlierFormats earlier = new EarlierFormats(database, schema, cell.isFirst(), uptime);
         probe.expectSchema(new SchemaMigration(database, schema, settings.databaseAddress()).run(limit, earlier::prepare));
+        citus.found(MigrationSession.call(database, session -> session.texts(schema.sql(Citus.STAGE)).get(0)));
         earlier.unopened().ifPresent(old -> unopened.found(old, cell.name()));
         if (hasSeveralKeys && earlier.mayHaveOlderNodes()) {
             throw new IllegalStateException("nodes of the previous release may still be running, and they have one key only: start with "

@@ -79,7 +79,8 @@ public final class Pipeline {
 
     /** Limits the wait for each lock, from here to the end of the transaction. Then the call fails as {@link DatabaseFailure#LOCKED}. */
     public void waitAtMost(Duration limit) {
-        query("select set_config('lock_timeout', '" + limit.toMillis() + "ms', true)", row -> null);
+        // Citus passes this on to its workers, but not set_config
+        update("set local lock_timeout = " + limit.toMillis());
     }
 
     /** Adds a statement that returns rows. */
@@ -119,6 +120,10 @@ public final class Pipeline {
 
     public boolean isEmpty() {
         return results.isEmpty();
+    }
+
+    boolean namesSchema() {
+        return sql.indexOf(Schema.IN_CODE + ".") >= 0;
     }
 
     /** Puts the statements of another pipeline in front. */

@@ -6,16 +6,25 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
 import org.hibernate.Session;
 
 /** A base class for repositories. All statements of a transaction use one entity manager and one connection. */
 public abstract class PipelineRepository {
-    @PersistenceContext(unitName = "lockstep")
-    protected EntityManager entities;
+    /** Like a pipeline, it sends the {@link MoveGuard} before anything else. */
+    protected final EntityManager entities = (EntityManager) Proxy.newProxyInstance(PipelineRepository.class.getClassLoader(),
+        new Class<?>[] {EntityManager.class}, (proxy, method, arguments) -> callGuarded(method, arguments));
     @Inject
     protected Schema schema;
     @Inject
     protected Planner planner;
+    @PersistenceContext(unitName = "lockstep")
+    private EntityManager unguarded;
+    @Inject
+    private MoveGuard guard;
     @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
     private TransactionSynchronizationRegistry transaction;
 
@@ -34,12 +43,42 @@ public abstract class PipelineRepository {
                 transaction.putResource(Pipeline.class, null);
                 pipeline.startWith(first);
             }
-            try {
-                entities.unwrap(Session.class).doWork(connection -> pipeline.runOn(connection, schema, planner));
-            } catch (DatabaseException e) {
-                FullDisk.note(e);
-                throw e;
+            if (guard.isMissing() && pipeline.namesSchema()) {
+                pipeline.startWith(guard.take());
             }
+            send(pipeline);
+        }
+    }
+
+    private void send(Pipeline pipeline) {
+        try {
+            unguarded.unwrap(Session.class).doWork(connection -> pipeline.runOn(connection, schema, planner));
+        } catch (DatabaseException e) {
+            FullDisk.note(e);
+            throw e;
+        }
+    }
+
+    private Object callGuarded(Method method, Object[] arguments) throws Throwable {
+        if (guard.isMissing()) {
+            send(guard.take());
+        }
+        try {
+            return method.invoke(unguarded, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        }
+    }
+
+    /**
+     * Begins a transaction that another one waits for. A move of the cell may be waiting for that one, so this one fails as
+     * {@link DatabaseFailure#LOCKED} rather than wait for the move.
+     */
+    protected void giveWayToMove() {
+        if (guard.isMissing()) {
+            Pipeline limit = new Pipeline();
+            limit.waitAtMost(Duration.ofMillis(200));
+            send(limit);
         }
     }
 

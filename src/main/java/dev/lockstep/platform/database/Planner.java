@@ -51,6 +51,8 @@ public class Planner {
     /** A shared transaction has the settings for kept plans, because another such pipeline follows. */
     private static final Object BORROWED = "borrowed";
 
+    @Inject
+    private Citus citus;
     @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
     private TransactionSynchronizationRegistry transaction;
 
@@ -72,7 +74,7 @@ public class Planner {
 
     /** Whether the current transaction is shared, so that functions with their own settings save work, and the database takes those. */
     public boolean prefersFunctions() {
-        return makesSettings && transaction.getResource(Planner.class) == SHARED;
+        return makesSettings() && transaction.getResource(Planner.class) == SHARED;
     }
 
     boolean isShared() {
@@ -81,7 +83,7 @@ public class Planner {
 
     /** Whether the database takes planner settings. */
     public boolean makesSettings() {
-        return makesSettings;
+        return makesSettings && !citus.isDistributed();
     }
 
     /** Whether the next pipeline has to restore the settings. */
@@ -91,13 +93,13 @@ public class Planner {
 
     /** The statement that restores the settings before the end of a pipeline, after which the transaction is shared. */
     public Optional<String> restoration() {
-        return makesSettings ? Optional.of(RESTORE) : Optional.empty();
+        return makesSettings() ? Optional.of(RESTORE) : Optional.empty();
     }
 
     /** Returns what the next pipeline needs, and notes that it runs. */
     Frame frame(Mode mode, boolean isFollowed) {
         Object current = transaction.getResource(Planner.class);
-        if (mode == Mode.COMMANDS || mode == current || !makesSettings) {
+        if (mode == Mode.COMMANDS || mode == current || !makesSettings()) {
             return new Frame("", "");
         }
         if (current == SHARED || current == BORROWED) {

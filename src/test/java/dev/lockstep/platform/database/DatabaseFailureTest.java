@@ -45,6 +45,14 @@ class DatabaseFailureTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"server closed the connection unexpectedly,DISCONNECTED", "SSL SYSCALL error: EOF detected,DISCONNECTED",
+        "could not receive data from server: No route to host,DISCONNECTED", "cache lookup failed for type 0,NONE"})
+    void tellsALostWorkerOfCitusFromItsInternalErrors(String text, DatabaseFailure failure) {
+        String message = "ERROR: " + text + "\n  Where: while executing command on db1:5432";
+        assertEquals(failure, DatabaseFailure.of(new SQLException(message, "XX000")));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"23505", "23514", "22021", "22P02", "42601", "42P01", "42501", "XX000", "00000", "P0001", "25P02"})
     void treatsOtherStatesAsFaultsOfTheServer(String state) {
         assertEquals(DatabaseFailure.NONE, DatabaseFailure.of(new DatabaseException(sql(state))));
