@@ -28,11 +28,17 @@ public final class TestDatabase {
         select concat_ws(' ', current_setting('enable_seqscan'), current_setting('enable_bitmapscan'), current_setting('join_collapse_limit'),
             current_setting('plan_cache_mode'), current_setting('jit'))""";
 
+    private final String url;
     private final int port;
     private final String name;
     private final String password;
 
     private TestDatabase(int port, String name, String password) {
+        this("jdbc:postgresql://localhost:" + port + "/" + name, port, name, password);
+    }
+
+    private TestDatabase(String url, int port, String name, String password) {
+        this.url = url;
         this.port = port;
         this.name = name;
         this.password = password;
@@ -51,6 +57,13 @@ public final class TestDatabase {
     /** The first database of a PostgreSQL that the test has started by itself. */
     public static TestDatabase at(int port, String password) {
         return new TestDatabase(port, "postgres", password);
+    }
+
+    /** A database anywhere. The JDBC URL may name a user and a password. */
+    public static TestDatabase at(String url) {
+        PGSimpleDataSource parts = new PGSimpleDataSource();
+        parts.setUrl(url);
+        return new TestDatabase(url, parts.getPortNumbers()[0], parts.getDatabaseName(), Objects.toString(parts.getPassword(), "none"));
     }
 
     /** Creates an empty database in the PostgreSQL that all tests share. */
@@ -143,12 +156,13 @@ public final class TestDatabase {
     public PGSimpleDataSource dataSource() {
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setUrl(url());
-        source.setUser("postgres");
+        source.setUser(Objects.toString(source.getUser(), "postgres"));
         source.setPassword(password);
         return source;
     }
 
-    private String url() {
-        return "jdbc:postgresql://localhost:" + port + "/" + name;
+    /** The JDBC URL. */
+    public String url() {
+        return url;
     }
 }

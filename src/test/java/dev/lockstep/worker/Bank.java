@@ -6,18 +6,19 @@ import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.worker.bank.Debit;
+import jakarta.persistence.SharedCacheMode;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.postgresql.xa.PGXADataSource;
 
 /** The application {@code worker.bank}, deployed beside Lockstep with a shared cache and an XA data source of its own. */
-final class Bank {
+public final class Bank {
     private static final String UNIT = """
         <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
           <persistence-unit name="bank" transaction-type="JTA">
             <jta-data-source>jdbc/lockstep</jta-data-source>
-            <shared-cache-mode>ENABLE_SELECTIVE</shared-cache-mode>
+            <shared-cache-mode>%s</shared-cache-mode>
           </persistence-unit>
         </persistence>""";
     private static final String WEB = """
@@ -34,10 +35,16 @@ final class Bank {
         </web-app>""";
     private static final String MANIFEST = "Manifest-Version: 1.0\nDependencies: deployment.lockstep.war, dev.lockstep.postgresql\n";
 
-    private final Http http = Http.to(Integer.parseInt(System.getenv("LOCKSTEP_PORT")));
-    private final TestDatabase database = TestDatabase.ofTestServer();
+    private final Http http;
+    private final TestDatabase database;
 
     Bank() {
+        this(Integer.parseInt(System.getenv("LOCKSTEP_PORT")), TestDatabase.ofTestServer());
+    }
+
+    Bank(int port, TestDatabase database) {
+        this.http = Http.to(port);
+        this.database = database;
         database.execute("""
             create table if not exists bank_account (name text primary key, balance bigint not null);
             create table if not exists bank_entry (id bigserial, account text, debit text);
@@ -46,10 +53,14 @@ final class Bank {
     }
 
     static WebArchive archive() {
-        TestDatabase database = TestDatabase.ofTestServer();
+        return archive(TestDatabase.ofTestServer(), SharedCacheMode.ENABLE_SELECTIVE);
+    }
+
+    /** Several nodes must do without the cache, because each has its own. */
+    public static WebArchive archive(TestDatabase database, SharedCacheMode cache) {
         return ShrinkWrap.create(WebArchive.class, "bank.war").addPackage(Debit.class.getPackage())
             .addAsManifestResource(new StringAsset(MANIFEST), "MANIFEST.MF")
-            .addAsResource(new StringAsset(UNIT), "META-INF/persistence.xml")
+            .addAsResource(new StringAsset(UNIT.formatted(cache)), "META-INF/persistence.xml")
             .setWebXML(new StringAsset(WEB.formatted(PGXADataSource.class.getName(), database.port(), database.name(),
                 database.password())));
     }

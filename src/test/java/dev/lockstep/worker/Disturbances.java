@@ -14,12 +14,14 @@ import java.util.concurrent.Callable;
 
 /** What operators and networks do to a running system, by chance. */
 final class Disturbances {
-    private final Http http = Http.ofTestServer();
-    private final TestDatabase database = TestDatabase.ofTestServer();
+    private final Http http;
+    private final TestDatabase database;
     private final Random random;
     private final List<String> queues;
 
-    Disturbances(Random random, List<String> queues) {
+    Disturbances(Http http, TestDatabase database, Random random, List<String> queues) {
+        this.http = http;
+        this.database = database;
         this.random = random;
         this.queues = queues;
     }
