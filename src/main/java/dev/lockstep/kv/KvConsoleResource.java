@@ -2,9 +2,9 @@ package dev.lockstep.kv;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonRawValue;
+import dev.lockstep.kv.KvEntryRepository.Namespace;
 import dev.lockstep.kv.KvPages.PageRequest;
 import dev.lockstep.kv.KvPages.PageRow;
-import dev.lockstep.kv.KvRepository.Namespace;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.AccessLevel;
@@ -28,7 +28,7 @@ import java.util.UUID;
 @RequiredLevel(AccessLevel.READ_ONLY)
 public class KvConsoleResource {
     @Inject
-    private KvRepository repository;
+    private KvEntryRepository repository;
     @Inject
     private Transactions transactions;
     @Inject

@@ -51,7 +51,7 @@ public class KvResource {
     @Inject
     private KvService service;
     @Inject
-    private KvRepository repository;
+    private KvEntryRepository repository;
     @Inject
     private Transactions transactions;
     @Inject

@@ -37,10 +37,10 @@ public class LockService {
     @Inject
     private KvService keys;
     @Inject
-    private KvRepository repository;
+    private KvEntryRepository repository;
 
     /** A permit that somebody holds. */
-    private record Permit(int slot, KvRepository.Held row) {
+    private record Permit(int slot, KvEntryRepository.Held row) {
         String owner() {
             JsonNode owner = Json.checked(row.value()).tree().path("owner");
             return owner.isTextual() ? owner.textValue() : null;
@@ -133,7 +133,7 @@ public class LockService {
             .sorted(Comparator.comparingInt(Permit::slot)).toList();
     }
 
-    private static Permit permit(KvRepository.Held row, String slot) {
+    private static Permit permit(KvEntryRepository.Held row, String slot) {
         return slot.matches("0|[1-9][0-9]{0,3}") ? new Permit(Integer.parseInt(slot), row) : null;
     }
 
