@@ -86,6 +86,8 @@ public record MessageDrivenShop(Broker lockstep, Http applications, TestDatabase
         }
         database.execute("update lockstep.lifetime set seconds = 1, ends_at = now()");
         start.run();
+        // Payara counts as started before it deploys its applications
+        await().atMost(Duration.ofMinutes(5)).ignoreExceptions().until(() -> lockstep.http().get("/health").status() == 200);
         await().untilAsserted(() -> assertEquals(texts, database.texts(SENT, "^load")));
         assertEquals(texts, database.texts("select body from public.shop_call where body ~ '^load' order by 1"));
         await().untilAsserted(() -> assertEquals(List.of("archive", "temporary 60"), database.texts("""
