@@ -110,6 +110,8 @@ class TwoNodesOnCitus {
                 calls.add(compete(pairs.get(i), calls.get(i)));
             }
             assertWaiting(calls.subList(0, pairs.size()));
+            // a pop that has got so far lets its rival finish first
+            cluster.suspendWaiting("update lockstep.cursor");
         });
         calls.forEach(CompletableFuture::join);
         cluster.database().execute("delete from lockstep.slowness");

@@ -25,7 +25,7 @@ public final class CitusCluster {
     public CitusCluster() {
         String url = System.getProperty("citus.url", "");
         assertTrue(url.startsWith("jdbc:postgresql:"), "name the coordinator: -Dcitus.url=jdbc:postgresql://host/database?user=postgres");
-        // the tables of the tests' applications belong into the cell
+        // the tables of the tests' applications belong in the cell
         database = TestDatabase.at(url + (url.contains("?") ? "&" : "?") + "currentSchema=lockstep");
         assertTrue(database.number("select count(*) " + WORKERS) >= 2, "the cluster needs two workers");
     }
@@ -89,6 +89,16 @@ public final class CitusCluster {
             throw new AssertionError("the move failed", e);
         }
         assertNotEquals(before, database.text(PLACE));
+    }
+
+    /** Suspends, for three seconds, the processes of the coordinator that wait for a move in a statement that begins like this. */
+    public void suspendWaiting(String statement) {
+        String pids = String.join(" ", database.texts("""
+            select pid from pg_stat_activity
+            where datname = current_database() and wait_event = 'advisory' and starts_with(ltrim(query, chr(10)), ?)""", statement));
+        if (!pids.isEmpty()) {
+            database.execute("copy (select where false) to program 'kill -STOP %1$s; (sleep 3; kill -CONT %1$s) &'".formatted(pids));
+        }
     }
 
     /** Kills a process of the cell's worker. Its PostgreSQL then ends all others at once, and recovers from its log. */
