@@ -122,7 +122,7 @@ final class WorkerScenario implements Scenario {
     }
 
     /** Measures a slice of the handlers once all of them have work. Nobody outside can see how long a single one took. */
-    private Totals handlers(Bench bench, Duration length) throws Exception {
+    Totals handlers(Bench bench, Duration length) throws Exception {
         fill(bench, length.toSeconds() * MOST_PER_SECOND);
         long atRest = handled(bench);
         rest(bench, false);
@@ -153,7 +153,7 @@ final class WorkerScenario implements Scenario {
         }
     }
 
-    private static void rest(Bench bench, boolean resting) throws IOException {
+    static void rest(Bench bench, boolean resting) throws IOException {
         try (HttpConnection http = bench.http()) {
             http.post("/api/v1/system/maintenance/pop", Bodies.object(json -> json.writeBooleanField("enabled", resting))).expect(200);
         }
