@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Pushes, steps and handlers through the coordinator of a {@link CitusCluster} on this machine, by turns with a second server. That one has
- * a database without Citus in the coordinator's PostgreSQL, so version and settings are the same. Each scenario has two lines: in the first,
- * the database's CPU is that of the coordinator, and in the second that of the worker.
+ * a database without Citus in the coordinator's PostgreSQL, so version and settings are the same. Each scenario has two lines: in the
+ * first, the database's CPU is that of the coordinator, and in the second that of the worker.
  */
 class CitusBenchmark {
     private static final String PLAIN = "lockstep_bench_plain";
