@@ -4,10 +4,11 @@ import java.util.List;
 
 /** Options for a JVM that ends soon. Starting servers takes most of the tests' time. */
 public final class ShortRun {
-    /** No optimising compiler, no collections while the heap grows, fewer page faults (on Linux), no verification of classes. */
+    /** Little compiling, no collections while the heap grows, fewer page faults (on Linux), no verification of classes. */
     public static final List<String> OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m",
         "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages", "-XX:+UnlockDiagnosticVMOptions",
-        "-XX:-BytecodeVerificationRemote");
+        "-XX:-BytecodeVerificationRemote", "-XX:Tier3InvocationThreshold=1000", "-XX:Tier3MinInvocationThreshold=500",
+        "-XX:Tier3CompileThreshold=6000");
     public static final String LINE = String.join(" ", OPTIONS);
 
     private ShortRun() {
