@@ -16,6 +16,7 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * How much a pop takes, for which group and for how long (contract section B.3).
@@ -32,6 +33,8 @@ import java.util.function.UnaryOperator;
  */
 public record PopRequest(int batch, int partitions, boolean waits, long timeoutMillis, String group, boolean autoAck,
                          long leaseSeconds, Subscription subscription, boolean conflation, String where, Autopilot autopilot) {
+    private static final Pattern INTEGER = Pattern.compile("[+-]?[0-9]{1,30}");
+
     /** Whether the client leaves sizes to the server. */
     public enum Autopilot { OFF, WITH_GIVEN_PARTITIONS, CHOOSES_PARTITIONS }
 
@@ -122,7 +125,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
         if (text.isEmpty()) {
             return absent;
         }
-        if (!text.matches("[+-]?[0-9]{1,30}")) {
+        if (!INTEGER.matcher(text).matches()) {
             throw new Refusal(ErrorCode.BAD_REQUEST, name + " must be an integer");
         }
         BigInteger number = new BigInteger(text);

@@ -102,6 +102,13 @@ public record NewMessage(UUID messageId, String queue, String partition, String 
 
     /** The partitions for which payloads and transactionIds together have more bytes than the limit. */
     public static Set<PartitionName> partitionsOver(long limitBytes, List<NewMessage> messages) {
+        long most = 0;
+        for (NewMessage message : messages) {
+            most += message.mostSize();
+        }
+        if (most <= limitBytes) {
+            return Set.of();
+        }
         Map<PartitionName, Long> sizes = new HashMap<>();
         messages.forEach(message -> sizes.merge(message.target(), message.size(), Long::sum));
         return sizes.entrySet().stream().filter(size -> size.getValue() > limitBytes).map(Map.Entry::getKey).collect(Collectors.toSet());
@@ -110,6 +117,11 @@ public record NewMessage(UUID messageId, String queue, String partition, String 
     /** Its size as pops reckon with it, if it is stored with this payload. */
     long storedBytes(byte[] storedPayload) {
         return storedPayload.length + (transactionId == null ? 0 : transactionId.length()) + attributes.bytes();
+    }
+
+    /** No less than its size, without encoding it: a char has at most three bytes in UTF-8. */
+    private long mostSize() {
+        return 3L * payload.length() + (transactionId == null ? 36 : 3L * transactionId.length()) + attributes.bytes();
     }
 
     private long size() {

@@ -100,6 +100,13 @@ class NewMessageTest {
     }
 
     @Test
+    void measuresTextThatHasThreeBytesForEachCharacter() {
+        List<NewMessage> messages = List.of(message("q", "a", "\u20ac".repeat(100), "\"" + "\u20ac".repeat(100) + "\""));
+        assertEquals(Set.of(), NewMessage.partitionsOver(602, messages));
+        assertEquals(Set.of(A), NewMessage.partitionsOver(601, messages));
+    }
+
+    @Test
     void measuresEachPartitionOnItsOwn() {
         List<NewMessage> messages = List.of(message("q", "a", "t", "123456"), message("q", "b", "t", "1"), message("r", "a", "t", "123456"),
             message("q", "b", "t", "123456"));

@@ -38,9 +38,11 @@ public final class AckDecision {
      * @param leaseToken null if no pop can have returned that lease
      */
     private record Target(CursorKey cursor, boolean hasLease, UUID leaseToken) {
-        static Target of(Ack ack) {
+        /** @param leases those that were parsed before: the acks of a batch all name the same one */
+        static Target of(Ack ack, Map<String, Optional<LeaseId>> leases) {
             boolean hasLease = ack.leaseId() != null;
-            return new Target(CursorKey.of(ack), hasLease, hasLease ? LeaseId.parse(ack.leaseId()).map(LeaseId::token).orElse(null) : null);
+            return new Target(CursorKey.of(ack), hasLease,
+                hasLease ? leases.computeIfAbsent(ack.leaseId(), LeaseId::parse).map(LeaseId::token).orElse(null) : null);
         }
     }
 
@@ -67,8 +69,9 @@ public final class AckDecision {
     public static AckDecision of(UUID tenant, List<Ack> acks, AckState state, CursorChanges changes) {
         AckDecision decision = new AckDecision(tenant, acks, state, changes);
         Map<Target, List<Integer>> sets = new LinkedHashMap<>();
+        Map<String, Optional<LeaseId>> leases = new HashMap<>();
         for (int i = 0; i < acks.size(); i++) {
-            sets.computeIfAbsent(Target.of(acks.get(i)), target -> new ArrayList<>()).add(i);
+            sets.computeIfAbsent(Target.of(acks.get(i), leases), target -> new ArrayList<>()).add(i);
         }
         sets.entrySet().stream().sorted(Comparator.comparing(set -> set.getKey().cursor().group()))
             .forEach(set -> decision.decide(set.getKey(), set.getValue()));

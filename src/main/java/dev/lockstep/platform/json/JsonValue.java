@@ -132,12 +132,24 @@ public final class JsonValue {
     /** The decoded string. */
     public String string() {
         require(Kind.STRING);
+        if (!hasEscape()) {
+            return new String(body, start + 1, end - start - 2, StandardCharsets.UTF_8);
+        }
         try (JsonParser parser = JsonText.FACTORY.createParser(body, start, end - start)) {
             parser.nextToken();
             return parser.getText();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private boolean hasEscape() {
+        for (int i = start; i < end; i++) {
+            if (body[i] == '\\') {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The decoded string; null for other values. */

@@ -64,6 +64,8 @@ class JsonValueTest {
     void decodesStrings() {
         assertEquals("A/\"\\\b\f\n\r\t\0\ud83d\ude80\u00e9", json("\"\\u0041\\/\\\"\\\\\\b\\f\\n\\r\\t\\u0000\\ud83d\\uDE80\u00e9\"").string());
         assertEquals("", json("\"\"").string());
+        assertEquals("\u00e9\u20ac\ud83d\ude80", json("[ \"\u00e9\u20ac\ud83d\ude80\" , \"\\n\"]").elements().get(0).string());
+        assertEquals("x", json(" \"x\" \n").string());
         assertEquals("x", json("\"x\"").stringOrNull());
     }
 
