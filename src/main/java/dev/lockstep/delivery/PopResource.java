@@ -12,6 +12,7 @@ import dev.lockstep.platform.rest.ErrorResponse;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.CurrentRequest;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.platform.trace.MessagingCall;
 import dev.lockstep.platform.trace.SpanLinks;
@@ -19,7 +20,6 @@ import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ContextService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Encoded;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HttpMethod;
@@ -30,6 +30,7 @@ import jakarta.ws.rs.container.AsyncResponse;
 import jakarta.ws.rs.container.Suspended;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
@@ -71,8 +72,6 @@ public class PopResource {
     private Settings settings;
     @Context
     private UriInfo uri;
-    @Context
-    private HttpServletRequest http;
     @Resource
     private ContextService contexts;
 
@@ -111,8 +110,9 @@ public class PopResource {
     }
 
     private UnaryOperator<String> query() {
-        PopRequest.PARAMETERS.checkQuery(uri.getQueryParameters());
-        return uri.getQueryParameters()::getFirst;
+        MultivaluedMap<String, String> parameters = uri.getQueryParameters();
+        PopRequest.PARAMETERS.checkQuery(parameters);
+        return parameters::getFirst;
     }
 
     private PopRequest request(String queue) {
@@ -125,7 +125,7 @@ public class PopResource {
         if (request.contradiction() != null) {
             return PopRefusal.response(request.contradiction());
         }
-        if (HttpMethod.HEAD.equals(http.getMethod())) {
+        if (HttpMethod.HEAD.equals(CurrentRequest.http().getMethod())) {
             // a HEAD would take messages and show them to nobody
             return Response.noContent().build();
         }
@@ -135,7 +135,7 @@ public class PopResource {
             }
             Delivery delivery = pops.attempt(caller.get(), target, request);
             SpanLinks.ofThisCall().describe(() -> MessagingCall.receiving(target.queue(), request.group(), delivery.messages().size()));
-            return response(target, request, pops.received(request, delivery, ClientConnection.of(http)),
+            return response(target, request, pops.received(request, delivery, ClientConnection.of(CurrentRequest.http())),
                 groups.marks(caller.get(), target, delivery.decision()));
         } catch (Refusal e) {
             return queueNotFound(e);
@@ -176,7 +176,7 @@ public class PopResource {
             return;
         }
         Caller by = caller.get();
-        ClientConnection connection = ClientConnection.of(http);
+        ClientConnection connection = ClientConnection.of(CurrentRequest.http());
         SpanLinks links = SpanLinks.ofThisCall();
         Delivery delivery = pops.attempt(by, target, request);
         PopMarks marks = groups.marks(by, target, delivery.decision());
@@ -222,6 +222,7 @@ public class PopResource {
     /** An empty delivery is 204, unless the client looks for a mark. */
     private Response response(PopTarget target, PopRequest request, Delivery delivery, PopMarks marks) {
         boolean hasBody = !delivery.isEmpty() || marks.needBody();
-        return hasBody ? Response.ok(PopResponse.of(target, request, delivery, marks, pops)).build() : Response.noContent().build();
+        return hasBody ? Response.ok(PopResponse.of(target, request, delivery, marks, pops), MediaType.APPLICATION_JSON_TYPE).build()
+            : Response.noContent().build();
     }
 }

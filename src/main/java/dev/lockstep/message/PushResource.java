@@ -54,7 +54,7 @@ public class PushResource {
         SpanLinks.ofThisCall().describe(() -> MessagingCall.sending("push", items));
         List<ItemResponse> responses = pushes.push(caller.get(), trace, items,
             calls.key(body, Response.Status.CREATED.getStatusCode()));
-        return Response.status(Response.Status.CREATED).entity(responses).build();
+        return Response.status(Response.Status.CREATED).type(MediaType.APPLICATION_JSON_TYPE).entity(responses).build();
     }
 
     /** @throws Refusal bad_body if the body is no JSON object with an array of items, or what {@link PushItemParser} throws */

@@ -25,6 +25,7 @@ import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.platform.rest.ErrorResponse;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.CurrentRequest;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.platform.trace.MessagingCall;
 import dev.lockstep.platform.trace.SpanLinks;
@@ -34,7 +35,6 @@ import dev.lockstep.step.Step;
 import dev.lockstep.step.StepRefusedException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -65,8 +65,6 @@ public class TransactionResource {
     private IdempotentCalls calls;
     @Context
     private HttpHeaders headers;
-    @Context
-    private HttpServletRequest http;
 
     /**
      * The response to the repetition of a step with a pop: the results of the first time, and messages that are popped now.
@@ -141,12 +139,12 @@ public class TransactionResource {
         } finally {
             pops.learn(pop, outcome == null ? null : outcome.next());
         }
-        Delivery delivery = pops.received(pop.request(), outcome.next(), ClientConnection.of(http));
+        Delivery delivery = pops.received(pop.request(), outcome.next(), ClientConnection.of(CurrentRequest.http()));
         return StepResponse.committed(call.step(), outcome, PopResponse.of(pop.target(), pop.request(), delivery, pops));
     }
 
     private static Response ok(StepResponse response) {
-        return Response.ok(response).build();
+        return Response.ok(response, MediaType.APPLICATION_JSON_TYPE).build();
     }
 
     private static Response refused(Refusal refusal) {

@@ -9,9 +9,9 @@ import dev.lockstep.platform.database.NewTransactionService;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.CurrentRequest;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +38,6 @@ public class IdempotentCalls {
     private Settings settings;
     @Inject
     private CurrentCaller caller;
-    @Inject
-    private HttpServletRequest request;
 
     /**
      * The key of the current request; null if it has none.
@@ -49,7 +47,7 @@ public class IdempotentCalls {
      * @throws Refusal bad_request if the key is invalid
      */
     public IdempotencyKey key(byte[] body, int status) {
-        return IdempotencyKey.of(request, caller.get(), body, status);
+        return IdempotencyKey.of(CurrentRequest.http(), caller.get(), body, status);
     }
 
     /**

@@ -10,9 +10,9 @@ import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.input.ReadsQuery;
 import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.json.JsonBody;
+import dev.lockstep.platform.security.CurrentRequest;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.QueryParam;
@@ -62,8 +62,6 @@ public class InputFilter implements ContainerRequestFilter, ContainerResponseFil
 
     @Context
     private ResourceInfo resource;
-    @Context
-    private HttpServletRequest http;
 
     /** What a method reads. {@code parameters} is null if it checks them itself. */
     private record Route(@Nullable KnownNames parameters, @Nullable Destructive destructive, boolean readsBody, FailureLog log) {
@@ -86,10 +84,10 @@ public class InputFilter implements ContainerRequestFilter, ContainerResponseFil
         UriInfo uri = request.getUriInfo();
         request.setProperty(CALL, new Call(route, Warnings.begin(route.destructive(), route.destructive() == null ? Map.of() : path(uri))));
         KnownNames parameters = route.parameters();
-        if (parameters != null) {
+        if (parameters != null && CurrentRequest.http().getQueryString() != null) {
             parameters.checkQuery(uri.getQueryParameters());
         }
-        if (!route.readsBody() && ClientConnection.of(http).bodyRefusal() == ErrorCode.BAD_BODY) {
+        if (!route.readsBody() && ClientConnection.of(CurrentRequest.http()).bodyRefusal() == ErrorCode.BAD_BODY) {
             throw RequestBodyReader.endedEarly();
         }
         if (route.destructive() != null && !route.readsBody()) {
@@ -103,7 +101,7 @@ public class InputFilter implements ContainerRequestFilter, ContainerResponseFil
 
     private byte[] unusedBody(ContainerRequestContext request) {
         try {
-            if (ClientConnection.of(http).bodyRefusal() == null) {
+            if (ClientConnection.of(CurrentRequest.http()).bodyRefusal() == null) {
                 byte[] body = request.getEntityStream().readNBytes(MAX_UNUSED_BODY_BYTES + 1);
                 if (body.length <= MAX_UNUSED_BODY_BYTES) {
                     return body;

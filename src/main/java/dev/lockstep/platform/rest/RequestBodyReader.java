@@ -8,12 +8,11 @@ import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.platform.json.JsonText;
+import dev.lockstep.platform.security.CurrentRequest;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.WebApplicationException;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
@@ -40,8 +39,6 @@ public class RequestBodyReader implements MessageBodyReader<byte[]> {
 
     @Inject
     private Settings settings;
-    @Context
-    private HttpServletRequest request;
 
     @Override
     public boolean isReadable(Class<?> type, Type genericType, Annotation[] annotations, MediaType mediaType) {
@@ -53,7 +50,7 @@ public class RequestBodyReader implements MessageBodyReader<byte[]> {
                            MultivaluedMap<String, String> headers, InputStream in) {
         long limit = longestBody(settings);
         long length = length(headers);
-        ErrorCode missing = ClientConnection.of(request).bodyRefusal();
+        ErrorCode missing = ClientConnection.of(CurrentRequest.http()).bodyRefusal();
         if (missing == ErrorCode.BODY_TOO_LARGE || length > limit) {
             throw tooLarge(limit);
         }

@@ -8,6 +8,7 @@ import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.json.CallMemory;
+import dev.lockstep.platform.security.CurrentRequest;
 import jakarta.inject.Inject;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -48,7 +49,9 @@ public class RequestFilter extends HttpFilter {
             if (ConsoleServlet.isOpenedBy(request)) {
                 ConsoleServlet.open(request, response);
             } else {
-                chain.doFilter(ParseableRequest.of(request), response);
+                HttpServletRequest parseable = ParseableRequest.of(request);
+                CurrentRequest.begin(parseable);
+                chain.doFilter(parseable, response);
             }
         } catch (Refusal refusal) {
             respond(response, refusal.code(), refusal.getMessage());
@@ -63,6 +66,7 @@ public class RequestFilter extends HttpFilter {
         } finally {
             CallMemory.release();
             Warnings.end();
+            CurrentRequest.end();
             Cell.leave();
         }
     }

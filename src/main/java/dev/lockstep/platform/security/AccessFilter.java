@@ -34,21 +34,20 @@ public class AccessFilter implements ContainerRequestFilter, ContainerResponseFi
 
     @Inject
     private AccessControl access;
-    @Inject
-    private CurrentCaller caller;
     @Context
     private ResourceInfo route;
 
     @Override
     public void filter(ContainerRequestContext call) {
-        if (!RouteLevels.isRoute(route.getResourceClass())) {
+        Class<?> resource = route.getResourceClass();
+        if (!RouteLevels.isRoute(resource)) {
             return;
         }
         call.setProperty(CHECKED, true);
         try {
-            AccessLevel level = RouteLevels.of(route.getResourceClass(), route.getResourceMethod());
+            AccessLevel level = RouteLevels.of(resource, route.getResourceMethod());
             AccessControl.Admitted admitted = access.check(call, level);
-            caller.identify(admitted);
+            CurrentRequest.admit(admitted);
             cell(call, level, admitted.caller()).enter();
             // the other routes that such a caller may use return no payloads
             if (level == AccessLevel.READ_ONLY && !admitted.mayReadPayloads()) {

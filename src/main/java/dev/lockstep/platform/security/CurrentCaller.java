@@ -1,30 +1,31 @@
 package dev.lockstep.platform.security;
 
+import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
-import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Objects;
 import java.util.Set;
 
-/** The caller of the current request. */
-@RequestScoped
+/** The caller of the {@link CurrentRequest}. */
+@ServerWide
+@ApplicationScoped
 public class CurrentCaller {
-    private Caller caller = Caller.ANONYMOUS;
-    private Set<Role> roles = Set.of();
-    private boolean mayReadPayloads;
+    private static final AccessControl.Admitted NOBODY = new AccessControl.Admitted(Caller.ANONYMOUS, Set.of(), false);
 
     /** Returns the anonymous caller of the default tenant if the server asks for no tokens. */
     public Caller get() {
-        return caller;
+        return admitted().caller();
     }
 
     /** The roles of the caller's token; admin if the server asks for none. */
     Set<Role> roles() {
-        return roles;
+        return admitted().roles();
     }
 
     /** Whether the caller gets payloads, values of keys and data of traces. {@link PayloadFilter} removes them from responses to others. */
     boolean mayReadPayloads() {
-        return mayReadPayloads;
+        return admitted().mayReadPayloads();
     }
 
     /**
@@ -33,15 +34,12 @@ public class CurrentCaller {
      * @throws Refusal forbidden otherwise
      */
     public void requirePayloads() {
-        if (!mayReadPayloads) {
+        if (!mayReadPayloads()) {
             throw new Refusal(ErrorCode.FORBIDDEN, "this server hides payloads from callers that may only read");
         }
     }
 
-    /** Sets the caller. Only the access filter may call this. */
-    void identify(AccessControl.Admitted admitted) {
-        caller = admitted.caller();
-        roles = admitted.roles();
-        mayReadPayloads = admitted.mayReadPayloads();
+    private static AccessControl.Admitted admitted() {
+        return Objects.requireNonNullElse(CurrentRequest.admitted(), NOBODY);
     }
 }
