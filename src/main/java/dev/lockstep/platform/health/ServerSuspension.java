@@ -17,8 +17,8 @@ public final class ServerSuspension {
     public static boolean isSuspended() {
         MBeanServer management = ManagementFactory.getPlatformMBeanServer();
         try {
-            ObjectName server = new ObjectName(SERVER);
-            return management.isRegistered(server) && !RUNNING.equals(management.getAttribute(server, "suspendState"));
+            // isRegistered would cost more than this: WildFly describes the whole resource for it
+            return !RUNNING.equals(management.getAttribute(new ObjectName(SERVER), "suspendState"));
         } catch (JMException | RuntimeException e) {
             return false;
         }
