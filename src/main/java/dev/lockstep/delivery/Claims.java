@@ -3,7 +3,6 @@ package dev.lockstep.delivery;
 import dev.lockstep.delivery.cursor.LeaseId;
 import dev.lockstep.message.MessageAttributes;
 import dev.lockstep.platform.database.SqlArray;
-import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.PayloadCipher;
 import dev.lockstep.platform.trace.TraceContext;
 import java.time.Instant;
@@ -20,7 +19,7 @@ final class Claims {
                       MessageAttributes attributes) {
         PoppedMessage popped(String queue, String partition, int attempt, String leaseId, String group) {
             TraceContext trace = attributes.trace();
-            return new PoppedMessage(id, transactionId, attributes.traceId(), payload, attributes.producerSub(), WireTime.micros(createdAt),
+            return new PoppedMessage(id, transactionId, attributes.traceId(), payload, attributes.producerSub(), createdAt,
                 Long.toString(partitionId), partition, queue, leaseId, group, attempt, offset,
                 trace == null ? null : trace.traceparent(), trace == null ? null : trace.tracestate(), attributes.headers());
         }

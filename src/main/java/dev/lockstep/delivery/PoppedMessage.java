@@ -2,7 +2,10 @@ package dev.lockstep.delivery;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonRawValue;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.trace.TraceContext;
+import java.time.Instant;
 import java.util.UUID;
 
 /**
@@ -14,7 +17,8 @@ import java.util.UUID;
  * @param headers JSON text; absent without any
  */
 public record PoppedMessage(UUID id, String transactionId, UUID traceId, @JsonRawValue String data, String producerSub,
-                            String createdAt, String partitionId, String partition, String queue, String leaseId,
+                            @JsonSerialize(using = WireTime.Micros.class) Instant createdAt,
+                            String partitionId, String partition, String queue, String leaseId,
                             String consumerGroup, int deliveryAttempt, long offset,
                             @JsonInclude(JsonInclude.Include.NON_NULL) String traceparent,
                             @JsonInclude(JsonInclude.Include.NON_NULL) String tracestate,

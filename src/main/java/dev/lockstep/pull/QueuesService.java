@@ -30,7 +30,6 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -110,7 +109,7 @@ public class QueuesService implements Queues {
     }
 
     private static Leased leased(PoppedMessage message) {
-        Head head = new Head(message.id(), message.queue(), message.partition(), message.offset(), Instant.parse(message.createdAt()),
+        Head head = new Head(message.id(), message.queue(), message.partition(), message.offset(), message.createdAt(),
             MessageHeaders.ofText(message.headers()));
         return new Leased(head, message.data(), message.deliveryAttempt(), Ack.of(message.transactionId(),
             Long.parseLong(message.partitionId()), message.consumerGroup(), message.leaseId()));

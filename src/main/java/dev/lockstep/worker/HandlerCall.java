@@ -4,7 +4,6 @@ import dev.lockstep.delivery.HeldMessage;
 import dev.lockstep.delivery.PoppedMessage;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.error.LogText;
-import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.trace.TraceContext;
 import dev.lockstep.step.StepRefusedException;
@@ -50,7 +49,7 @@ final class HandlerCall {
         this.activity = activity;
         PoppedMessage popped = held.message();
         this.message = new Message(popped.id(), popped.transactionId(), popped.traceId(), popped.queue(), popped.partition(),
-            held.partitionId(), popped.offset(), popped.data(), popped.producerSub(), WireTime.parse(popped.createdAt()).orElseThrow(),
+            held.partitionId(), popped.offset(), popped.data(), popped.producerSub(), popped.createdAt(),
             popped.traceparent(), MessageHeaders.ofText(popped.headers()));
         this.output = new HandlerOutput(popped.traceparent() == null ? null : new TraceContext(popped.traceparent(), popped.tracestate()));
     }

@@ -1,7 +1,11 @@
 package dev.lockstep.platform.json;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -41,6 +45,14 @@ public final class WireTime {
         // much faster than the formatter, and needed for each message. With an odd number of nanoseconds all nine digits are printed.
         String nanos = LocalDateTime.ofEpochSecond(at.getEpochSecond(), at.getNano() | 1, ZoneOffset.UTC).toString();
         return nanos.substring(0, nanos.length() - 3) + 'Z';
+    }
+
+    /** Writes a field as {@link #micros}. */
+    public static final class Micros extends JsonSerializer<Instant> {
+        @Override
+        public void serialize(Instant at, JsonGenerator out, SerializerProvider provider) throws IOException {
+            out.writeString(micros(at));
+        }
     }
 
     /** Three fractional digits and Z, for lists. */
