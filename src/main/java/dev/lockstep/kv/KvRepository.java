@@ -23,13 +23,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * The table {@code kv}. Statements look each key up by itself, in a subquery with {@code offset 0}: for a small table PostgreSQL would rather
@@ -111,23 +111,17 @@ public class KvRepository extends PipelineRepository {
                        from measured) found on true
          order by found.place, found.key""";
 
-    /** Stores values in rows that exist and are locked. Versions follow the order of the values. */
+    /** Comes behind the locks, so that the versions of a key only grow. A version that no value gets stays unused. */
+    private static final String NEXT_VERSIONS = "select nextval('lockstep.kv_version') from generate_series(1, ?)";
+
+    /** Stores values in rows that exist and are locked. */
     private static final String STORE = """
         insert into lockstep.kv (tenant, namespace, key, value, version, expires_at, created_at, updated_at)
-        select ?, decided.namespace, decided.key, decided.value, nextval('lockstep.kv_version'), decided.expires_at, decided.created_at, ?
-          from (select *
-                  from unnest(?, ?, ?, ?, ?) with ordinality as t (namespace, key, value, expires_at, created_at, place)
-                 order by place) decided
+        select ?, decided.namespace, decided.key, decided.value, decided.version, decided.expires_at, decided.created_at, ?
+          from unnest(?, ?, ?, ?, ?, ?) as decided (namespace, key, value, version, expires_at, created_at)
             on conflict (tenant, namespace, key) do update
            set value = excluded.value, version = excluded.version, expires_at = excluded.expires_at, created_at = excluded.created_at,
                updated_at = excluded.updated_at""";
-
-    private static final String VERSIONS = """
-        select kv.namespace, kv.key, kv.version
-          from unnest(?, ?) as wanted (namespace, key)
-          cross join lateral (
-              select k.namespace, k.key, k.version
-                from lockstep.kv k where k.tenant = ? and k.namespace = wanted.namespace and k.key = wanted.key offset 0) kv""";
 
     private static final String REMOVE = """
         delete from lockstep.kv
@@ -179,9 +173,6 @@ public class KvRepository extends PipelineRepository {
     private record Paged(int place, GetPrefix read) {
     }
 
-    private record Version(KvKey key, long version) {
-    }
-
     /**
      * Adds the statements that lock every key the operations write, absent ones too, and load the state to decide on. The call must end with
      * {@link #write} or a rollback; otherwise the rows that lock absent keys would stay.
@@ -190,9 +181,7 @@ public class KvRepository extends PipelineRepository {
      */
     public Supplier<KvState> lockAndLoad(Pipeline pipeline, UUID tenant, List<KeyOperation> operations) {
         List<KvKey> written = written(operations);
-        if (!written.isEmpty()) {
-            pipeline.update(LOCK, tenant, namespaces(written), keys(written));
-        }
+        Supplier<Map<KvKey, Long>> versions = written.isEmpty() ? Map::of : lock(pipeline, tenant, written);
         List<KvKey> named = operations.stream().filter(SingleKey.class::isInstance).map(operation -> KvKey.of((SingleKey) operation)).distinct()
             .toList();
         List<Integer> reads = KvReads.order(operations);
@@ -202,10 +191,19 @@ public class KvRepository extends PipelineRepository {
             : withReads(tenant, reads.stream().map(operations::get).toList(), named, written);
         if (mayBeLarge && CallMemory.isCounting()) {
             PayloadRows<Loaded> counted = new PayloadRows<>(pipeline, sql, "octet_length(value)", KvRepository::loaded, values);
-            return () -> state(counted.read(this, Pipeline::new), reads);
+            return () -> state(counted.read(this, Pipeline::new), reads, versions.get());
         }
         Rows<Loaded> rows = pipeline.query(sql, KvRepository::loaded, values);
-        return () -> state(rows.list(), reads);
+        return () -> state(rows.list(), reads, versions.get());
+    }
+
+    /** Returns the version that each key gets if it is stored, once the pipeline has run. They follow the order of the keys. */
+    private static Supplier<Map<KvKey, Long>> lock(Pipeline pipeline, UUID tenant, List<KvKey> written) {
+        pipeline.update(LOCK, tenant, namespaces(written), keys(written));
+        Map<KvKey, Long> versions = new HashMap<>();
+        Iterator<KvKey> next = written.iterator();
+        pipeline.query(NEXT_VERSIONS, row -> versions.put(next.next(), row.getLong(1)), written.size());
+        return () -> versions;
     }
 
     private static List<KvKey> written(List<KeyOperation> operations) {
@@ -261,7 +259,7 @@ public class KvRepository extends PipelineRepository {
                 Columns.instant(row, "expires_at"), Columns.instant(row, "created_at"), Columns.instant(row, "updated_at")));
     }
 
-    private static KvState state(List<Loaded> loaded, List<Integer> reads) {
+    private static KvState state(List<Loaded> loaded, List<Integer> reads, Map<KvKey, Long> versions) {
         Map<KvKey, Row> rows = new HashMap<>();
         Map<Integer, List<Row>> read = new HashMap<>();
         for (Loaded next : loaded) {
@@ -271,28 +269,19 @@ public class KvRepository extends PipelineRepository {
                 read.computeIfAbsent(reads.get(next.place()), i -> new ArrayList<>()).add(next.row());
             }
         }
-        return new KvState(loaded.get(0).now(), rows, read);
+        return new KvState(loaded.get(0).now(), rows, read, versions);
     }
 
-    /**
-     * Adds the statements that store and remove what was decided. No two decisions may write the same key.
-     *
-     * @param results gets what returns rows: the same pipeline, or one that runs behind it
-     * @return the versions of the stored keys, once that has run
-     */
-    public Supplier<Map<KvKey, Long>> write(Pipeline pipeline, Pipeline results, UUID tenant, List<KvDecision> decisions) {
+    /** Adds the statements that store and remove what was decided on the state. No two decisions may write the same key. */
+    public void write(Pipeline pipeline, UUID tenant, KvState state, List<KvDecision> decisions) {
         remove(pipeline, tenant, decisions.stream().flatMap(decision -> decision.removed().stream()).toList());
         List<Row> stored = decisions.stream().flatMap(decision -> decision.stored().stream()).toList();
-        if (stored.isEmpty()) {
-            return Map::of;
+        if (!stored.isEmpty()) {
+            pipeline.update(STORE, tenant, state.now(), SqlArray.texts(stored, row -> row.key().namespace()),
+                SqlArray.texts(stored, row -> row.key().key()), SqlArray.texts(stored, Row::value),
+                SqlArray.bigints(stored, row -> state.versions().get(row.key())), SqlArray.instants(stored, Row::expiresAt),
+                SqlArray.instants(stored, Row::createdAt));
         }
-        SqlArray namespaces = SqlArray.texts(stored, row -> row.key().namespace());
-        SqlArray keys = SqlArray.texts(stored, row -> row.key().key());
-        pipeline.update(STORE, tenant, stored.get(0).updatedAt(), namespaces, keys, SqlArray.texts(stored, Row::value),
-            SqlArray.instants(stored, Row::expiresAt), SqlArray.instants(stored, Row::createdAt));
-        Rows<Version> versions = results.query(VERSIONS,
-            row -> new Version(new KvKey(row.getString("namespace"), row.getString("key")), row.getLong("version")), namespaces, keys, tenant);
-        return () -> versions.list().stream().collect(Collectors.toMap(Version::key, Version::version));
     }
 
     /** Adds the statement that removes the rows which lock absent keys, if nothing of the operations is written. */

@@ -12,7 +12,6 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -39,15 +38,16 @@ public class KvService {
         }
         UUID tenant = caller.tenant();
         Pipeline load = new Pipeline();
-        Supplier<KvState> state = repository.lockAndLoad(load, tenant, operations);
+        Supplier<KvState> loaded = repository.lockAndLoad(load, tenant, operations);
         repository.run(load);
-        KvDecision decision = KvDecision.of(operations, state.get());
+        KvState state = loaded.get();
+        KvDecision decision = KvDecision.of(operations, state);
         decision.failedPrecondition().ifPresent(failed -> {
             throw new StepRefusedException(ErrorCode.KV_PRECONDITION.wireName(), "a required KV precondition failed", failed);
         });
         Pipeline write = new Pipeline();
-        Supplier<Map<KvKey, Long>> versions = repository.write(write, write, tenant, List.of(decision));
+        repository.write(write, tenant, state, List.of(decision));
         repository.run(write);
-        return decision.results(versions.get());
+        return decision.results(state.versions());
     }
 }

@@ -15,9 +15,15 @@ import java.util.Optional;
  * @param rows the rows of the keys that operations on a single key name, expired rows included
  * @param read the live rows of each read of several keys, by the index of the read, in byte order. Without the keys that the call writes;
  *     for a getPrefix one more than its limit.
+ * @param versions the version that each written key gets if it is stored
  */
-public record KvState(Instant now, Map<KvKey, Row> rows, Map<Integer, List<Row>> read) {
+public record KvState(Instant now, Map<KvKey, Row> rows, Map<Integer, List<Row>> read, Map<KvKey, Long> versions) {
     static final KvState EMPTY = new KvState(Instant.EPOCH, Map.of(), Map.of());
+
+    /** The state of a call that stores nothing. */
+    KvState(Instant now, Map<KvKey, Row> rows, Map<Integer, List<Row>> read) {
+        this(now, rows, read, Map.of());
+    }
 
     /**
      * A stored row, expired or not.

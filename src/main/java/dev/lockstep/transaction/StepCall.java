@@ -77,9 +77,13 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
 
     /** Gives acks without a lease the one that the step names, if it names only one (contract section A.3). */
     private static List<Ack> acks(Step step) {
-        List<String> leases = Stream.concat(step.leases().stream(), parts(step, Ack.class).map(Ack::leaseId))
+        List<Ack> acks = parts(step, Ack.class).toList();
+        if (acks.isEmpty()) {
+            return acks;
+        }
+        List<String> leases = Stream.concat(step.leases().stream(), acks.stream().map(Ack::leaseId))
             .filter(lease -> lease != null && !lease.isEmpty()).distinct().toList();
-        return leases.size() == 1 ? parts(step, Ack.class).map(ack -> ack.lease(leases.get(0))).toList() : parts(step, Ack.class).toList();
+        return leases.size() == 1 ? acks.stream().map(ack -> ack.lease(leases.get(0))).toList() : acks;
     }
 
     private static <T> Stream<T> parts(Step step, Class<T> kind) {

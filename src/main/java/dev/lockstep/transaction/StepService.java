@@ -197,12 +197,16 @@ public class StepService {
         List<KvDecision> keys = decisions.stream().map(StepDecision::keys).filter(Objects::nonNull).toList();
         boolean byJpa = jpa.fitsTransaction();
         Pipeline reads = byJpa ? new Pipeline() : pipeline;
-        Supplier<Map<KvKey, Long>> versions = kv.write(pipeline, reads, caller.tenant(), keys);
+        if (!keys.isEmpty()) {
+            kv.write(pipeline, caller.tenant(), state.keys(), keys);
+        }
         List<Timer> allTimers = StepRepository.all(calls, call -> call.step().timers());
         Supplier<List<TimerSet>> timersSet = allTimers.isEmpty() ? List::of
             : timers.write(pipeline, reads, caller, allTimers, state.encryptingQueues());
         List<AckDecision> acks = decisions.stream().map(StepDecision::acks).filter(Objects::nonNull).toList();
-        cursors.write(pipeline, decisions.stream().map(StepDecision::cursors).toList(), acks);
+        if (!acks.isEmpty() || !state.targets().isEmpty()) {
+            cursors.write(pipeline, decisions.stream().map(StepDecision::cursors).toList(), acks);
+        }
         List<PushDecision.Result> results = append(pipeline, calls, state);
         if (history.isOn()) {
             Iterator<String> transactionIds = results.stream().map(PushDecision.Result::transactionId).iterator();
@@ -218,7 +222,7 @@ public class StepService {
         Iterator<PushDecision.Result> pushed = results.iterator();
         Iterator<Delivery> next = claims.get().iterator();
         Iterator<TimerSet> timer = timersSet.get().iterator();
-        Map<KvKey, Long> version = versions.get();
+        Map<KvKey, Long> version = keys.isEmpty() ? Map.of() : state.keys().versions();
         return decisions.stream().map(decision -> new Outcome(UuidCreator.getTimeOrderedEpochPlus1(),
             decision.result(pushed, version, timer), decision.call().pop() == null ? null : next.next(), null,
             decision.acks() != null && decision.acks().hasRetries())).toList();

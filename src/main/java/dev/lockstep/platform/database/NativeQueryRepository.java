@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.jpa.HibernateHints;
 import org.hibernate.query.TypedParameterValue;
 import org.hibernate.type.CustomType;
 import org.jspecify.annotations.NullMarked;
@@ -43,6 +44,8 @@ public class NativeQueryRepository extends PipelineRepository {
 
     private void execute(NativeStatements statements) {
         Query query = entities.createNativeQuery(statements.sql());
+        // otherwise Hibernate goes through all entities, for caches that none of them has
+        query.setHint(HibernateHints.HINT_NATIVE_SPACES, "none");
         var values = new TypedParameterValue<>(valuesType(), statements.values());
         for (int place = 1; place <= statements.parameters(); place++) {
             query.setParameter(place, values);
