@@ -72,7 +72,7 @@ public final class AttributesRepository {
         List<MessageAttributes> all = messages.stream().map(NewMessage::attributes).toList();
         Object[] parameters = Arrays.copyOf(first, first.length + attributes.size());
         for (int i = 0; i < attributes.size(); i++) {
-            parameters[first.length + i] = attributes.get(i).parameter().apply(all);
+            parameters[first.length + i] = attributes.get(i).parameter().apply(all).emptyIfAllNull();
         }
         return parameters;
     }

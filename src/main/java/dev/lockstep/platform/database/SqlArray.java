@@ -70,6 +70,19 @@ public record SqlArray(String type, Object[] elements) {
         return values;
     }
 
+    /**
+     * For an optional column of an {@code unnest} that has others: PostgreSQL fills a shorter array up with nulls, which is cheaper than
+     * sending them. A single row keeps its element, for {@link SingleRow}.
+     */
+    public SqlArray emptyIfAllNull() {
+        for (Object element : elements) {
+            if (element != null) {
+                return this;
+            }
+        }
+        return elements.length > 1 ? new SqlArray(type, Arrays.copyOf(elements, 0)) : this;
+    }
+
     /** Binds the only element. A null gets the type of other values: with another type, the statement would be prepared again. */
     void bindElement(PreparedStatement statement, int place) throws SQLException {
         Object element = elements[0];
