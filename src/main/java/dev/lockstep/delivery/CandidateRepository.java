@@ -9,6 +9,8 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.RareNeeds;
+import dev.lockstep.platform.database.RowReader;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.security.PayloadCipher;
@@ -24,12 +26,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Locks and loads what pops may claim. {@link ClaimDecision} chooses among it, and {@link PopRepository} claims that. */
 @ApplicationScoped
 public class CandidateRepository extends PipelineRepository {
     private static final String PARTITION = Newest.of("lockstep.partition", "id", "a.partition_id");
-    private static final String CURSOR = Cursors.NEWEST;
+    private static final String CURSOR = Cursors.narrow("partition_id", "committed", "lease_end", "lease_until", "attempt_offset",
+        "expired_offset", "expired_count", "last_consumed_at", "scanned", "next_due");
 
     private static final String BY_ID = "select ?::text, i.id from unnest(?) as i (id)";
     private static final String BY_NAME = """
@@ -48,12 +52,61 @@ public class CandidateRepository extends PipelineRepository {
         order by c.partition_id
         for no key update of c skip locked""";
 
+    /** A column that is null unless its condition holds, which it does for few queues. */
+    private record Rare(String name, String type, String condition, String value) {
+        String column(boolean isRead) {
+            return (isRead ? "case when " + condition + " then " + value + " end" : "null::" + type) + " as " + name;
+        }
+    }
+
+    /**
+     * Where the next messages may be large, {@code measured} has how many of them fit into one claim, and their bytes: a length is read
+     * without the text itself. {@code limit_run} has what the next message counts for if a field of the payload decides that, and the first
+     * offset behind it that counts for something else.
+     */
+    private static final List<Rare> RARE = List.of(
+        new Rare("ripe_at", "timestamptz", "q.delayed_processing > 0", """
+            (select m.created_at + d.delay from lockstep.message m
+             where m.partition_id = p.id and m.message_offset = greatest(s.next_read, p.log_start))"""),
+        new Rare("measured", "bigint[]",
+            "(p.largest_message + b.per_message) * least(b.messages, p.next_offset - greatest(s.next_read, p.log_start)) > b.share", """
+            (select array[count(*), coalesce(max(n.bytes), 0)]::bigint[]
+             from (select sum(octet_length(m.payload) + octet_length(m.transaction_id) + b.per_message
+                              + coalesce(octet_length(m.headers), 0))
+                              over (order by m.message_offset) as bytes
+                   from lockstep.message m
+                   where m.partition_id = p.id and m.message_offset >= greatest(s.next_read, p.log_start)
+                     and m.message_offset < greatest(s.next_read, p.log_start) + least(b.messages, b.most / b.per_message)) n
+             where n.bytes <= b.most)"""),
+        new Rare("not_for_group", "bigint[]", "p.only_group_end > greatest(s.next_read, p.log_start)", """
+            array(select m.message_offset from lockstep.message m
+                  where m.partition_id = p.id and m.message_offset >= greatest(s.next_read, p.log_start)
+                    and m.message_offset < greatest(s.next_read, p.log_start) + b.ahead and m.only_group <> a.consumer_group
+                  order by m.message_offset)"""),
+        new Rare("limit_run", "text[]", "q.limit_key like '/%' and q.max_leased + q.rate_limit > 0", """
+            (select array[coalesce(m.limit_key::text, ''), coalesce(
+                 (select min(o.message_offset) from lockstep.message o
+                  where o.partition_id = p.id and o.message_offset > m.message_offset
+                    and o.message_offset < m.message_offset + least(b.messages, b.most / b.per_message)
+                    and o.limit_key is distinct from m.limit_key),
+                 p.next_offset)::text]
+             from lockstep.message m
+             where m.partition_id = p.id and m.message_offset >= greatest(s.next_read, p.log_start)
+               and m.message_offset < greatest(s.next_read, p.log_start) + b.ahead
+               and coalesce(m.only_group, a.consumer_group) = a.consumer_group
+             order by m.message_offset limit 1)"""),
+        new Rare("next_since", "timestamptz", "q.max_deliveries > 0", """
+            greatest(c.last_consumed_at, (select m.created_at from lockstep.message m
+                where m.partition_id = p.id and m.message_offset = greatest(s.next_read, p.log_start)))"""),
+        new Rare("encrypted_message", "text[]",
+            "q.max_deliveries <= coalesce(c.expired_count, 0) + 1 and q.max_deliveries > 0 and c.lease_until <= clock_timestamp()", """
+            (select array[m.message_id::text, m.payload] from lockstep.message m
+             where m.partition_id = p.id and m.message_offset = c.lease_end and m.encrypted)"""));
+
     /**
      * Reads the candidates: what is in them, what delays them, and where the group starts on those without a cursor. The registration
-     * decides that, or the pop if the group is not registered. Where the next messages may be large, {@code measured} has how many of them
-     * fit into one claim, and their bytes: a length is read without the text itself. {@code is_aging} says whether the next message may be
-     * removed for its age before this transaction ends. {@code limit_run} has what the next message counts for if a field of the payload
-     * decides that, and the first offset behind it that counts for something else.
+     * decides that, or the pop if the group is not registered. {@code is_aging} says whether the next message may be removed for its age
+     * before this transaction ends.
      */
     private static final String CANDIDATES = """
         select p.id, p.name, q.id as queue_id, q.name as queue, q.tenant, p.log_start, p.next_offset, p.last_created_at, q.lease_time,
@@ -61,53 +114,21 @@ public class CandidateRepository extends PipelineRepository {
             case when q.delayed_processing > 0
                  then lockstep.first_offset_since(p.id, p.log_start, p.next_offset, clock_timestamp() - d.delay + interval '1 microsecond')
                  else p.next_offset end as ripe_end,
-            case when q.delayed_processing > 0
-                 then (select m.created_at + d.delay from lockstep.message m
-                       where m.partition_id = p.id and m.message_offset = greatest(s.next_read, p.log_start)) end as ripe_at,
             case when q.window_buffer > 0 then p.last_created_at + d.quiet end as quiet_at,
             coalesce(g.conflation, ?) as conflation,
             r.age is not null and coalesce(
                 (select m.created_at < clock_timestamp() - r.age + interval '2 minutes' from lockstep.message m
                  where m.partition_id = p.id and m.message_offset = greatest(s.next_read, p.log_start)), true) as is_aging,
             p.largest_message,
-            case when (p.largest_message + b.per_message) * least(b.messages, p.next_offset - greatest(s.next_read, p.log_start)) > b.share
-                 then (select array[count(*), coalesce(max(n.bytes), 0)]::bigint[]
-                       from (select sum(octet_length(m.payload) + octet_length(m.transaction_id) + b.per_message
-                                        + coalesce(octet_length(m.headers), 0))
-                                        over (order by m.message_offset) as bytes
-                             from lockstep.message m
-                             where m.partition_id = p.id and m.message_offset >= greatest(s.next_read, p.log_start)
-                               and m.message_offset < greatest(s.next_read, p.log_start) + least(b.messages, b.most / b.per_message)) n
-                       where n.bytes <= b.most) end as measured,
-            case when p.only_group_end > greatest(s.next_read, p.log_start)
-                 then array(select m.message_offset from lockstep.message m
-                            where m.partition_id = p.id and m.message_offset >= greatest(s.next_read, p.log_start)
-                              and m.message_offset < greatest(s.next_read, p.log_start) + b.ahead and m.only_group <> a.consumer_group
-                            order by m.message_offset) end as not_for_group,
             q.max_leased, q.rate_limit, q.rate_interval, q.limit_key, q.shared_limits, q.max_deliveries, q.dead_letter_queue,
-            case when q.limit_key like '/%%' and q.max_leased + q.rate_limit > 0
-                 then (select array[coalesce(m.limit_key::text, ''), coalesce(
-                           (select min(o.message_offset) from lockstep.message o
-                            where o.partition_id = p.id and o.message_offset > m.message_offset
-                              and o.message_offset < m.message_offset + least(b.messages, b.most / b.per_message) and o.limit_key is distinct from m.limit_key),
-                           p.next_offset)::text]
-                       from lockstep.message m
-                       where m.partition_id = p.id and m.message_offset >= greatest(s.next_read, p.log_start)
-                         and m.message_offset < greatest(s.next_read, p.log_start) + b.ahead
-                         and coalesce(m.only_group, a.consumer_group) = a.consumer_group
-                       order by m.message_offset limit 1) end as limit_run,
             case when c.attempt_offset is not null then c.expired_offset end as expired_offset,
             c.expired_count,
-            case when q.max_deliveries > 0
-                 then greatest(c.last_consumed_at, (select m.created_at from lockstep.message m
-                       where m.partition_id = p.id and m.message_offset = greatest(s.next_read, p.log_start))) end as next_since,
-            case when q.max_deliveries <= coalesce(c.expired_count, 0) + 1 and q.max_deliveries > 0 and c.lease_until <= clock_timestamp()
-                 then (select array[m.message_id::text, m.payload] from lockstep.message m
-                       where m.partition_id = p.id and m.message_offset = c.lease_end and m.encrypted) end as encrypted_message,
             g.message_filter, p.expiring_end > s.next_read as may_expire,
             c.scanned is not null as is_shared, not q.ordered and p.name = 'Default' as is_to_share, c.next_due,
             q.max_wait_time_seconds > 0 or q.retention_enabled and q.retention_seconds > 0 as may_be_removed,
-            %s as reserved_until, (select clock_timestamp()) as now
+            %s as reserved_until, (select clock_timestamp()) as now,
+            %s,
+            %s as has_rare
         from (%s) as a (consumer_group, partition_id)
         cross join (select ?::bigint as messages, ?::bigint as share, ?::bigint as most, ?::bigint as per_message, ?::bigint as ahead) b
         cross join lateral %s p
@@ -127,10 +148,28 @@ public class CandidateRepository extends PipelineRepository {
                    end as next_read) s
         where q.tenant = ?""";
 
-    private static final String LOCK_BY_ID = LOCK.formatted(BY_ID, CURSOR);
-    private static final String LOCK_BY_NAME = LOCK.formatted(BY_NAME, CURSOR);
-    private static final String CANDIDATES_BY_ID = CANDIDATES.formatted(ReservationRepository.UNTIL, BY_ID, PARTITION, CURSOR);
-    private static final String CANDIDATES_BY_NAME = CANDIDATES.formatted(ReservationRepository.UNTIL, BY_NAME, PARTITION, CURSOR);
+    /** The statements for one way to choose candidates. The lean one reads nothing that is {@link #RARE}. */
+    private record Statements(String lock, String lean, String full) {
+        static Statements of(String chosen) {
+            return new Statements(LOCK.formatted(chosen, Cursors.PLACE), candidates(chosen, false), candidates(chosen, true));
+        }
+
+        private static String candidates(String chosen, boolean withRare) {
+            return CANDIDATES.formatted(ReservationRepository.UNTIL,
+                RARE.stream().map(rare -> rare.column(withRare)).collect(Collectors.joining(",\n")),
+                RARE.stream().map(Rare::condition).collect(Collectors.joining(" or ")), chosen, PARTITION, CURSOR);
+        }
+    }
+
+    private static final Statements OF_IDS = Statements.of(BY_ID);
+    private static final Statements OF_NAME = Statements.of(BY_NAME);
+
+    /** Pops by id do not know their queue. */
+    private record Reader(UUID tenant, String group) {
+    }
+
+    private record Found(Candidate candidate, Instant now, boolean hasRare) {
+    }
 
     /** What only the lock of a cursor guarantees. */
     private record LockedCursor(long partitionId, long committed, Lease lease, Instant notBefore, Long attemptOffset, int attemptCount) {
@@ -138,6 +177,7 @@ public class CandidateRepository extends PipelineRepository {
 
     @Inject
     private PayloadCipher cipher;
+    private final RareNeeds<Reader> rare = new RareNeeds<>();
 
     /**
      * Locks and loads candidates by their ids. Their group has to be registered, unless it is queue mode.
@@ -154,7 +194,7 @@ public class CandidateRepository extends PipelineRepository {
     /** The same, once the pipeline has run. */
     Supplier<Candidates> lockById(Pipeline pipeline, UUID tenant, List<PopRequest> requests, List<Long> partitionIds) {
         boolean mustBeRegistered = !requests.get(0).group().equals(Ack.QUEUE_MODE);
-        return load(pipeline, LOCK_BY_ID, CANDIDATES_BY_ID, tenant, requests, mustBeRegistered, SqlArray.bigints(partitionIds));
+        return load(pipeline, OF_IDS, tenant, requests, mustBeRegistered, SqlArray.bigints(partitionIds));
     }
 
     /** Locks and loads one candidate by its name. */
@@ -167,10 +207,10 @@ public class CandidateRepository extends PipelineRepository {
 
     /** The same, once the pipeline has run. */
     Supplier<Candidates> lockByName(Pipeline pipeline, UUID tenant, PopRequest request, PopTarget target) {
-        return load(pipeline, LOCK_BY_NAME, CANDIDATES_BY_NAME, tenant, List.of(request), false, tenant, target.queue(), target.partition());
+        return load(pipeline, OF_NAME, tenant, List.of(request), false, tenant, target.queue(), target.partition());
     }
 
-    private Supplier<Candidates> load(Pipeline pipeline, String lock, String candidates, UUID tenant, List<PopRequest> requests,
+    private Supplier<Candidates> load(Pipeline pipeline, Statements statements, UUID tenant, List<PopRequest> requests,
                                       boolean mustBeRegistered, Object... chosen) {
         PopRequest request = requests.get(0);
         boolean queueMode = request.group().equals(Ack.QUEUE_MODE);
@@ -189,15 +229,35 @@ public class CandidateRepository extends PipelineRepository {
         loading.add(tenant);
         long askedAt = Uptime.now();
         Map<Long, LockedCursor> locked = new HashMap<>();
+        pipeline.query(statements.lock(), row -> locked.put(row.getLong("partition_id"), lockedCursor(row)), locking.toArray());
+        RowReader<Found> reader = row -> new Found(candidate(row, locked.get(row.getLong("id")), mustBeRegistered, askedAt),
+            Columns.instant(row, "now"), row.getBoolean("has_rare"));
+        return read(pipeline, statements, new Reader(tenant, request.group()), reader, loading.toArray());
+    }
+
+    private Supplier<Candidates> read(Pipeline pipeline, Statements statements, Reader by, RowReader<Found> reader, Object[] values) {
+        boolean isFull = rare.isExpected(by);
+        Rows<Found> first = pipeline.query(isFull ? statements.full() : statements.lean(), reader, values);
+        return () -> {
+            if (first.list().stream().noneMatch(Found::hasRare)) {
+                return candidates(first);
+            }
+            rare.note(by);
+            if (isFull) {
+                return candidates(first);
+            }
+            Pipeline again = new Pipeline();
+            Rows<Found> full = again.query(statements.full(), reader, values);
+            run(again);
+            return candidates(full);
+        };
+    }
+
+    private static Candidates candidates(Rows<Found> rows) {
         Map<Long, Candidate> byId = new HashMap<>();
-        pipeline.query(lock, row -> locked.put(row.getLong("partition_id"), lockedCursor(row)), locking.toArray());
-        Rows<Instant> now = pipeline.query(candidates, row -> {
-            Candidate candidate = candidate(row, locked.get(row.getLong("id")), mustBeRegistered, askedAt);
-            byId.put(candidate.partitionId(), candidate);
-            return Columns.instant(row, "now");
-        }, loading.toArray());
+        rows.list().forEach(row -> byId.put(row.candidate().partitionId(), row.candidate()));
         // without a candidate, the clock decides nothing
-        return () -> new Candidates(now.first().orElse(Instant.EPOCH), byId);
+        return new Candidates(rows.first().map(Found::now).orElse(Instant.EPOCH), byId);
     }
 
     private static LockedCursor lockedCursor(ResultSet row) throws SQLException {

@@ -56,7 +56,7 @@ public class HandOutRepository extends PipelineRepository {
             lease_acquired_at = statement_timestamp(), last_consumed_at = statement_timestamp()
         from (select ?::bigint as partition_id, ?::text as consumer_group) a cross join lateral %s newest
         where c.ctid = newest.place
-        returning c.next_due""".formatted(Cursors.NEWEST);
+        returning c.next_due""".formatted(Cursors.PLACE);
 
     /**
      * Raises {@code next_due} to the first open message. The index keeps the entries of settled messages until a vacuum, so a busy cursor

@@ -49,7 +49,7 @@ public class HeldRepository extends PipelineRepository {
         order by a.partition_id""";
 
     private static final String WANTED = "(select ?::bigint as partition_id, ?::text as consumer_group) a cross join lateral "
-        + Cursors.NEWEST + " newest";
+        + Cursors.PLACE + " newest";
 
     /** The cursor is locked. Unless the lease must be live, it may have expired if no other consumer has the message since. */
     private static final String HOLD = """
@@ -67,7 +67,7 @@ public class HeldRepository extends PipelineRepository {
         from (select ?::bigint as partition_id, ?::text as consumer_group, ?::bigint as last, %s offset 0) a
         cross join lateral %s newest
         where c.ctid = newest.place and c.lease_id = ? and c.lease_until = 'infinity'
-        returning a.session""".formatted(SESSION, Cursors.NEWEST);
+        returning a.session""".formatted(SESSION, Cursors.PLACE);
 
     private static final String ARCHIVE = "select lockstep.archive_message(?, ?, ?)";
 

@@ -34,8 +34,8 @@ import java.util.stream.Collectors;
 /** Claims what pops deliver, and releases what was not delivered. */
 @ApplicationScoped
 public class PopRepository extends PipelineRepository {
-    private static final String PARTITION = Newest.of("lockstep.partition", "id", "a.partition_id");
-    private static final String CURSOR = Cursors.NEWEST;
+    private static final String PARTITION = Newest.narrow("lockstep.partition", "id", "a.partition_id", "log_start");
+    private static final String CURSOR = Cursors.PLACE;
 
     /**
      * Locks partitions against removal, and against nothing else, so that no message disappears while its lease is being given. Comes before
@@ -169,7 +169,7 @@ public class PopRepository extends PipelineRepository {
             retries_used = case when a.given_up then 0 else c.retries_used end
         from (select *, ?::text as consumer_group from unnest(?, ?, ?, ?) as i (partition_id, message_offset, expired, given_up)) a
         cross join lateral %s newest
-        where c.ctid = newest.place""".formatted(Cursors.NEWEST);
+        where c.ctid = newest.place""".formatted(Cursors.PLACE);
 
     @Inject
     private PayloadCipher cipher;

@@ -45,7 +45,7 @@ public class ReservationRepository extends PipelineRepository {
         where c.ctid = newest.place and c.scanned is null and (c.lease_id = a.token
             or c.committed = a.committed and (c.lease_until is null or c.lease_until <= statement_timestamp())
                 and a.attempt = case when c.attempt_offset = a.first then c.attempt_count + 1 else 1 end)"""
-        .formatted(Cursors.NEWEST);
+        .formatted(Cursors.PLACE);
 
     /** Pops lock a reserved cursor for a moment. Whoever locks it for longer has the message. */
     private static final Duration LOCK_WAIT = Duration.ofSeconds(5);

@@ -27,7 +27,7 @@ public class SieveRepository extends PipelineRepository {
           lease_id = null, lease_start = null, lease_end = null, lease_until = null
         from (select *, ?::text as consumer_group from unnest(?, ?) as i (partition_id, committed)) a
         cross join lateral %s newest
-        where c.ctid = newest.place""".formatted(Cursors.NEWEST);
+        where c.ctid = newest.place""".formatted(Cursors.PLACE);
 
     /** Those of the messages that have expired, and whether each is stored encrypted. */
     Map<Long, Boolean> expired(Candidate partition, List<Long> offsets) {

@@ -28,7 +28,7 @@ final class AppendRepository {
               from unnest(?, ?, ?, ?) as i (id, next_offset, last_created_at, largest_message)
               offset 0) a
         cross join lateral %s newest
-        where p.ctid = newest.place""".formatted(Newest.of("lockstep.partition", "id", "a.id"));
+        where p.ctid = newest.place""".formatted(Newest.narrow("lockstep.partition", "id", "a.id"));
 
     /**
      * Instants are microseconds since 1970. Payloads are sent as bytes: the driver copies an array of bytes once, an array of texts four
@@ -49,7 +49,7 @@ final class AppendRepository {
         update lockstep.partition p
         set expiring_end = p.next_offset
         from unnest(?) as a (id) cross join lateral %s newest
-        where p.ctid = newest.place""".formatted(Newest.of("lockstep.partition", "id", "a.id"));
+        where p.ctid = newest.place""".formatted(Newest.narrow("lockstep.partition", "id", "a.id"));
 
     /** The partitions are locked. Retention takes the same lock before it stops checking an empty partition. */
     private static final String EXPECT_EXPIRY = """
@@ -99,7 +99,8 @@ final class AppendRepository {
             SqlArray.bigints(appends, append -> append.partition().id()), SqlArray.bigints(appends, Append::offset),
             SqlArray.bigints(appends, Append::createdAt), SqlArray.uuids(appends, Append::messageId),
             SqlArray.texts(appends, Append::transactionId), SqlArray.bytes(texts, text -> text),
-            SqlArray.booleans(payloads, StoredPayload::encrypted), SqlArray.uuids(appends, append -> limitKey(tenant, append, cipher))));
+            SqlArray.booleans(payloads, StoredPayload::encrypted),
+            SqlArray.uuids(appends, append -> limitKey(tenant, append, cipher)).emptyIfAllNull()));
     }
 
     private static @Nullable UUID limitKey(UUID tenant, Append append, PayloadCipher cipher) {

@@ -2,16 +2,12 @@ package dev.lockstep.message;
 
 import dev.lockstep.message.PushDecision.Append;
 import dev.lockstep.message.PushState.LockedPartition;
-import dev.lockstep.message.PushState.Original;
-import dev.lockstep.message.PushState.StoredKey;
-import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.ConcurrentChangeException;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
-import dev.lockstep.platform.database.TransactionIds;
 import dev.lockstep.platform.security.PayloadCipher;
 import dev.lockstep.platform.upgrade.OlderNodes;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,9 +15,10 @@ import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -53,10 +50,10 @@ public class MessageRepository extends PipelineRepository {
                 where q.tenant = ? and q.name = a.queue
                 offset 0) t)
         select p.id, p.queue_id, p.next_offset, a.queue, a.partition, a.encrypts, a.expires and p.next_offset = p.log_start as expires,
-            a.is_buffered, a.limit_field, a.max_backlog,
+            a.is_buffered, a.limit_field, a.max_backlog, p.has_delayed or p.log_start > 0 as has_others,
             (extract(epoch from greatest(clock_timestamp(), p.last_created_at + interval '1 microsecond')) * 1000000)::bigint
                 as next_created_at
-        """.formatted(Newest.of("lockstep.partition", BY_NAME, "q.id, a.partition"));
+        """.formatted(Newest.narrow("lockstep.partition", BY_NAME, "q.id, a.partition", "id", "name"));
 
     /**
      * Locks the partitions of a push in the order of their ids. Locks and returns none if one of them is missing, because creating it comes
@@ -75,43 +72,6 @@ public class MessageRepository extends PipelineRepository {
         order by p.id
         for no key update of p skip locked""";
 
-    /**
-     * The stored or removed messages, inside the dedup window, whose transactionIds a push repeats; the lowest offset of each. A transactionId
-     * names its partition by the place in the arrays of partitions, from 1. The lowest offset is chosen from all messages that were found,
-     * which are few: choosing in each lookup took a third of the statement's time. A delayed message counts as long as it waits.
-     */
-    private static final String STORED = """
-        with target as materialized (
-            select a.place, p.id, p.log_start, p.has_delayed, p.dedup_window_seconds
-            from unnest(?, ?) with ordinality as a (queue, partition, place)
-            cross join lateral (
-                select p.id, p.log_start, p.has_delayed, q.dedup_window_seconds
-                from lockstep.queue q
-                cross join lateral %s p
-                where q.tenant = ? and q.name = a.queue and q.dedup_window_seconds > 0
-                offset 0) p)
-        select distinct on (t.id, m.transaction_id) t.id as partition_id, m.transaction_id, m.message_id, m.message_offset
-        from unnest(?, ?) as a (place, transaction_id)
-        join target t on t.place = a.place
-        cross join lateral (
-            select s.transaction_id, s.message_id, s.message_offset
-            from lockstep.message s
-            where %s and s.only_group is null
-              and s.created_at > clock_timestamp() - make_interval(secs => least(t.dedup_window_seconds, 100000000000))
-            union all
-            select d.transaction_id, d.message_id, -1
-            from lockstep.delayed_message d
-            where t.has_delayed and %s
-            union all
-            select r.transaction_id, r.message_id, r.message_offset
-            from lockstep.removed_message r
-            where t.log_start > 0 and %s
-              and r.created_at > clock_timestamp() - make_interval(secs => least(t.dedup_window_seconds, 100000000000))
-            offset 0) m
-        order by t.id, m.transaction_id, m.message_offset""".formatted(
-            Newest.of("lockstep.partition", BY_NAME, "q.id, a.partition"), TransactionIds.same("s", "t.id", "a.transaction_id"),
-            TransactionIds.same("d", "t.id", "a.transaction_id"), TransactionIds.same("r", "t.id", "a.transaction_id"));
-
     /** Options that the operator has not chosen get the defaults of their columns. Concurrent calls create queues in the order of their names. */
     private static final String CREATE_QUEUES = """
         insert into lockstep.queue (%stenant, name, namespace, task)
@@ -122,15 +82,15 @@ public class MessageRepository extends PipelineRepository {
 
     private static final String CREATE_PARTITIONS = "select lockstep.create_partitions(?, ?, ?)";
 
-    private record PartitionRow(PartitionName name, LockedPartition partition) {
-    }
-
-    private record StoredRow(StoredKey key, Original original) {
+    /** @param hasOthers whether it has, or had, delayed or removed messages */
+    private record PartitionRow(PartitionName name, LockedPartition partition, boolean hasOthers) {
     }
 
     @Inject
     private QueueDefaults defaults;
 
+    @Inject
+    private DuplicateRepository duplicates;
     @Inject
     private PayloadCipher cipher;
     @Inject
@@ -166,11 +126,11 @@ public class MessageRepository extends PipelineRepository {
         return state.get();
     }
 
-    private static Supplier<PushState> load(Pipeline pipeline, UUID tenant, List<NewMessage> messages, List<PartitionName> targets,
-                                            Supplier<PushState> ifMissing) {
+    private Supplier<PushState> load(Pipeline pipeline, UUID tenant, List<NewMessage> messages, List<PartitionName> targets,
+                                     Supplier<PushState> ifMissing) {
         Rows<PartitionRow> locked = pipeline.query(LOCK_PARTITIONS, MessageRepository::partition, queues(targets), partitions(targets),
             tenant, targets.size());
-        Rows<StoredRow> stored = stored(pipeline, tenant, messages);
+        DuplicateRepository.Search stored = duplicates.search(pipeline, tenant, messages);
         return () -> locked.count() < targets.size() ? ifMissing.get() : state(locked, stored);
     }
 
@@ -179,38 +139,27 @@ public class MessageRepository extends PipelineRepository {
         List<PartitionName> targets = targets(messages);
         Rows<PartitionRow> locked = pipeline.query(LOCK_FREE_PARTITIONS, MessageRepository::partition, queues(targets), partitions(targets),
             tenant);
-        Rows<StoredRow> stored = stored(pipeline, tenant, messages);
+        DuplicateRepository.Search stored = duplicates.search(pipeline, tenant, messages);
         return () -> state(locked, stored);
     }
 
-    private static PushState state(Rows<PartitionRow> locked, Rows<StoredRow> stored) {
+    private static PushState state(Rows<PartitionRow> locked, DuplicateRepository.Search stored) {
         Map<PartitionName, LockedPartition> partitions = new HashMap<>();
-        locked.list().forEach(row -> partitions.put(row.name(), row.partition()));
-        Map<StoredKey, Original> originals = new HashMap<>();
-        stored.list().forEach(row -> originals.put(row.key(), row.original()));
-        return new PushState(partitions, originals);
+        Set<String> withOthers = new HashSet<>();
+        for (PartitionRow row : locked.list()) {
+            partitions.put(row.name(), row.partition());
+            if (row.hasOthers()) {
+                withOthers.add(row.name().queue());
+            }
+        }
+        return new PushState(partitions, stored.originals(withOthers));
     }
 
     private static PartitionRow partition(ResultSet row) throws SQLException {
         return new PartitionRow(new PartitionName(row.getString("queue"), row.getString("partition")),
             new LockedPartition(row.getLong("id"), row.getLong("queue_id"), row.getLong("next_offset"), row.getLong("next_created_at"),
                 row.getBoolean("encrypts"), row.getBoolean("expires"), row.getBoolean("is_buffered"),
-                row.getString("limit_field"), row.getLong("max_backlog")));
-    }
-
-    private static Rows<StoredRow> stored(Pipeline pipeline, UUID tenant, List<NewMessage> messages) {
-        List<NewMessage> keyed = messages.stream().filter(message -> message.transactionId() != null).toList();
-        if (keyed.isEmpty()) {
-            return Rows.none();
-        }
-        Map<PartitionName, Long> places = new LinkedHashMap<>();
-        keyed.forEach(message -> places.putIfAbsent(message.target(), places.size() + 1L));
-        List<PartitionName> targets = List.copyOf(places.keySet());
-        return pipeline.query(STORED,
-            row -> new StoredRow(new StoredKey(row.getLong("partition_id"), row.getString("transaction_id")),
-                new Original(Columns.uuid(row, "message_id"), row.getLong("message_offset"))),
-            queues(targets), partitions(targets), tenant, SqlArray.bigints(keyed, message -> places.get(message.target())),
-            SqlArray.texts(keyed, NewMessage::transactionId));
+                row.getString("limit_field"), row.getLong("max_backlog")), row.getBoolean("has_others"));
     }
 
     /** Adds the statements that create missing queues and partitions. */

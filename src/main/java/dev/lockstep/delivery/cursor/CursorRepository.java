@@ -12,6 +12,7 @@ import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.RowReader;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.database.TransactionIds;
@@ -62,7 +63,7 @@ public class CursorRepository extends PipelineRepository {
         cross join lateral %s newest
         join lockstep.cursor c on c.ctid = newest.place
         order by c.partition_id, c.consumer_group
-        for no key update of c skip locked""".formatted(Cursors.NEWEST);
+        for no key update of c skip locked""".formatted(Cursors.PLACE);
 
     /** Locks cursors by partition id, and cursors by queue and partition name, in one order. */
     private static final String LOCK_NAMED = "select " + COLUMNS + """
@@ -85,31 +86,38 @@ public class CursorRepository extends PipelineRepository {
             q.retry_backoff
         from unnest(?) as a (id)
         cross join lateral %s p
-        cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q""".formatted(Newest.of("lockstep.partition", "id", "a.id"));
+        cross join lateral (
+            select id, tenant, name, retry_limit, dead_letter_queue, retry_backoff from lockstep.queue where id = p.queue_id offset 0) q"""
+        .formatted(Newest.narrow("lockstep.partition", "id", "a.id", "id", "queue_id", "log_start", "next_offset"));
+
+    /** The acked messages, with the further columns and joins that are put in. */
+    private static final String FOUND = """
+        select a.partition_id, a.consumer_group, a.transaction_id, m.message_offset,
+            exists (select from lockstep.dead_letter d where d.partition_id = a.partition_id and d.message_offset = m.message_offset
+                and d.consumer_group = a.consumer_group and d.message_offset >= 0) as is_dead_letter,
+            m.only_group is not null as only_group%s
+        from unnest(?, ?, ?%s) as a (partition_id, consumer_group, transaction_id%s)
+        cross join lateral (
+            select s.message_offset, s.encrypted, s.payload, s.message_id, s.only_group
+            from lockstep.message s
+            where %s and (s.only_group is null or s.only_group = a.consumer_group)) m%s
+        order by m.message_offset""";
+    private static final String ACKED = TransactionIds.same("s", "a.partition_id", "a.transaction_id");
+    private static final String MESSAGES = FOUND.formatted("", "", "", ACKED, "");
 
     /**
      * A dead letter is stored decrypted, so the payload and its place are needed if the payload is encrypted and the message may become a
      * dead letter.
      */
-    private static final String MESSAGES = """
-        select a.partition_id, a.consumer_group, a.transaction_id, m.message_offset,
-            exists (select from lockstep.dead_letter d where d.partition_id = a.partition_id and d.message_offset = m.message_offset
-                and d.consumer_group = a.consumer_group and d.message_offset >= 0) as is_dead_letter,
-            m.only_group is not null as only_group,
-            case when a.may_fail and m.encrypted then m.payload end as encrypted_payload,
-            m.message_id, place.tenant, place.queue, place.partition
-        from unnest(?, ?, ?, ?) as a (partition_id, consumer_group, transaction_id, may_fail)
-        cross join lateral (
-            select s.message_offset, s.encrypted, s.payload, s.message_id, s.only_group
-            from lockstep.message s
-            where %s and (s.only_group is null or s.only_group = a.consumer_group)) m
+    private static final String MESSAGES_THAT_MAY_FAIL = FOUND.formatted("""
+        , case when a.may_fail and m.encrypted then m.payload end as encrypted_payload,
+            m.message_id, place.tenant, place.queue, place.partition""", ", ?", ", may_fail", ACKED, """
+
         left join lateral (
             select q.tenant, q.name as queue, p.name as partition
             from %s p
             join lockstep.queue q on q.id = p.queue_id
-            where a.may_fail and m.encrypted) place on true
-        order by m.message_offset""".formatted(
-            TransactionIds.same("s", "a.partition_id", "a.transaction_id"), Newest.of("lockstep.partition", "id", "a.partition_id"));
+            where a.may_fail and m.encrypted) place on true""".formatted(Newest.of("lockstep.partition", "id", "a.partition_id")));
 
     private static final String STATES = """
         unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) as i (partition_id, consumer_group, committed, lease_id, released_lease_id, released_from,
@@ -135,7 +143,7 @@ public class CursorRepository extends PipelineRepository {
               from %s
               offset 0) a
         cross join lateral %s newest
-        where c.ctid = newest.place""".formatted(STATES, Cursors.NEWEST);
+        where c.ctid = newest.place""".formatted(STATES, Cursors.PLACE);
 
     /**
      * Creates cursors. If another transaction has created one of them, or deleted its partition, the statement fails as contention, because the
@@ -155,7 +163,7 @@ public class CursorRepository extends PipelineRepository {
     private static final String DELETE = """
         delete from lockstep.cursor c
         using unnest(?, ?) as a (partition_id, consumer_group) cross join lateral %s newest
-        where c.ctid = newest.place""".formatted(Cursors.NEWEST);
+        where c.ctid = newest.place""".formatted(Cursors.PLACE);
 
     /** The cursors are locked. Up to 2^53 microseconds the multiplication is exact. */
     private static final String DELAY = """
@@ -164,13 +172,13 @@ public class CursorRepository extends PipelineRepository {
         from (select *, statement_timestamp() + millis::float8 * interval '1 millisecond' as due_at
               from unnest(?, ?, ?) as i (partition_id, consumer_group, millis) offset 0) a
         cross join lateral %s newest
-        where c.ctid = newest.place and c.lease_id is null and c.scanned is null""".formatted(Cursors.NEWEST);
+        where c.ctid = newest.place and c.lease_id is null and c.scanned is null""".formatted(Cursors.PLACE);
 
     private static final String END_DELAY = """
         update lockstep.cursor c
         set not_before = null
         from (select ?::bigint as partition_id, ?::text as consumer_group) a cross join lateral %s newest
-        where c.ctid = newest.place and c.not_before > statement_timestamp()""".formatted(Cursors.NEWEST);
+        where c.ctid = newest.place and c.not_before > statement_timestamp()""".formatted(Cursors.PLACE);
 
     /** Moves groups over a message that is not for them, if they stand before it. Waits for nothing: the others pass it with their next pop. */
     private static final String PASS = """
@@ -182,7 +190,7 @@ public class CursorRepository extends PipelineRepository {
             join lockstep.cursor c on c.ctid = newest.place
             where c.committed = r.first - 1 and c.lease_id is null and c.scanned is null
             for no key update of c skip locked)
-        update lockstep.cursor c set committed = free.last from free where c.ctid = free.place""".formatted(Cursors.NEWEST);
+        update lockstep.cursor c set committed = free.last from free where c.ctid = free.place""".formatted(Cursors.PLACE);
 
     private static final String LOCK_LEASED = """
         select c.partition_id
@@ -272,11 +280,7 @@ public class CursorRepository extends PipelineRepository {
         // whether any ack of the message says that it failed
         Map<MessageKey, Boolean> mayFail = new LinkedHashMap<>();
         acks.forEach(ack -> mayFail.merge(MessageKey.of(ack), ack.status() != Ack.Status.COMPLETED, Boolean::logicalOr));
-        Set<MessageKey> messages = mayFail.keySet();
-        Supplier<List<FoundRow>> found = find(pipeline, mayFail.containsValue(true),
-            SqlArray.bigints(messages, message -> message.cursor().partitionId()),
-            SqlArray.texts(messages, message -> message.cursor().group()),
-            SqlArray.texts(messages, MessageKey::transactionId), SqlArray.booleans(mayFail.values()));
+        Supplier<List<FoundRow>> found = find(pipeline, mayFail);
         return () -> {
             AckState state = state(now, locked, partitions, found.get());
             List<Ack> all = acks.stream().filter(state::isOfOpenMessage).toList();
@@ -284,12 +288,21 @@ public class CursorRepository extends PipelineRepository {
         };
     }
 
-    private Supplier<List<FoundRow>> find(Pipeline pipeline, boolean mayFail, Object... values) {
-        if (mayFail && cipher.isActive() && CallMemory.isCounting()) {
-            PayloadRows<FoundRow> rows = new PayloadRows<>(pipeline, MESSAGES, "octet_length(encrypted_payload)", this::found, values);
+    private Supplier<List<FoundRow>> find(Pipeline pipeline, Map<MessageKey, Boolean> mayFail) {
+        Set<MessageKey> messages = mayFail.keySet();
+        SqlArray partitions = SqlArray.bigints(messages, message -> message.cursor().partitionId());
+        SqlArray groups = SqlArray.texts(messages, message -> message.cursor().group());
+        SqlArray ids = SqlArray.texts(messages, MessageKey::transactionId);
+        if (!mayFail.containsValue(true)) {
+            return pipeline.query(MESSAGES, row -> found(row, null), partitions, groups, ids)::list;
+        }
+        Object[] values = {partitions, groups, ids, SqlArray.booleans(mayFail.values())};
+        RowReader<FoundRow> reader = row -> found(row, decrypted(row));
+        if (cipher.isActive() && CallMemory.isCounting()) {
+            PayloadRows<FoundRow> rows = new PayloadRows<>(pipeline, MESSAGES_THAT_MAY_FAIL, "octet_length(encrypted_payload)", reader, values);
             return () -> rows.read(this, Pipeline::new);
         }
-        return pipeline.query(MESSAGES, this::found, values)::list;
+        return pipeline.query(MESSAGES_THAT_MAY_FAIL, reader, values)::list;
     }
 
     /** For acks whose lease does not tell that the cursor is shared: they have none, or got it before. */
@@ -330,10 +343,13 @@ public class CursorRepository extends PipelineRepository {
             new RetryPolicy(row.getLong("retry_limit"), row.getBoolean("dead_letter_queue"), RetryBackoff.ofColumn(row.getString("retry_backoff"))));
     }
 
-    private FoundRow found(ResultSet row) throws SQLException {
+    private String decrypted(ResultSet row) throws SQLException {
         String encrypted = row.getString("encrypted_payload");
-        String decrypted = encrypted == null ? null : cipher.decryptJson(encrypted, new PayloadCipher.Place(Columns.uuid(row, "tenant"),
+        return encrypted == null ? null : cipher.decryptJson(encrypted, new PayloadCipher.Place(Columns.uuid(row, "tenant"),
             row.getString("queue"), row.getString("partition"), Columns.uuid(row, "message_id")));
+    }
+
+    private static FoundRow found(ResultSet row, String decrypted) throws SQLException {
         CursorKey cursor = new CursorKey(row.getLong("partition_id"), row.getString("consumer_group"));
         return new FoundRow(new MessageKey(cursor, row.getString("transaction_id")),
             new FoundMessage(row.getLong("message_offset"), row.getBoolean("is_dead_letter"), row.getBoolean("only_group"), decrypted));

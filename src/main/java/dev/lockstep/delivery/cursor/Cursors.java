@@ -13,6 +13,14 @@ public final class Cursors {
     /** The cursor of a pair {@code a}, to be joined laterally. */
     public static final String NEWEST = Newest.of("lockstep.cursor", KEY, WANTED);
 
+    /** The same with only its {@code place}. */
+    public static final String PLACE = narrow();
+
     private Cursors() {
+    }
+
+    /** The same with its place and these columns. */
+    public static String narrow(String... columns) {
+        return Newest.narrow("lockstep.cursor", KEY, WANTED, columns);
     }
 }

@@ -22,16 +22,21 @@ public final class Newest {
      * @param sought the same number of expressions, separated likewise
      */
     public static String of(String table, String key, String sought) {
-        return "(" + select(table, key, sought) + ")";
+        return "(" + select(table, key, sought, ", v.*") + ")";
+    }
+
+    /** Like {@link #of}, but with only these columns beside the place. PostgreSQL prepares each one for each execution, even if unused. */
+    public static String narrow(String table, String key, String sought, String... columns) {
+        return "(" + select(table, key, sought, Arrays.stream(columns).map(column -> ", v." + column).collect(Collectors.joining())) + ")";
     }
 
     /** Like {@link #of}, but locks the row and waits if another transaction holds it. */
     public static String locked(String table, String key, String sought, String lock) {
-        return "(" + select(table, key, sought) + " " + lock + ")";
+        return "(" + select(table, key, sought, ", v.*") + " " + lock + ")";
     }
 
-    private static String select(String table, String key, String sought) {
+    private static String select(String table, String key, String sought, String selected) {
         String columns = Arrays.stream(key.split(", ")).map(column -> "v." + column).collect(Collectors.joining(", "));
-        return "select v.ctid as place, v.* from %s v where (%s) = (%s) order by v.era desc limit 1".formatted(table, columns, sought);
+        return "select v.ctid as place%s from %s v where (%s) = (%s) order by v.era desc limit 1".formatted(selected, table, columns, sought);
     }
 }

@@ -91,6 +91,8 @@ class RoundTripsIT {
         broker.push("push", "p", null, 0);
         atMost(3, "push of one message", i -> broker.push("push", "p", "m" + i, i));
         atMost(3, "push of 100 messages to 10 partitions", i -> broker.push(hundred(i)));
+        broker.push(List.of(Map.of("queue", "delays", "payload", 0, "delayMs", 86_400_000)));
+        atMost(3, "push beside a delayed message", i -> broker.push("delays", null, "m" + i, i));
         atMost(4, "push that makes a partition", i -> broker.push("push", "new" + i, null, i));
         atMost(4, "push that makes a queue", i -> broker.push("push-" + i, "p", null, i));
     }
@@ -115,6 +117,9 @@ class RoundTripsIT {
             Map.of("queue", "limited", "options", Map.of("maxLeased", 9, "rateLimit", 9, "limitKey", "partition")));
         fill("limited", "consumerGroup=g&subscriptionMode=all&batch=1");
         atMost(4, "pop of a message of a queue with limits", i -> broker.pop("limited", "consumerGroup=g&batch=1"));
+        broker.http().post("/api/v1/configure", Map.of("queue", "capped", "options", Map.of("maxDeliveries", 5)));
+        fill("capped", "consumerGroup=capped&subscriptionMode=all&batch=1");
+        atMost(3, "pop of a message of a queue with maxDeliveries", i -> broker.pop("capped", "consumerGroup=capped&batch=1"));
         atMost(3, "pop of one partition", i -> broker.http().get("/api/v1/pop/queue/pop/partition/p" + i
                 + "?consumerGroup=pinned&subscriptionMode=all"));
         atMost(3, "pop of nothing", i -> broker.pop("push-0", "consumerGroup=g"));
@@ -158,6 +163,7 @@ class RoundTripsIT {
         broker.commit(new StepRequest().gate("steps", "passed"));
         atMost(4, "step that loses its gate", i -> broker.commit(new StepRequest().push("out", "p", null, i).gate("steps", "passed")));
         atMost(4, "step: one push", i -> broker.commit(new StepRequest().push("out", "p", null, i)));
+        atMost(3, "step: push and KV", i -> broker.commit(new StepRequest().push("out", "p", null, i).put("steps", "k" + i, i)));
     }
 
     private static StepRequest whole(JsonNode message, String partition, int i) {
@@ -175,7 +181,7 @@ class RoundTripsIT {
     /** An Idempotency-Key needs one, to keep the response. */
     private void keyed() {
         atMost(4, "push with a key", i -> keyed("push", "/api/v1/push", i, Map.of("items", List.of(Broker.item("push", "p", null, i)))));
-        atMost(5, "step with a key", i -> keyed("step", "/api/v1/transaction", i, new StepRequest().push("out", "p", null, i).increment("steps", "n")));
+        atMost(4, "step with a key", i -> keyed("step", "/api/v1/transaction", i, new StepRequest().push("out", "p", null, i).increment("steps", "n")));
         atMost(4, "KV incr with a key", i -> keyed("kv", "/api/v1/kv", i,
             List.of(Map.of("op", "incr", "ns", "keys", "key", "counter", "delta", 1, "forever", true))));
         atMost(6, "repetition of a push", i -> keyed("push", "/api/v1/push", i, Map.of("items", List.of(Broker.item("push", "p", null, i)))));

@@ -1,0 +1,120 @@
+package dev.lockstep.message;
+
+import dev.lockstep.message.PushState.Original;
+import dev.lockstep.message.PushState.StoredKey;
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.RareNeeds;
+import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.platform.database.TransactionIds;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** Finds the messages, inside the dedup window, whose transactionIds a push repeats. The partitions are locked before. */
+@NullMarked
+@ApplicationScoped
+public class DuplicateRepository extends PipelineRepository {
+    /**
+     * The lowest offset of each transactionId, which names its partition by the place in the arrays of partitions, from 1. It is chosen
+     * from all messages that were found, which are few: choosing in each lookup would take a third of the statement's time.
+     */
+    private static final String FIND = """
+        with target as materialized (
+            select a.place, p.id, p.log_start, p.has_delayed, p.dedup_window_seconds
+            from unnest(?, ?) with ordinality as a (queue, partition, place)
+            cross join lateral (
+                select p.id, p.log_start, p.has_delayed, q.dedup_window_seconds
+                from lockstep.queue q
+                cross join lateral %s p
+                where q.tenant = ? and q.name = a.queue and q.dedup_window_seconds > 0
+                offset 0) p)
+        select distinct on (t.id, m.transaction_id) t.id as partition_id, m.transaction_id, m.message_id, m.message_offset
+        from unnest(?, ?) as a (place, transaction_id)
+        join target t on t.place = a.place
+        cross join lateral (
+            select s.transaction_id, s.message_id, s.message_offset
+            from lockstep.message s
+            where %s and s.only_group is null
+              and s.created_at > clock_timestamp() - make_interval(secs => least(t.dedup_window_seconds, 100000000000))
+            %%s
+            offset 0) m
+        order by t.id, m.transaction_id, m.message_offset""".formatted(
+            Newest.narrow("lockstep.partition", "queue_id, name", "q.id, a.partition", "id", "log_start", "has_delayed"), same("s"));
+
+    private static final String AMONG_STORED = FIND.formatted("");
+
+    /** A delayed message counts as long as it waits, and one that retention has removed for the rest of its window. */
+    private static final String AMONG_ALL = FIND.formatted("""
+        union all
+        select d.transaction_id, d.message_id, -1
+        from lockstep.delayed_message d
+        where t.has_delayed and %s
+        union all
+        select r.transaction_id, r.message_id, r.message_offset
+        from lockstep.removed_message r
+        where t.log_start > 0 and %s
+          and r.created_at > clock_timestamp() - make_interval(secs => least(t.dedup_window_seconds, 100000000000))"""
+        .formatted(same("d"), same("r")));
+
+    private record QueueName(UUID tenant, String name) {
+    }
+
+    /** A search that was added to a pipeline. */
+    interface Search {
+        /**
+         * What it has found, once the pipeline has run. This may take one more round trip.
+         *
+         * @param withOthers the queues whose locked partitions have, or had, delayed or removed messages
+         */
+        Map<StoredKey, Original> originals(Set<String> withOthers);
+    }
+
+    private final RareNeeds<QueueName> others = new RareNeeds<>();
+
+    private static String same(String message) {
+        return TransactionIds.same(message, "t.id", "a.transaction_id");
+    }
+
+    /** Adds the search behind the statement that locks the partitions of the messages. */
+    Search search(Pipeline pipeline, UUID tenant, List<NewMessage> messages) {
+        List<NewMessage> keyed = messages.stream().filter(message -> message.transactionId() != null).toList();
+        if (keyed.isEmpty()) {
+            return withOthers -> Map.of();
+        }
+        List<PartitionName> targets = new ArrayList<>();
+        Map<PartitionName, Long> places = new HashMap<>();
+        SqlArray ofMessages = SqlArray.bigints(keyed, message -> places.computeIfAbsent(message.target(), target -> {
+            targets.add(target);
+            return (long) targets.size();
+        }));
+        Object[] values = {SqlArray.texts(targets, PartitionName::queue), SqlArray.texts(targets, PartitionName::partition), tenant,
+            ofMessages, SqlArray.texts(keyed, NewMessage::transactionId)};
+        boolean amongAll = targets.stream().anyMatch(target -> others.isExpected(new QueueName(tenant, target.queue())));
+        Map<StoredKey, Original> found = find(pipeline, amongAll ? AMONG_ALL : AMONG_STORED, values);
+        return withOthers -> {
+            withOthers.forEach(queue -> others.note(new QueueName(tenant, queue)));
+            if (amongAll || targets.stream().noneMatch(target -> withOthers.contains(target.queue()))) {
+                return found;
+            }
+            Pipeline again = new Pipeline();
+            Map<StoredKey, Original> all = find(again, AMONG_ALL, values);
+            run(again);
+            return all;
+        };
+    }
+
+    private static Map<StoredKey, Original> find(Pipeline pipeline, String statement, Object[] values) {
+        Map<StoredKey, Original> found = new HashMap<>();
+        pipeline.query(statement, row -> found.put(new StoredKey(row.getLong("partition_id"), row.getString("transaction_id")),
+            new Original(Columns.uuid(row, "message_id"), row.getLong("message_offset"))), values);
+        return found;
+    }
+}
