@@ -92,9 +92,7 @@ record JobScenario(String name, Side product, String against, Side other) implem
 
     private static JobTurns warm(Bench bench, Jobs jobs) throws Exception {
         JobTurns turns = new JobTurns(bench, jobs);
-        // the peers run far less code than an application server
-        Duration first = bench.options().firstWarmUp().dividedBy(jobs instanceof HandlerJobs ? 1 : 3);
-        turns.warmUp(WARM.add(jobs.getClass()) ? first : bench.options().warmUp());
+        turns.warmUp(WARM.add(jobs.getClass()) ? bench.options().firstWarmUp() : bench.options().warmUp());
         return turns;
     }
 

@@ -12,8 +12,9 @@ import java.util.stream.Collectors;
 final class Report {
     private static final String HEAD = """
             | scenario | ratio | p50 / limit's | per second | limit | unit | p50 ms | p99 ms | limit p50 | limit p99 \
-            | server CPU s | database CPU s | client CPU s | limit's database CPU s | WAL bytes | limit's WAL | round trips |
-            |---|--:|--:|--:|--:|---|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|""";
+            | server CPU s | database CPU s | client CPU s | limit's database CPU s | limit's client CPU s \
+            | WAL bytes | limit's WAL | round trips |
+            |---|--:|--:|--:|--:|---|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|""";
 
     private Report() {
     }
@@ -30,7 +31,8 @@ final class Report {
                 "|", number("%.2f", result.p50Ms()), "|", number("%.2f", result.p99Ms()), "|", number("%.2f", result.limitP50Ms()),
                 "|", number("%.2f", result.limitP99Ms()), "|", number("%.2f", result.serverCpuS()),
                 "|", number("%.2f", result.databaseCpuS()), "|", number("%.2f", result.clientCpuS()),
-                "|", number("%.2f", result.limitDatabaseCpuS()), "|", number("%,.0f", result.walBytes()),
+                "|", number("%.2f", result.limitDatabaseCpuS()), "|", number("%.2f", result.limitClientCpuS()),
+                "|", number("%,.0f", result.walBytes()),
                 "|", number("%,.0f", result.limitWalBytes()), "|", number("%.2f", result.roundTrips()), "|");
     }
 

@@ -24,6 +24,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
  * @param databaseCpuS CPU seconds of PostgreSQL
  * @param clientCpuS CPU seconds of the load generator
  * @param limitDatabaseCpuS CPU seconds of PostgreSQL in the limit's slices
+ * @param limitClientCpuS CPU seconds of the load generator in them; the peers of handlers run in that process
  * @param walBytes bytes of write-ahead log for each operation
  * @param limitWalBytes the same for the limit
  * @param roundTrips round trips to the database for each operation, from the pass that counts them
@@ -34,7 +35,8 @@ record Result(String scenario, Double ratio, @JsonProperty("per_s") Double perS,
         @JsonProperty("p50_ms") Double p50Ms, @JsonProperty("p99_ms") Double p99Ms, @JsonProperty("limit_p50_ms") Double limitP50Ms,
         @JsonProperty("limit_p99_ms") Double limitP99Ms, @JsonProperty("server_cpu_s_per_1000") Double serverCpuS,
         @JsonProperty("database_cpu_s_per_1000") Double databaseCpuS, @JsonProperty("client_cpu_s_per_1000") Double clientCpuS,
-        @JsonProperty("limit_database_cpu_s_per_1000") Double limitDatabaseCpuS, @JsonProperty("wal_bytes") Double walBytes,
+        @JsonProperty("limit_database_cpu_s_per_1000") Double limitDatabaseCpuS,
+        @JsonProperty("limit_client_cpu_s_per_1000") Double limitClientCpuS, @JsonProperty("wal_bytes") Double walBytes,
         @JsonProperty("limit_wal_bytes") Double limitWalBytes, @JsonProperty("round_trips") Double roundTrips) {
     private static final double HALF = 0.5;
     private static final double NEARLY_ALL = 0.99;
@@ -56,7 +58,7 @@ record Result(String scenario, Double ratio, @JsonProperty("per_s") Double perS,
                 limit.latencies().percentileMillis(HALF), limit.latencies().percentileMillis(NEARLY_ALL),
                 product.perThousand(product.usage().serverCpu()), product.perThousand(product.usage().databaseCpu()),
                 product.perThousand(product.usage().clientCpu()), limit.perThousand(limit.usage().databaseCpu()),
-                perOperation(product), perOperation(limit), null);
+                limit.perThousand(limit.usage().clientCpu()), perOperation(product), perOperation(limit), null);
     }
 
     private static Double perOperation(Totals side) {
@@ -71,12 +73,14 @@ record Result(String scenario, Double ratio, @JsonProperty("per_s") Double perS,
     /** The same result without a ratio, for a fixed rate. */
     Result withoutRatio() {
         return new Result(scenario, null, perS, limitPerS, unit, against, connections, operations, itemsPerOperation, p50Ms, p99Ms,
-                limitP50Ms, limitP99Ms, serverCpuS, databaseCpuS, clientCpuS, limitDatabaseCpuS, walBytes, limitWalBytes, roundTrips);
+                limitP50Ms, limitP99Ms, serverCpuS, databaseCpuS, clientCpuS, limitDatabaseCpuS, limitClientCpuS, walBytes,
+                limitWalBytes, roundTrips);
     }
 
     /** The same result with its round trips. */
     Result withRoundTrips(Double counted) {
         return new Result(scenario, ratio, perS, limitPerS, unit, against, connections, operations, itemsPerOperation, p50Ms, p99Ms,
-                limitP50Ms, limitP99Ms, serverCpuS, databaseCpuS, clientCpuS, limitDatabaseCpuS, walBytes, limitWalBytes, counted);
+                limitP50Ms, limitP99Ms, serverCpuS, databaseCpuS, clientCpuS, limitDatabaseCpuS, limitClientCpuS, walBytes,
+                limitWalBytes, counted);
     }
 }

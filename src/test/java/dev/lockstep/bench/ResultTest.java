@@ -35,7 +35,8 @@ class ResultTest {
         one.fieldNames().forEachRemaining(names::add);
         assertEquals(List.of("scenario", "ratio", "per_s", "limit_per_s", "unit", "against", "connections", "operations",
                 "items_per_operation", "p50_ms", "p99_ms", "limit_p50_ms", "limit_p99_ms", "server_cpu_s_per_1000",
-                "database_cpu_s_per_1000", "client_cpu_s_per_1000", "limit_database_cpu_s_per_1000", "wal_bytes", "limit_wal_bytes",
+                "database_cpu_s_per_1000", "client_cpu_s_per_1000", "limit_database_cpu_s_per_1000",
+                "limit_client_cpu_s_per_1000", "wal_bytes", "limit_wal_bytes",
                 "round_trips"), names);
         assertEquals("push-10x16", one.get("scenario").textValue());
         assertEquals(500, one.get("per_s").doubleValue());
