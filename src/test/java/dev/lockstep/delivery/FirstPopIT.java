@@ -10,6 +10,7 @@ import dev.lockstep.testing.LockstepArchive;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -64,8 +65,7 @@ class FirstPopIT {
     }
 
     private void push(Object... payloads) {
-        assertEquals(201, broker.push(IntStream.range(0, payloads.length).mapToObj(i -> Broker.item(queue, "p", null, payloads[i])).toList())
-            .status());
+        assertEquals(201, broker.push(Stream.of(payloads).map(payload -> Broker.item(queue, "p", null, payload)).toList()).status());
     }
 
     /** The offsets that the group gets. */
