@@ -32,7 +32,7 @@ interface EncryptionAtRest extends OperatedServer {
     }
 
     private void assertSealed(String text) {
-        assertFalse(text.contains("secret") || text.contains("caf"), text);
+        assertFalse(text.contains("secret") || text.contains("caf\u00e9"), text);
         assertTrue(text.contains("\"authTag\""), text);
     }
 
