@@ -348,7 +348,12 @@ final class ClaimDecision {
                 return;
             }
         }
-        long most = cap != null && cap.isolates(start) ? 1 : budget;
+        boolean isAlone = cap != null && cap.isolates(start);
+        if (isAlone && !claims.isEmpty()) {
+            untouched.add(candidate.partitionId());
+            return;
+        }
+        long most = isAlone ? 1 : budget;
         long messages = candidate.measured() == null ? most : Math.min(most, Math.max(1, candidate.measured().messages()));
         if (candidate.filter() != null) {
             // matches are not measured
@@ -371,7 +376,7 @@ final class ClaimDecision {
         }
         bytes += more;
         claims.add(claim);
-        budget -= claim.messages();
+        budget = isAlone ? 0 : budget - claim.messages();
     }
 
     /** How many messages it makes dead letters, because their leases have expired too often. */

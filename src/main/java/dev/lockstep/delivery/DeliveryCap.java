@@ -1,6 +1,7 @@
 package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.cursor.CursorState.Lease;
+import dev.lockstep.delivery.cursor.LeaseId;
 import java.time.Instant;
 
 /**
@@ -21,7 +22,8 @@ record DeliveryCap(long max, boolean deadLetters, long offset, int expired, Inst
     /** What is known now that this lease has expired. @param first the first message that is delivered next */
     DeliveryCap after(Lease lease, long first) {
         int before = lease.end() == offset ? expired : 0;
-        return new DeliveryCap(max, deadLetters, lease.end(), first == lease.end() ? before + 1 : before, nextSince, decryptedPayload);
+        boolean wasAlone = first == lease.end() && !LeaseId.hasSeveralPartitions(lease.token());
+        return new DeliveryCap(max, deadLetters, lease.end(), wasAlone ? before + 1 : before, nextSince, decryptedPayload);
     }
 
     /** Whether this message has used up its deliveries. */

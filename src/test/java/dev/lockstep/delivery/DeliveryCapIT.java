@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -94,6 +95,25 @@ class DeliveryCapIT {
             broker.ack(alone.get(0), "completed");
         }
         assertEquals(List.of(), deadLetters());
+    }
+
+    @Test
+    void noMessageOfALeaseOfSeveralPartitionsIsToBlame() {
+        broker.http().post("/api/v1/configure", Map.of("queue", queue, "options", Map.of("maxDeliveries", 1)));
+        broker.push(Stream.of("a", "poison", "c").map(name -> Broker.item(queue, name, name, 0)).toList());
+        assertEquals(3, Broker.messages(broker.pop(queue, POP + "10&partitions=5")).size());
+
+        List<String> delivered = new ArrayList<>();
+        Awaitility.await().pollInSameThread().until(() -> {
+            List<JsonNode> alone = Broker.messages(broker.pop(queue, "consumerGroup=g&leaseSeconds=3&batch=10&partitions=5"));
+            assertTrue(alone.size() <= 1, alone.toString());
+            delivered.addAll(names(alone));
+            alone.stream().filter(one -> !one.get("partition").asText().equals("poison")).forEach(one -> broker.ack(one, "completed"));
+            return !deadLetters().isEmpty();
+        });
+
+        assertEquals(List.of("a", "c", "poison"), delivered.stream().sorted().toList());
+        assertEquals(List.of("poison 0 Deliveries without an ack: 1. The consumer crashed, or its lease expired"), deadLetters());
     }
 
     @Test

@@ -20,10 +20,15 @@ public record LeaseId(UUID token, List<Long> partitionIds) {
     /** A century. A much longer lease would not fit a timestamp. */
     public static final long MAX_SECONDS = 3_155_760_000L;
 
-    /** A new lease on these partitions, of which there is at least one. */
+    /** A new lease on these partitions, of which there is at least one. With several, its UUID has version 6: a cursor can tell. */
     public static LeaseId of(List<Long> partitionIds) {
-        long random = RANDOM.nextLong() & ~0xF000L | 0x8000L;
+        long random = RANDOM.nextLong() & ~0xF000L | (partitionIds.size() > 1 ? 0x6000L : 0x8000L);
         return new LeaseId(new UUID(random, 1L << 63 | partitionIds.get(0)), List.copyOf(partitionIds));
+    }
+
+    /** Whether the lease with this token was given on several partitions. */
+    public static boolean hasSeveralPartitions(UUID token) {
+        return token.version() == 6;
     }
 
     /** A new lease on single messages of a work queue. Its UUID has version 7, so that its acks need not lock the cursor to know that. */

@@ -1,7 +1,9 @@
 package dev.lockstep.delivery.cursor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Collections;
 import java.util.List;
@@ -28,7 +30,9 @@ class LeaseIdTest {
     @Test
     void hasAUniqueToken() {
         LeaseId lease = LeaseId.of(List.of(7L, 8L));
-        assertEquals(8, lease.token().version());
+        assertTrue(LeaseId.hasSeveralPartitions(lease.token()));
+        assertFalse(LeaseId.hasSeveralPartitions(LeaseId.of(List.of(7L)).token()));
+        assertFalse(LeaseId.isOfOpenMessages(lease.token().toString()));
         assertEquals(2, lease.token().variant());
         assertEquals(lease.token() + ".8", lease.text());
         assertNotEquals(lease.token(), LeaseId.of(List.of(7L, 8L)).token());
