@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -117,6 +118,21 @@ class MonitoringIT {
         assertEquals(List.of(), Stream.of("system=lockstep", "operation.type=send", "operation.type=receive", "operation.name=step",
             "operation.name=push", "destination.name=described", "consumer.group.name=readers")
             .filter(pair -> !spans.hasAttribute("messaging." + pair.split("=")[0], pair.split("=")[1])).toList());
+    }
+
+    /** The span of a waiting pop begins in one thread and ends in another. The server uses the thread that was idle last. */
+    @Test
+    @Order(5)
+    void tracesTheCallsThatFollowAWaitingPop() {
+        String queue = Broker.unique("traced");
+        List<String> traces = new ArrayList<>();
+        for (int i = 0; i < 5; i++) {
+            assertEquals(204, broker.pop(queue, "wait=true&timeout=50").status());
+            traces.add("3bf7651916cd43dd8448eb211c80319" + i);
+            pushInTrace(queue + "-other", traces.get(i));
+        }
+
+        await(() -> traces.stream().allMatch(spans::hasReceived));
     }
 
     private static void pushInTrace(String queue, String trace) {

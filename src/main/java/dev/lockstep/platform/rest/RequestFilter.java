@@ -9,6 +9,7 @@ import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.platform.security.CurrentRequest;
+import dev.lockstep.platform.trace.ThreadTrace;
 import jakarta.inject.Inject;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -40,6 +41,7 @@ public class RequestFilter extends HttpFilter {
 
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain) throws IOException, ServletException {
+        Runnable restoreTrace = ThreadTrace.remember();
         // until it is known whose request it is
         Cell.first().enter();
         try {
@@ -68,6 +70,7 @@ public class RequestFilter extends HttpFilter {
             Warnings.end();
             CurrentRequest.end();
             Cell.leave();
+            restoreTrace.run();
         }
     }
 

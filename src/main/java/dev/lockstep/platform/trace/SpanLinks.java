@@ -33,12 +33,10 @@ public interface SpanLinks {
         }
 
         private static Supplier<SpanLinks> find() {
-            try {
-                Class.forName("io.opentelemetry.api.trace.Span", false, SpanLinks.class.getClassLoader());
+            if (ThreadTrace.hasApi()) {
                 return Traced::ofThisThread;
-            } catch (ClassNotFoundException e) {
-                return () -> origin -> { };
             }
+            return () -> origin -> { };
         }
     }
 
