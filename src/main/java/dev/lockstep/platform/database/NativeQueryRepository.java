@@ -43,12 +43,11 @@ public class NativeQueryRepository extends PipelineRepository {
     }
 
     private void execute(NativeStatements statements) {
-        Query query = entities.createNativeQuery(statements.sql());
+        Query query = entities.createNativeQuery(statements.withOneParameter());
         // otherwise Hibernate goes through all entities, for caches that none of them has
         query.setHint(HibernateHints.HINT_NATIVE_SPACES, "none");
-        var values = new TypedParameterValue<>(valuesType(), statements.values());
-        for (int place = 1; place <= statements.parameters(); place++) {
-            query.setParameter(place, values);
+        if (statements.hasParameters()) {
+            query.setParameter(1, new TypedParameterValue<>(valuesType(), statements.values()));
         }
         if (statements.returnsRows()) {
             query.getResultList();

@@ -9,16 +9,22 @@ import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.usertype.UserType;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * Statements of a {@link Pipeline} as one native query of JPA.
- *
- * @param parameters how many there are
- */
+/** Statements of a {@link Pipeline} as one native query of JPA. */
 @NullMarked
-record NativeStatements(String sql, boolean returnsRows, int parameters, Values values) {
-    /** Sets parameters as a pipeline does. Hibernate would look up a type for each, and has none for arrays of bytes. */
+record NativeStatements(String sql, boolean returnsRows, Values values) {
+    /** Sets all parameters as a pipeline does. Hibernate would look up a type for each, and has none for arrays of bytes. */
     interface Values {
-        void set(PreparedStatement statement, int place) throws SQLException;
+        void set(PreparedStatement statement) throws SQLException;
+    }
+
+    boolean hasParameters() {
+        return sql.contains("?");
+    }
+
+    /** The SQL with all parameters but the first escaped. Hibernate passes those on, and need not describe fifty for each query. */
+    String withOneParameter() {
+        int rest = sql.indexOf('?') + 1;
+        return sql.substring(0, rest) + sql.substring(rest).replace("?", "\\?");
     }
 
     /** Lets a parameter of a query be {@link Values}. */
@@ -26,7 +32,7 @@ record NativeStatements(String sql, boolean returnsRows, int parameters, Values 
         @Override
         public void nullSafeSet(PreparedStatement statement, Values values, int place, SharedSessionContractImplementor session)
                 throws SQLException {
-            values.set(statement, place);
+            values.set(statement);
         }
 
         @Override

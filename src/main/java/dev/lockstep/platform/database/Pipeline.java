@@ -149,8 +149,7 @@ public final class Pipeline {
         }
         return parts.stream().map(part -> {
             SingleRow form = part.form();
-            return new NativeStatements(form.sql(), part.results.get(0).reader() != null, part.parameters.size(),
-                (statement, place) -> part.bind(statement, form, place - 1));
+            return new NativeStatements(form.sql(), part.results.get(0).reader() != null, statement -> part.bind(statement, form));
         }).toList();
     }
 
@@ -163,9 +162,7 @@ public final class Pipeline {
         Planner.Frame frame = planner.frame(readsTables || planner.isBorrowed() ? planning : Planner.Mode.COMMANDS, isFollowed);
         SingleRow form = form();
         try (PreparedStatement statement = connection.prepareStatement(frame.before() + schema.sql(form.sql()) + frame.after())) {
-            for (int i = 0; i < parameters.size(); i++) {
-                bind(statement, form, i);
-            }
+            bind(statement, form);
             statement.execute();
             boolean isAtResult = frame.before().isEmpty();
             for (Result<?> result : results) {
@@ -192,6 +189,12 @@ public final class Pipeline {
             connection.abort(Runnable::run);
         } catch (SQLException e) {
             System.getLogger(Pipeline.class.getName()).log(System.Logger.Level.DEBUG, "the connection is closed already", e);
+        }
+    }
+
+    private void bind(PreparedStatement statement, SingleRow form) throws SQLException {
+        for (int i = 0; i < parameters.size(); i++) {
+            bind(statement, form, i);
         }
     }
 
