@@ -115,8 +115,10 @@ public class Pops {
         try {
             Optional<Delivery> batched = call.fitsBatch() && !index.isFiltered() ? batches.commit(call.sharing(shared)) : Optional.empty();
             Delivery delivery = batched.orElseGet(() -> transactions.retry(() -> service.claim(call)));
-            index.forgetSharing(shared.stream()
-                .filter(id -> delivery.decision().candidates().stream().noneMatch(found -> found.partitionId() == id)).toList());
+            if (!shared.isEmpty()) {
+                index.forgetSharing(shared.stream()
+                    .filter(id -> delivery.decision().candidates().stream().noneMatch(found -> found.partitionId() == id)).toList());
+            }
             index.learn(delivery, call.request().autoAck());
             return delivery;
         } catch (RuntimeException e) {

@@ -12,12 +12,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -140,8 +140,14 @@ final class ReadinessIndex {
 
     /** Those of the partitions that consumers share, as far as the index knows. */
     synchronized Set<Long> shared(Collection<Long> partitionIds) {
-        return partitionIds.stream().map(partitions::find).filter(known -> known != null && known.shared).map(known -> known.id)
-            .collect(Collectors.toSet());
+        Set<Long> shared = new HashSet<>();
+        for (long id : partitionIds) {
+            Partition known = partitions.find(id);
+            if (known != null && known.shared) {
+                shared.add(id);
+            }
+        }
+        return shared;
     }
 
     /** A pop has learnt nothing of these partitions: they may be gone. The next one takes them out like any other. */

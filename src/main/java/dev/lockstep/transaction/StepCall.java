@@ -78,7 +78,7 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
     /** Gives acks without a lease the one that the step names, if it names only one (contract section A.3). */
     private static List<Ack> acks(Step step) {
         List<Ack> acks = parts(step, Ack.class).toList();
-        if (acks.isEmpty()) {
+        if (acks.stream().noneMatch(ack -> ack.leaseId() == null || ack.leaseId().isEmpty())) {
             return acks;
         }
         List<String> leases = Stream.concat(step.leases().stream(), acks.stream().map(Ack::leaseId))

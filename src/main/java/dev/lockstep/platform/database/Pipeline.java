@@ -204,7 +204,7 @@ public final class Pipeline {
         if (form.elements().get(index)) {
             ((SqlArray) value).bindElement(statement, place);
         } else if (value instanceof SqlArray array) {
-            statement.setArray(place, statement.getConnection().createArrayOf(array.type(), array.elements()));
+            array.bind(statement, place);
         } else if (value instanceof Instant at) {
             statement.setObject(place, at.atOffset(ZoneOffset.UTC));
         } else if (value instanceof String text) {

@@ -83,6 +83,15 @@ public record SqlArray(String type, Object[] elements) {
         return elements.length > 1 ? new SqlArray(type, Arrays.copyOf(elements, 0)) : this;
     }
 
+    /** Where the class of the elements tells the driver their type, it need not look up its name. */
+    void bind(PreparedStatement statement, int place) throws SQLException {
+        if (elements instanceof Long[] || elements instanceof Boolean[]) {
+            statement.setObject(place, elements);
+        } else {
+            statement.setArray(place, statement.getConnection().createArrayOf(type, elements));
+        }
+    }
+
     /** Binds the only element. A null gets the type of other values: with another type, the statement would be prepared again. */
     void bindElement(PreparedStatement statement, int place) throws SQLException {
         Object element = elements[0];

@@ -29,7 +29,6 @@ record BrowserRules(List<String> origins, List<String> hosts, boolean local, boo
     private static final Pattern ADDRESS = Pattern.compile("[\\d.]+|\\[.*]");
     /** Names that nobody can register, so no foreign page can have them. */
     private static final Pattern PRIVATE_NAME = Pattern.compile("[^.]+|.*\\.(localhost|local|internal|home\\.arpa|test)");
-    private static final Pattern LOOPBACK_NAME = Pattern.compile("(.*\\.)?localhost");
     private static final String PREFLIGHT_SECONDS = "600";
 
     static BrowserRules of(Settings settings) {
@@ -73,7 +72,7 @@ record BrowserRules(List<String> origins, List<String> hosts, boolean local, boo
 
     /** @param suspicious if a browser has not said that the page came over HTTPS or from this machine */
     private boolean isKnown(String name, boolean suspicious) {
-        if (ADDRESS.matcher(name).matches() || LOOPBACK_NAME.matcher(name).matches() || hosts.contains(name)) {
+        if (name.equals("localhost") || name.endsWith(".localhost") || hosts.contains(name) || ADDRESS.matcher(name).matches()) {
             return true;
         }
         if (!hosts.isEmpty() || local && !guarded) {
