@@ -2,6 +2,7 @@
 # write.sh URL FORMAT > format-FORMAT.sql: fills an empty server of a release, and dumps its database, which the PG… variables name.
 #
 # The server needs the tenancy header, the encryption key 0101…01, and a handler that archives the messages of the queue "archived".
+# From format 3 on, CLASSPATH names the release's JMS library and what that needs.
 set -euo pipefail
 H=$1 FORMAT=$2 TENANT=00000000-0000-0000-0000-000000000001
 call() { curl -sS --fail-with-body -H "x-queen-tenant: $TENANT" -H 'Content-Type: application/json' "$H/$1" "${@:2}"; }
@@ -38,11 +39,17 @@ if [ "$FORMAT" -ge 2 ]; then
   post pauses '{"queue":"archived","reason":"the bank is closed"}'
   call streams/v1/queries -d '{"name":"sums","source_queue":"orders","config_hash":"sum-v1"}' >&2
 fi
+if [ "$FORMAT" -ge 3 ]; then
+  source "$(dirname "$0")/write-format-3.sh"
+fi
 post system/kv-timers '{"timersFire":false}'
 timer secrets due 1000
 timer orders tomorrow 86400000
 post system/maintenance '{"enabled":true}'
 push secrets p buffered
+if [ "$FORMAT" -ge 3 ]; then
+  send held-back buffered '"headers":{"from":"buffer"},"priority":7,"ttlMs":86400000'
+fi
 # until the counters of the queues have been sampled
 sleep 70
 

@@ -22,8 +22,11 @@ import org.junit.jupiter.api.Test;
 /** Code that was written against the libraries of a release still compiles and links. */
 class ReleasedJavaTest {
     private static final Baseline BASELINE = new Baseline("java.txt");
+    /** The packages below it are the provider's own, but for what {@link ServerNames} lists. */
+    private static final String JMS = "dev.lockstep.jms";
     private static final List<Class<?>> TYPES = new ClassFileImporter()
-        .importPackages("dev.lockstep.step", "dev.lockstep.worker.spi", "dev.lockstep.client", "dev.lockstep.testkit").stream()
+        .importPackages("dev.lockstep.step", "dev.lockstep.queues", "dev.lockstep.worker.spi", "dev.lockstep.client",
+            "dev.lockstep.testkit", JMS).stream()
         .filter(ReleasedJavaTest::isOfALibrary).<Class<?>>map(JavaClass::reflect).filter(ReleasedJavaTest::isVisible).toList();
 
     @Test
@@ -40,9 +43,15 @@ class ReleasedJavaTest {
         assertEquals(List.of(), demanded, "Applications implement these types, so a new method needs a default");
     }
 
+    @Test
+    void keepsEveryNameThatStandsInTheConfigurationOfAServer() throws Exception {
+        new Baseline("server-names.txt").assertKeptBy(ServerNames.offer());
+    }
+
     private static boolean isOfALibrary(JavaClass type) {
         String file = type.getName().replaceFirst("\\$.*", "").replace('.', '/') + ".java";
-        return Stream.of("api", "client", "testkit").anyMatch(library -> Files.exists(Path.of("src", library, "java", file)));
+        Stream<String> libraries = type.getPackageName().equals(JMS) ? Stream.of("jms") : Stream.of("api", "client", "testkit");
+        return libraries.anyMatch(library -> Files.exists(Path.of("src", library, "java", file)));
     }
 
     private static boolean isVisible(Class<?> type) {
@@ -85,6 +94,7 @@ class ReleasedJavaTest {
         return Stream.<Member[]>of(type.getDeclaredConstructors(), type.getDeclaredMethods(), type.getMethods(), type.getDeclaredFields())
             .flatMap(Stream::of).distinct()
             .filter(member -> isVisible(member.getModifiers()) && !member.isSynthetic() && isOurs(member.getDeclaringClass()))
+            .filter(member -> Modifier.isPublic(member.getModifiers()) || !Modifier.isFinal(type.getModifiers()))
             .filter(member -> !List.of("equals", "hashCode", "toString").contains(member.getName()));
     }
 
