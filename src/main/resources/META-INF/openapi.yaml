@@ -2904,7 +2904,7 @@ components:
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Health'}
-          example: {status: healthy, engine: lockstep, version: 1.0.0, commit: 4bdeb47, dataFormat: 3}
+          example: {status: healthy, engine: lockstep, version: 1.0.0, commit: 4bdeb47, dataFormat: 4}
     Unhealthy:
       description: Its database does not answer
       content: {application/json: {schema: {$ref: '#/components/schemas/Health'}}}

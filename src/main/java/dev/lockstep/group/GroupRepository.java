@@ -7,6 +7,7 @@ import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.platform.upgrade.OlderFormat;
 import dev.lockstep.platform.upgrade.OlderNodes;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -46,7 +47,7 @@ public class GroupRepository extends PipelineRepository {
     /** Adds the statement that registers groups. In the lock order it comes after the cursors and before the partitions. */
     public Rows<Long> register(Pipeline pipeline, UUID tenant, Collection<Registration> registrations) {
         if (registrations.stream().anyMatch(registration -> registration.filter() != null)) {
-            olderNodes.requireNone("filtered groups");
+            olderNodes.requireNone(OlderFormat.TWO, "filtered groups");
         }
         return limits.insertGroups(pipeline, tenant, REGISTER,
             SqlArray.texts(registrations, Registration::queue), SqlArray.texts(registrations, Registration::group),

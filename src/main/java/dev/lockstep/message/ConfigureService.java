@@ -8,6 +8,7 @@ import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.platform.upgrade.OlderFormat;
 import dev.lockstep.platform.upgrade.OlderNodes;
 import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.platform.wake.PartitionsReady;
@@ -60,10 +61,10 @@ public class ConfigureService {
         QueueOptions after = request.optionsAfter(before, defaults.configured());
         requireKey(queue.name(), after);
         if (before.ordered() && !after.ordered()) {
-            olderNodes.requireNone("work queues");
+            olderNodes.requireNone(OlderFormat.TWO, "work queues");
         }
         if (before.maxBacklog() == 0 && after.maxBacklog() > 0) {
-            olderNodes.requireNone("maxBacklog");
+            olderNodes.requireNone(OlderFormat.TWO, "maxBacklog");
         }
         if (after.ordered() && !before.ordered() && queues.hasMessagesInWork(queue.id())) {
             throw new Refusal(ErrorCode.CONFLICT, "ordered cannot become true while messages are leased or wait for a retry");

@@ -9,6 +9,7 @@ import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.platform.upgrade.OlderFormat;
 import dev.lockstep.platform.upgrade.OlderNodes;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -189,7 +190,7 @@ public class MessageRepository extends PipelineRepository {
     /** The same for messages that one group alone gets. Later pushes of their transactionIds are no duplicates of them. */
     public void write(Pipeline pipeline, UUID tenant, PushDecision decision, String onlyGroup) {
         if (!decision.delayed().isEmpty()) {
-            olderNodes.requireNone("delayMs");
+            olderNodes.requireNone(OlderFormat.TWO, "delayMs");
             DelayedMessageRepository.add(pipeline, tenant, decision.delayed(), cipher);
         }
         requireKnownToAllNodes(decision.appends().stream().map(Append::message).toList());
@@ -199,7 +200,7 @@ public class MessageRepository extends PipelineRepository {
     /** Refuses messages with attributes that older nodes would lose. */
     void requireKnownToAllNodes(List<NewMessage> messages) {
         if (!messages.stream().allMatch(message -> message.attributes().isBasic())) {
-            olderNodes.requireNone("headers, delayMs, priority and ttlMs");
+            olderNodes.requireNone(OlderFormat.TWO, "headers, delayMs, priority and ttlMs");
         }
     }
 

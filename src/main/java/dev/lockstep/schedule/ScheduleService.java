@@ -11,6 +11,7 @@ import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.security.Caller;
+import dev.lockstep.platform.upgrade.OlderFormat;
 import dev.lockstep.platform.upgrade.OlderNodes;
 import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.step.Ack;
@@ -74,10 +75,10 @@ public class ScheduleService {
      */
     public Schedule put(Caller caller, ScheduleDefinition definition, boolean mayReplace) {
         if (definition.timing().needsNewNodes()) {
-            olderNodes.requireNone("cron with a nickname or such steps");
+            olderNodes.requireNone(OlderFormat.TWO, "cron with a nickname or such steps");
         }
         if (!definition.message().headers().isEmpty()) {
-            olderNodes.requireNone("headers");
+            olderNodes.requireNone(OlderFormat.TWO, "headers");
         }
         Schedule schedule = save(caller, definition, null, mayReplace);
         if (!definition.overlap() && !readers.hasReader(schedule)) {

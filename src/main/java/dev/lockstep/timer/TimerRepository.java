@@ -9,6 +9,7 @@ import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.platform.upgrade.OlderFormat;
 import dev.lockstep.platform.upgrade.OlderNodes;
 import dev.lockstep.step.StepResult.TimerSet;
 import dev.lockstep.step.StepResult.TimerStatus;
@@ -182,7 +183,7 @@ public class TimerRepository extends PipelineRepository {
     private Rows<Scheduled> schedule(Pipeline pipeline, Pipeline results, Caller caller, List<Schedule> schedules,
                                      Set<String> encryptingQueues) {
         if (schedules.stream().anyMatch(schedule -> !schedule.headers().isEmpty())) {
-            olderNodes.requireNone("headers");
+            olderNodes.requireNone(OlderFormat.TWO, "headers");
         }
         List<Payload> payloads = schedules.stream().map(schedule -> stored(caller.tenant(), schedule, encryptingQueues)).toList();
         pipeline.update(SCHEDULE, caller.tenant(), caller.producerSub(),

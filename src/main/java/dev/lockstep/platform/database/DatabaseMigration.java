@@ -6,6 +6,7 @@ import dev.lockstep.platform.configuration.ResponseTimeout;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.platform.upgrade.OlderFormat;
 import dev.lockstep.platform.upgrade.UnopenedData;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Resource;
@@ -62,8 +63,8 @@ public class DatabaseMigration {
         probe.expectSchema(new SchemaMigration(database, schema, settings.databaseAddress()).run(limit, earlier::prepare));
         citus.found(MigrationSession.call(database, session -> session.texts(schema.sql(Citus.STAGE)).get(0)));
         earlier.unopened().ifPresent(old -> unopened.found(old, cell.name()));
-        if (hasSeveralKeys && earlier.mayHaveOlderNodes()) {
-            throw new IllegalStateException("nodes of the previous release may still be running, and they have one key only: start with "
+        if (hasSeveralKeys && earlier.mayHaveNodesOf(OlderFormat.TWO)) {
+            throw new IllegalStateException("nodes of data format 2 may still be running, and they have one key only: start with "
                 + "their key and without LOCKSTEP_DECRYPTION_KEYS, and change keys when the upgrade is finished (docs/upgrading.md)");
         }
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.platform.database;
 
+import dev.lockstep.platform.upgrade.OlderFormat;
 import java.time.Duration;
 import java.util.Optional;
 import javax.sql.DataSource;
@@ -16,10 +17,11 @@ final class EarlierFormats {
         where datname = current_database() and usesysid is not null and pid <> pg_backend_pid()
           and (backend_start is null or backend_start < clock_timestamp() - ? * interval '1 millisecond')""";
     private static final String HAS_HISTORY = "select where to_regclass('lockstep.flyway_schema_history') is not null";
-    private static final String IS_FORMAT_2 = "select from lockstep.flyway_schema_history having max(version) = '1'";
+    private static final String LAST_MIGRATION =
+        "select max(version::integer) from lockstep.flyway_schema_history having max(version::integer) > 0";
     /** A trigger removes the row of an earlier attempt. */
-    private static final String MARK_OLDER_NODES = "insert into lockstep.system_switch (name, is_on) values ('older_nodes', true)";
-    private static final String HAS_OLDER_NODES = "select from lockstep.system_switch where name = 'older_nodes' and is_on";
+    private static final String MARK_OLDER_NODES = "insert into lockstep.system_switch (name, is_on) values (?, true) returning name";
+    private static final String HAS_OLDER_NODES = "select from lockstep.system_switch where name = ? and is_on";
 
     private final DataSource database;
     private final Schema schema;
@@ -57,9 +59,10 @@ final class EarlierFormats {
     }
 
     private void markOlderNodes(MigrationSession session) {
-        if (session.finds(schema.sql(HAS_HISTORY)) && session.finds(schema.sql(IS_FORMAT_2))
+        if (session.finds(schema.sql(HAS_HISTORY))
             && session.finds(OTHER_SESSIONS, Duration.ofNanos(System.nanoTime() - serverStartNanos).toMillis())) {
-            session.execute(schema.sql(MARK_OLDER_NODES));
+            session.texts(schema.sql(LAST_MIGRATION)).stream().flatMap(last -> OlderFormat.ofSchema(Integer.parseInt(last)).stream())
+                .forEach(format -> session.texts(schema.sql(MARK_OLDER_NODES), format.whileRunning().column()));
         }
     }
 
@@ -68,8 +71,8 @@ final class EarlierFormats {
         return Optional.ofNullable(unopened);
     }
 
-    /** Whether nodes of format 2 may be working on the migrated schema. */
-    boolean mayHaveOlderNodes() {
-        return MigrationSession.call(database, session -> session.finds(schema.sql(HAS_OLDER_NODES)));
+    /** Whether nodes of this format may be working on the migrated schema. */
+    boolean mayHaveNodesOf(OlderFormat format) {
+        return MigrationSession.call(database, session -> session.finds(schema.sql(HAS_OLDER_NODES), format.whileRunning().column()));
     }
 }

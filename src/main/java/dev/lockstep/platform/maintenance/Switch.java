@@ -19,8 +19,10 @@ public enum Switch {
     TIMERS_FIRE(true, null),
     /** The recording of what steps do. */
     RECORD_STEPS(false, null),
-    /** Nodes of the previous data format may still be running. The nodes switch this themselves. */
-    OLDER_NODES(false, null);
+    /** Nodes of data format 2 may still be running. The nodes switch this themselves. */
+    OLDER_NODES(false, null),
+    /** The same for data format 3. */
+    FORMAT_3_NODES(false, null);
 
     private final boolean isOnByDefault;
     private final ErrorCode whenOff;
@@ -31,7 +33,7 @@ public enum Switch {
     }
 
     /** The name in the table {@code system_switch}. */
-    String column() {
+    public String column() {
         return name().toLowerCase(Locale.ROOT);
     }
 

@@ -1,10 +1,10 @@
 package dev.lockstep.platform.database;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.platform.upgrade.OlderFormat;
 import dev.lockstep.testing.TestDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,15 @@ class EarlierFormatsIT {
             select concat_ws(' ', nextval('S.queue_id_seq'), nextval('S.partition_id_seq'), nextval('S.buffered_message_id_seq'),
                 nextval('S.message_archive_id_seq'), nextval('S.kv_version'))""".replace("S", schema)));
         assertEquals(42, database.number("select largest_message from " + schema + ".partition where name = 'failing'"));
+    }
+
+    @Test
+    void keepsEveryValueOfEveryRowOfFormat3() {
+        Map<String, String> before = load(3);
+
+        start("lockstep");
+
+        assertHas(before, "lockstep");
     }
 
     @ParameterizedTest
@@ -127,17 +137,22 @@ class EarlierFormatsIT {
         assertEquals(0, database.number("select count(*) from lockstep.message"));
     }
 
-    @Test
-    void expectsOlderNodesOnlyOnASchemaOfFormat2() throws SQLException {
-        load(2);
+    @ParameterizedTest
+    @CsvSource({"2, TWO, older_nodes", "3, THREE, format_3_nodes"})
+    void expectsOlderNodesOfTheFormatThatItMigratesFrom(int number, OlderFormat format, String switchName) throws SQLException {
+        load(number);
         try (Connection ofOtherNode = database.open()) {
             assertTrue(ofOtherNode.isValid(0));
-            assertTrue(start("lockstep").mayHaveOlderNodes());
-            assertFalse(start("fresh").mayHaveOlderNodes());
+            assertEquals(List.of(format), expectedNodes("lockstep"));
+            assertEquals(List.of(), expectedNodes("fresh"));
 
-            database.execute("update lockstep.system_switch set is_on = false where name = 'older_nodes'");
-            assertFalse(start("lockstep").mayHaveOlderNodes());
+            database.execute("update lockstep.system_switch set is_on = false where name = ?", switchName);
+            assertEquals(List.of(), expectedNodes("lockstep"));
         }
+    }
+
+    private List<OlderFormat> expectedNodes(String schema) {
+        return Stream.of(OlderFormat.values()).filter(start(schema)::mayHaveNodesOf).toList();
     }
 
     private CompletableFuture<EarlierFormats> startInBackground() {

@@ -9,7 +9,9 @@ import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.TestDatabase;
+import jakarta.jms.JMSException;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
@@ -62,10 +64,33 @@ class ReleasedDataIT {
             database.execute("select pg_notify('lockstep', ?)", UUID.randomUUID().toString());
             return attention(Map.of()).containsKey("older_nodes");
         });
+        assertEquals(503, createWorkQueue());
+    }
+
+    @Test
+    void opensFormat3() throws JMSException {
+        ReleasedData.load(3, database);
+        server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();
+
+        clientsGoOn();
+        new Format3Clients(http, database).goOn();
+        Format3Messaging.goOn(URI.create("http://localhost:" + server.httpPort()));
+
+        assertFalse(attention(Map.of()).containsKey("older_nodes"));
+        SOON.until(() -> {
+            database.execute("select pg_notify('lockstep', ?)", "3@" + UUID.randomUUID());
+            return attention(Map.of()).containsKey("older_nodes");
+        });
+        assertEquals(200, createWorkQueue());
+    }
+
+    /** Nodes of format 3 know work queues, those of format 2 do not. */
+    private int createWorkQueue() {
+        return http.post("/api/v1/configure", Map.of("queue", "more-jobs", "options", Map.of("ordered", false))).status();
     }
 
     private void clientsGoOn() {
-        assertEquals(3, http.get("/health").json().get("dataFormat").asInt());
+        assertEquals(4, http.get("/health").json().get("dataFormat").asInt());
         timersAndBufferedPushesArriveDecrypted();
         theGroupKeepsPositionsLeasesAndRetries();
         keysKeepTheirVersions();

@@ -1,35 +1,41 @@
 package dev.lockstep.platform.wake;
 
+import static dev.lockstep.platform.upgrade.OlderFormat.THREE;
+import static dev.lockstep.platform.upgrade.OlderFormat.TWO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.util.ArrayList;
-import java.util.List;
+import dev.lockstep.platform.upgrade.OlderFormat;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OlderHeartbeatsTest {
     private static final long SILENCE = OlderHeartbeats.SILENCE.toNanos();
 
-    private final List<Boolean> reports = new ArrayList<>();
-    private final OlderHeartbeats heartbeats = new OlderHeartbeats(0, reports::add);
+    private final Map<OlderFormat, Boolean> reports = new HashMap<>();
+    private final OlderHeartbeats heartbeats = new OlderHeartbeats(0, reports::put);
     private final String current = new Nodes().self();
 
     @Test
     void concludesNothingBeforeItHasListenedLongEnough() {
         heartbeats.heard(current, SILENCE);
-        assertEquals(List.of(), reports);
+        assertEquals(Map.of(), reports);
 
         heartbeats.heard(current, SILENCE + 1);
-        assertEquals(List.of(false), reports);
+        assertEquals(Map.of(TWO, false, THREE, false), reports);
     }
 
-    @Test
-    void anOlderNodeCountsAtOnceAndUntilItIsSilent() {
-        heartbeats.heard(UUID.randomUUID().toString(), 2 * SILENCE);
+    @ParameterizedTest
+    @CsvSource({"'', TWO, THREE", "3@, THREE, TWO"})
+    void anOlderNodeCountsForItsFormatAtOnceAndUntilItIsSilent(String prefix, OlderFormat format, OlderFormat other) {
+        heartbeats.heard(prefix + UUID.randomUUID(), 2 * SILENCE);
         heartbeats.heard(current, 3 * SILENCE);
-        assertEquals(List.of(true), reports);
+        assertEquals(Map.of(format, true, other, false), reports);
 
         heartbeats.heard(current, 3 * SILENCE + 1);
-        assertEquals(List.of(true, false), reports);
+        assertEquals(Map.of(format, false, other, false), reports);
     }
 }

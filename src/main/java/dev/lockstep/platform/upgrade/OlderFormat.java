@@ -1,0 +1,41 @@
+package dev.lockstep.platform.upgrade;
+
+import dev.lockstep.platform.maintenance.Switch;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** The data formats whose nodes can work beside this one, the oldest first. docs/upgrading.md lists their releases. */
+@NullMarked
+public enum OlderFormat {
+    TWO(1, "", Switch.OLDER_NODES),
+    THREE(12, "3@", Switch.FORMAT_3_NODES);
+
+    private static final Pattern UUID = Pattern.compile("[0-9a-f-]{36}");
+
+    private final int lastMigration;
+    private final String namePrefix;
+    private final Switch whileRunning;
+
+    OlderFormat(int lastMigration, String namePrefix, Switch whileRunning) {
+        this.lastMigration = lastMigration;
+        this.namePrefix = namePrefix;
+        this.whileRunning = whileRunning;
+    }
+
+    /** The format whose nodes may be working on a schema with this last migration. Empty if that is newer than all of them. */
+    public static Optional<OlderFormat> ofSchema(int lastMigration) {
+        return Stream.of(values()).filter(format -> lastMigration <= format.lastMigration).findFirst();
+    }
+
+    /** Whether its nodes sign their notifications with such a name. */
+    public boolean hasNode(String name) {
+        return name.startsWith(namePrefix) && UUID.matcher(name.substring(namePrefix.length())).matches();
+    }
+
+    /** Is on while its nodes may be running. */
+    public Switch whileRunning() {
+        return whileRunning;
+    }
+}
