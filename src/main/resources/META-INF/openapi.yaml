@@ -811,6 +811,36 @@ paths:
         - {name: group, in: query, description: The group; the slowest without one, schema: {type: string}, example: billing}
       responses:
         '404': {$ref: '#/components/responses/NotFound'}
+  /api/v1/resources/queues/{queue}/delayed:
+    get:
+      operationId: listDelayedMessages
+      tags: [Messages]
+      summary: Lists the messages that wait for the end of their delay, the soonest first
+      description: By default 100, at most 1000, and fewer if their payloads are large.
+      parameters:
+        - {name: after, in: query, description: The `next` of the page before, schema: {type: string}}
+        - {name: id, in: query, description: Only the message with this id, schema: {type: string}}
+      responses:
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '404': {$ref: '#/components/responses/NotFound'}
+  /api/v1/resources/queues/{queue}/delayed/{messageId}:
+    delete:
+      operationId: cancelDelayedMessage
+      tags: [Messages]
+      summary: Cancels a delayed message, which frees its transactionId
+      description: '`found` is false if it has been appended or cancelled.'
+      parameters:
+        - {name: messageId, in: path, required: true, description: As the push returned it, schema: {type: string}, example: 0199a7c2-9b40-7d21-a3f7-5c1e8d2b6a90}
+      responses: {}
+  /api/v1/resources/queues/{queue}/delayed/{messageId}/run:
+    post:
+      operationId: runDelayedMessage
+      tags: [Messages]
+      summary: Makes a delayed message due now
+      description: '`found` is false if it has been appended or cancelled.'
+      parameters:
+        - {name: messageId, in: path, required: true, description: As the push returned it, schema: {type: string}, example: 0199a7c2-9b40-7d21-a3f7-5c1e8d2b6a90}
+      responses: {}
   /api/v1/resources/queues/{queue}/sizes:
     get:
       operationId: getQueueSizes
@@ -2589,6 +2619,17 @@ components:
                     messageId: {$ref: '#/components/schemas/Uuid'}
                     offset: {type: integer}
                     createdAt: {$ref: '#/components/schemas/Instant'}
+              delayed:
+                type: array
+                description: Delayed messages with this transactionId or id
+                items:
+                  type: object
+                  properties:
+                    queue: {type: string}
+                    partition: {type: string}
+                    transactionId: {type: string}
+                    messageId: {$ref: '#/components/schemas/Uuid'}
+                    dueAt: {$ref: '#/components/schemas/Instant'}
               timers:
                 type: array
                 description: Whose key begins with the text

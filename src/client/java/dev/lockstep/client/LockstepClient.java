@@ -276,6 +276,26 @@ public final class LockstepClient implements RemoteLockstep {
         change("delete", deadLetter, NODES.objectNode());
     }
 
+    @Override
+    public DelayedMessages delayed(String queue, int limit, String after) {
+        return DelayedMessages.of(
+            repeatable.get(delayedPath(queue) + "?limit=" + limit + (after == null ? "" : "&after=" + Calls.encoded(after))));
+    }
+
+    @Override
+    public boolean runDelayed(String queue, UUID messageId) {
+        return repeatable.once("POST", delayedPath(queue) + "/" + messageId + "/run", "", Duration.ZERO).required("found").asBoolean();
+    }
+
+    @Override
+    public boolean cancelDelayed(String queue, UUID messageId) {
+        return repeatable.once("DELETE", delayedPath(queue) + "/" + messageId, "", Duration.ZERO).required("found").asBoolean();
+    }
+
+    private static String delayedPath(String queue) {
+        return "/api/v1/resources/queues/" + Calls.encoded(queue) + "/delayed";
+    }
+
     private void change(String action, UUID deadLetter, ObjectNode body) {
         body.putArray("ids").add(deadLetter.toString());
         JsonNode failure = repeatable.post("/api/v1/dlq/" + action, body).at("/failures/0/error");

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All that a {@code LockstepClient} does. Let a service depend on this, so that its tests can replace the client. Methods other than
@@ -77,4 +78,28 @@ public interface RemoteLockstep extends Lockstep {
 
     /** Deletes a dead letter, if it exists. */
     void deleteDeadLetter(UUID deadLetter);
+
+    /**
+     * A page of the delayed messages of a queue. It has at most 1000, and fewer if their payloads are large.
+     *
+     * @param after {@link DelayedMessages#next} of the page before; null for the first
+     */
+    default DelayedMessages delayed(String queue, int limit, @Nullable String after) {
+        throw new UnsupportedOperationException("delayed");
+    }
+
+    /**
+     * Makes a delayed message due now. False if it has been appended or cancelled. Like {@link #cancelDelayed}, the call is not repeated.
+     */
+    default boolean runDelayed(String queue, UUID messageId) {
+        throw new UnsupportedOperationException("runDelayed");
+    }
+
+    /**
+     * Cancels a delayed message: it is never delivered, and its transactionId is free again. False if it has been appended or cancelled.
+     * The call is not repeated if it fails, because the repetition would say false of a message that the first call has cancelled.
+     */
+    default boolean cancelDelayed(String queue, UUID messageId) {
+        throw new UnsupportedOperationException("cancelDelayed");
+    }
 }

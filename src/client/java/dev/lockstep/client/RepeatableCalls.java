@@ -55,7 +55,8 @@ final class RepeatableCalls {
         }
     }
 
-    private JsonNode once(String method, String path, String body, Duration wait) {
+    /** Like {@link #send}, for a call whose repetition would get another answer. */
+    JsonNode once(String method, String path, String body, Duration wait) {
         try {
             return read(calls.send(method, path, body, null, wait));
         } catch (IOException e) {

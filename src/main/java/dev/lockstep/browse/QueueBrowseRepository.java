@@ -14,6 +14,8 @@ import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.rest.Page;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -109,6 +111,11 @@ public class QueueBrowseRepository extends PipelineRepository {
     Optional<Queue> find(UUID tenant, String name) {
         return entities.createQuery("select q from Queue q where q.tenant = :tenant and q.name = :name", Queue.class)
             .setParameter("tenant", tenant).setParameter("name", name).getResultStream().findFirst();
+    }
+
+    /** @throws Refusal not_found if there is no such queue */
+    Queue require(UUID tenant, String name) {
+        return find(tenant, name).orElseThrow(() -> new Refusal(ErrorCode.NOT_FOUND, "Queue not found"));
     }
 
     /** All queues of the tenant, up to {@value #MAX_QUEUES}, in name order. */

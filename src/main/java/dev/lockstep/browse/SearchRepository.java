@@ -107,6 +107,23 @@ public class SearchRepository extends PipelineRepository {
         order by m.created_at desc
         limit ?""".formatted(TransactionIds.same("m", "p.id", "s.transaction_id"));
 
+    private static final String DELAYED = """
+        with s as materialized (select ?::uuid as tenant, ?::text as transaction_id, ?::uuid as message_id)
+        select q.name as queue, p.name as partition, d.transaction_id, d.message_id, d.due_at
+        from s
+        cross join lateral (
+          select k.partition_id, k.transaction_id, k.message_id, k.due_at from lockstep.delayed_message k where k.message_id = s.message_id
+          union
+          select k.partition_id, k.transaction_id, k.message_id, k.due_at
+          from lockstep.queue o
+          join lockstep.partition v on v.queue_id = o.id and v.has_delayed
+          cross join lateral (select * from lockstep.delayed_message k where %s offset 0) k
+          where o.tenant = s.tenant) d
+        join lockstep.partition p on p.id = d.partition_id
+        join lockstep.queue q on q.id = p.queue_id and q.tenant = s.tenant
+        order by d.due_at, d.message_id
+        limit ?""".formatted(TransactionIds.same("k", "v.id", "s.transaction_id"));
+
     /** Of each kind. */
     static final int MAX_RESULTS = 20;
 
@@ -122,6 +139,9 @@ public class SearchRepository extends PipelineRepository {
 
     public record FoundMessage(String queue, String partition, String partitionId, String transactionId, UUID messageId, long offset,
                                String createdAt) {
+    }
+
+    public record FoundDelayed(String queue, String partition, String transactionId, UUID messageId, String dueAt) {
     }
 
     public record FoundTimer(String queue, String timerKey, String deliverAt) {
@@ -155,6 +175,13 @@ public class SearchRepository extends PipelineRepository {
         return list(millis, TIMERS, row -> new FoundTimer(row.getString("queue_name"), row.getString("timer_key"),
             WireTime.micros(Columns.instant(row, "deliver_at"))), text, tenant, tenant, tenant, MAX_RESULTS,
             MAX_RESULTS);
+    }
+
+    /** @param messageId null if the text is no id */
+    List<FoundDelayed> delayed(UUID tenant, String transactionId, UUID messageId, long millis) {
+        return list(millis, DELAYED, row -> new FoundDelayed(row.getString("queue"), row.getString("partition"),
+            row.getString("transaction_id"), Columns.uuid(row, "message_id"), WireTime.micros(Columns.instant(row, "due_at"))),
+            tenant, transactionId, messageId, MAX_RESULTS);
     }
 
     List<FoundKey> keys(UUID tenant, String text, long millis) {

@@ -1,5 +1,6 @@
 package dev.lockstep.browse;
 
+import dev.lockstep.browse.SearchRepository.FoundDelayed;
 import dev.lockstep.browse.SearchRepository.FoundKey;
 import dev.lockstep.browse.SearchRepository.FoundMessage;
 import dev.lockstep.browse.SearchRepository.FoundPartition;
@@ -49,7 +50,7 @@ public class SearchResource {
      * @param complete false if the time was up before everything was searched
      */
     public record Found(List<String> queues, List<String> groups, List<FoundPartition> partitions, List<FoundMessage> messages,
-                        List<FoundTimer> timers, List<FoundKey> keys, boolean complete) {
+                        List<FoundTimer> timers, List<FoundKey> keys, boolean complete, List<FoundDelayed> delayed) {
     }
 
     /** The searches of one call, which share its time. */
@@ -109,7 +110,9 @@ public class SearchResource {
         List<FoundPartition> partitions = search.list(millis -> repository.partitions(tenant, text, millis));
         List<FoundTimer> timers = search.list(millis -> repository.timers(tenant, text, millis));
         List<FoundKey> keys = search.list(millis -> repository.keys(tenant, text, millis));
+        // before the stored ones, so that a message that becomes due in between is not missed
+        List<FoundDelayed> delayed = search.list(millis -> repository.delayed(tenant, text, Parameters.uuid(text).orElse(null), millis));
         List<FoundMessage> messages = search.messages(tenant, text);
-        return new Found(queues, groups, partitions, messages, timers, keys, search.complete);
+        return new Found(queues, groups, partitions, messages, timers, keys, search.complete, delayed);
     }
 }

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
@@ -61,6 +62,20 @@ public class DelayedMessageRepository extends PipelineRepository {
         where d.ctid = found.place""";
     private static final String DELETE_OF_PARTITIONS = "delete from lockstep.delayed_message where partition_id = any (?)";
 
+    private static final String PARTITION_OF = """
+        select p.name
+        from lockstep.delayed_message d
+        cross join lateral %s p
+        cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
+        where d.message_id = ? and q.tenant = ? and q.name = ?""".formatted(Newest.of("lockstep.partition", "id", "d.partition_id"));
+
+    /** The cast keeps the indexes by partition out of the plan: they would lead to all its delayed messages. */
+    private static final String ONE = " where message_id = ? and partition_id::numeric = ?";
+
+    private static final String MAKE_DUE = "update lockstep.delayed_message set due_at = least(due_at, statement_timestamp())" + ONE;
+
+    private static final String CANCEL = "delete from lockstep.delayed_message" + ONE;
+
     /** A partition whose first delayed message is due in so many milliseconds. */
     record Upcoming(long partitionId, UUID tenant, PartitionName name, long millis) {
     }
@@ -102,6 +117,32 @@ public class DelayedMessageRepository extends PipelineRepository {
     void delete(Pipeline pipeline, List<Due> all) {
         pipeline.update(DELETE, SqlArray.bigints(all, Due::partitionId), SqlArray.instants(all, Due::dueAt),
             SqlArray.uuids(all, due -> due.message().messageId()));
+    }
+
+    /** The partition in which a message of a queue waits. Locks nothing. */
+    Optional<PartitionName> partitionOf(UUID tenant, String queue, UUID messageId) {
+        Pipeline pipeline = new Pipeline();
+        Rows<PartitionName> found = pipeline.query(PARTITION_OF, row -> new PartitionName(queue, row.getString("name")),
+            messageId, tenant, queue);
+        run(pipeline);
+        return found.first();
+    }
+
+    /** Ends the delay of a message of a locked partition. False if it is not there. */
+    boolean makeDue(long partitionId, UUID messageId) {
+        return changes(MAKE_DUE, partitionId, messageId);
+    }
+
+    /** Deletes a message of a locked partition. False if it is not there. */
+    boolean cancel(long partitionId, UUID messageId) {
+        return changes(CANCEL, partitionId, messageId);
+    }
+
+    private boolean changes(String statement, long partitionId, UUID messageId) {
+        Pipeline pipeline = new Pipeline();
+        Rows<Void> changed = pipeline.update(statement, messageId, partitionId);
+        run(pipeline);
+        return changed.count() > 0;
     }
 
     /** Adds the statement that deletes all delayed messages of locked partitions. */

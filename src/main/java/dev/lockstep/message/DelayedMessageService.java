@@ -1,16 +1,21 @@
 package dev.lockstep.message;
 
 import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.wake.AfterCommit;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
-/** Appends delayed messages to their partitions when they are due. They were checked for duplicates when they were pushed. */
+/**
+ * Appends delayed messages to their partitions when they are due, or cancels them. Both lock the partition first, so only one happens to a
+ * message. They were checked for duplicates when they were pushed.
+ */
 @NullMarked
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRED)
@@ -25,6 +30,9 @@ public class DelayedMessageService {
     @Inject
     private PushNotifier notifier;
 
+    @Inject
+    private AfterCommit afterCommit;
+
     /** Appends the first due messages of these partitions, and returns their number. Does nothing if one of the partitions is gone. */
     public int append(UUID tenant, List<PartitionName> partitions) {
         Pipeline locking = new Pipeline();
@@ -38,5 +46,25 @@ public class DelayedMessageService {
         delayed.run(writing);
         notifier.notifyAfterCommit(tenant, decision);
         return due.size();
+    }
+
+    /** Makes a message due now. False if it has been appended or cancelled. */
+    public boolean run(UUID tenant, String queue, UUID messageId) {
+        boolean found = lockPartitionOf(tenant, queue, messageId).filter(id -> delayed.makeDue(id, messageId)).isPresent();
+        if (found) {
+            afterCommit.fire(List.of(new DelayedMessage.Added(0)));
+        }
+        return found;
+    }
+
+    /** Deletes a message, which frees its transactionId. False if it has been appended or cancelled. */
+    public boolean cancel(UUID tenant, String queue, UUID messageId) {
+        return lockPartitionOf(tenant, queue, messageId).filter(id -> delayed.cancel(id, messageId)).isPresent();
+    }
+
+    private Optional<Long> lockPartitionOf(UUID tenant, String queue, UUID messageId) {
+        return delayed.partitionOf(tenant, queue, messageId)
+            .map(name -> messages.lockExisting(new Pipeline(), tenant, List.of(name)).partitions().get(name))
+            .map(PushState.LockedPartition::id);
     }
 }

@@ -35,6 +35,7 @@ class StatisticsMetrics {
     private MultiGauge messages;
     private MultiGauge oldest;
     private MultiGauge deadLetters;
+    private MultiGauge delayed;
     private volatile Statistics statistics;
     private volatile double oldestSnapshotSeconds = Double.NaN;
 
@@ -129,6 +130,7 @@ class StatisticsMetrics {
         messages = metrics.gauges("lockstep.backlog.messages", "Messages that a group has not settled yet, leased ones included");
         oldest = metrics.gauges("lockstep.backlog.oldest.seconds", "Age of the first of these messages");
         deadLetters = metrics.gauges("lockstep.queue.dead.letters", "Dead letters kept, by queue");
+        delayed = metrics.gauges("lockstep.queue.delayed.messages", "Messages that wait for the end of their delay, by queue");
         gauge("lockstep.timers.pending", "Timers that have not fired", Statistics::pendingTimers);
         gauge("lockstep.timers.overdue.seconds", "How long the first pending timer has been due",
             read -> Math.max(0, read.overdueSeconds() + secondsSince(read)));
@@ -147,7 +149,8 @@ class StatisticsMetrics {
 
     /** @param maxBacklogs how many backlogs have series of their own */
     void show(Figures figures, int maxBacklogs) {
-        deadLetters.register(DeadLetterSeries.of(figures, maxBacklogs), true);
+        deadLetters.register(QueueSeries.deadLetters(figures, maxBacklogs), true);
+        delayed.register(QueueSeries.delayed(figures, maxBacklogs), true);
         show(Statistics.of(figures, maxBacklogs));
     }
 

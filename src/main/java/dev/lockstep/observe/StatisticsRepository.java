@@ -1,5 +1,6 @@
 package dev.lockstep.observe;
 
+import dev.lockstep.browse.DelayedBrowseRepository;
 import dev.lockstep.group.Backlog;
 import dev.lockstep.platform.database.Citus;
 import dev.lockstep.platform.database.Columns;
@@ -37,15 +38,16 @@ public class StatisticsRepository extends PipelineRepository {
                 where a.datname = current_database() and a.backend_xmin is not null
                   and a.pid <> pg_backend_pid()) as oldest_snapshot_seconds""".formatted(
         written("'lockstep.queue', 'lockstep.partition', 'lockstep.cursor', 'lockstep.consumer_group', 'lockstep.pause', "
-            + "'lockstep.open_message'"),
+            + "'lockstep.open_message', 'lockstep.delayed_message'"),
         written("'lockstep.timer'"),
         written("'lockstep.dead_letter'"));
 
     private static final String QUEUES = """
         select q.id, q.tenant, q.name, q.namespace, q.task, q.lease_time, q.delayed_processing + q.window_buffer as delay,
-               coalesce(p.pushed, 0) as pushed, q.ordered
+               coalesce(p.pushed, 0) as pushed, q.ordered, case when p.has_delayed then %s else 0 end as delayed
         from lockstep.queue q
-        left join (select queue_id, sum(next_offset)::bigint as pushed from lockstep.partition group by queue_id) p on p.queue_id = q.id""";
+        left join (select queue_id, sum(next_offset)::bigint as pushed, bool_or(has_delayed) as has_delayed
+          from lockstep.partition group by queue_id) p on p.queue_id = q.id""".formatted(DelayedBrowseRepository.COUNT);
 
     /**
      * The unsettled messages of each group on each queue. {@code first} is when the first of them was created, in microseconds, and its
@@ -210,9 +212,10 @@ public class StatisticsRepository extends PipelineRepository {
      * @param leaseSeconds its option {@code leaseTime}
      * @param delaySeconds how long it holds messages back on purpose
      * @param pushed messages, ever
+     * @param delayed messages; at most {@value DelayedBrowseRepository#MAX_COUNTED} are counted
      */
     record QueueRow(long id, UUID tenant, String name, String namespace, String task, long leaseSeconds, long delaySeconds, long pushed,
-            boolean ordered) {
+            boolean ordered, long delayed) {
     }
 
     /**
@@ -303,7 +306,7 @@ public class StatisticsRepository extends PipelineRepository {
         Pipeline pipeline = Pipeline.ofSearches();
         Rows<QueueRow> queues = pipeline.query(QUEUES, row -> new QueueRow(row.getLong("id"), Columns.uuid(row, "tenant"),
             row.getString("name"), row.getString("namespace"), row.getString("task"), row.getLong("lease_time"), row.getLong("delay"),
-            row.getLong("pushed"), row.getBoolean("ordered")));
+            row.getLong("pushed"), row.getBoolean("ordered"), row.getLong("delayed")));
         Rows<GroupRow> groups = pipeline.query(GROUPS, GroupRow::of, MAX_ERROR, MAX_ERROR);
         run(pipeline);
         return new Backlogs(queues.list(), groups.list());

@@ -14,6 +14,9 @@ public class WorkerNode {
     private String node;
     /** JSON: a list of {@link HandlerActivity.Report}. */
     private String handlers;
+    /** JSON; null if the node does not report its waiting pops. */
+    private String waitingPops;
+
     private Instant reportedAt;
 
     protected WorkerNode() {

@@ -51,7 +51,7 @@ class AttentionTest {
     }
 
     private static Queue queue(long leaseSeconds, long delaySeconds, DeadLetterRow letters, Group... groups) {
-        return new Queue(new QueueRow(1, UUID.randomUUID(), "orders", "", "", leaseSeconds, delaySeconds, 9, true), List.of(groups),
+        return new Queue(new QueueRow(1, UUID.randomUUID(), "orders", "", "", leaseSeconds, delaySeconds, 9, true, 0), List.of(groups),
                 letters,
             Series.NONE, Series.NONE);
     }

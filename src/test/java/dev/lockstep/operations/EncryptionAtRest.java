@@ -126,6 +126,8 @@ interface EncryptionAtRest extends OperatedServer {
             Map.of("queue", queue, "payload", SECRET, "delayMs", 20))).json();
         assertSealed(database().text("select payload from lockstep.delayed_message where message_id::text = ?",
             pushed.at("/0/message_id").asText()));
+        assertEquals(Json.write(SECRET), Json.write(broker().http().get("/api/v1/resources/queues/" + queue + "/delayed?id="
+            + pushed.at("/0/message_id").asText()).json().at("/messages/0/data")));
         List<JsonNode> popped = Broker.messages(
             broker().pop(queue, "consumerGroup=g&subscriptionMode=all&wait=true&where=data.secret%20exists"));
         assertEquals(List.of(Json.write(SECRET)), popped.stream().map(message -> Json.write(message.get("data"))).toList());

@@ -37,7 +37,7 @@ class HiddenPayloadsIT {
     private static final Set<String> WITH_PAYLOADS = Set.of("GET /api/v1/dlq", "GET /api/v1/kv/{ns}/{key}", "GET /api/v1/messages",
         "GET /api/v1/messages/{partitionId}/{transactionId}", "GET /api/v1/schedules", "GET /api/v1/schedules/{name}",
         "GET /api/v1/timers/{queue}/{timerKey}", "GET /api/v1/traces/by-name/{name}", "GET /api/v1/traces/{partitionId}/{transactionId}",
-        "POST /api/v1/resources/kv/list", "GET /api/v1/archive");
+        "POST /api/v1/resources/kv/list", "GET /api/v1/archive", "GET /api/v1/resources/queues/{queue}/delayed");
     /** These would be of no use without them. */
     private static final Set<String> REFUSED = Set.of("GET /api/v1/messages/search", "POST /api/v1/fetch", "POST /streams/v1/state/get",
         "GET /api/v1/dlq/export");
@@ -72,6 +72,8 @@ class HiddenPayloadsIT {
         admin.post("/api/v1/ack", Map.of("transactionId", "dead", "partitionId", partition, "leaseId", message.get("leaseId"), "consumerGroup", NAME,
             "status", "dlq"));
         server.database().execute("select lockstep.archive_message(?::bigint, 0, ?)", partition, NAME);
+        admin.post("/api/v1/push", Map.of("items", List.of(Map.of("queue", NAME, "partition", NAME, "payload", SECRET, "headers", HEADERS,
+            "delayMs", 3_600_000))));
         // a route has this name, and shows the group that has it too
         admin.get("/api/v1/pop/queue/accounts?consumerGroup=positions&subscriptionMode=all");
         admin.post("/api/v1/traces", Map.of("transactionId", NAME, "partitionId", partition, "traceNames", List.of(NAME), "data", SECRET));

@@ -10,6 +10,7 @@ import dev.lockstep.testing.ServerProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DynamicTest;
@@ -25,9 +26,10 @@ interface TenantLists {
         "status/analytics", "traces/names", "traces/by-name/" + MARK, "analytics/queue-lag", "analytics/queue-ops", "analytics/workload",
         "analytics/retention", "analytics/dlq-signatures?queue=" + MARK, "analytics/partition-liveness",
         "analytics/queue-parked-replicas", "timers/" + MARK, "schedules", "pauses", "audit", "workers",
-        "search?q=" + MARK, "search?q=" + MARK + "dead");
+        "search?q=" + MARK, "search?q=" + MARK + "dead", "search?q=" + MARK + "later");
     List<String> DETAILS = List.of("resources/queues/" + MARK, "resources/queues/" + MARK + "/depth", "status/queues/" + MARK,
-        "resources/queues/" + MARK + "/sizes", "consumer-groups/" + MARK, "schedules/" + MARK);
+        "resources/queues/" + MARK + "/sizes", "consumer-groups/" + MARK, "schedules/" + MARK,
+        "resources/queues/" + MARK + "/delayed");
 
     ServerProcess server();
 
@@ -64,6 +66,13 @@ interface TenantLists {
     private void fill(TestCaller owner) {
         owner.post("/api/v1/configure", Map.of("queue", MARK, "namespace", MARK, "task", MARK));
         JsonNode pushed = owner.post("/api/v1/push", Map.of("items", List.of(item("dead"), item("alive")))).json();
+        String later = owner.post("/api/v1/push", Map.of("items", List.of(Map.of("queue", MARK, "transactionId", MARK + "later",
+            "payload", MARK, "delayMs", 3_600_000)))).json().at("/0/message_id").asText();
+        String delayed = "/api/v1/resources/queues/" + MARK + "/delayed/" + later;
+        TestCaller other = visitor().of(UUID.randomUUID());
+        assertEquals(List.of("{\"found\":false}", "{\"found\":false}"),
+            List.of(other.post(delayed + "/run", Map.of()).text(), other.send("DELETE", delayed, null).text()));
+        assertFalse(other.get("/api/v1/search?q=" + later).text().contains(MARK));
         assertEquals("queued", pushed.at("/1/status").asText());
         JsonNode message = owner.get("/api/v1/pop/queue/" + MARK + "?subscriptionMode=all&consumerGroup=" + MARK).json().at("/messages/0");
         assertTrue(owner.post("/api/v1/ack", Map.of("transactionId", message.get("transactionId").asText(), "consumerGroup", MARK,
