@@ -1,11 +1,21 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- target/lockstep-jms.rar (docs/jms.md) -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
-  <id>adapter</id>
+  <id>rar</id>
   <formats><format>rar</format></formats>
   <includeBaseDirectory>false</includeBaseDirectory>
   <fileSets>
-    <fileSet><directory>src/jms/rar</directory><outputDirectory/></fileSet>
-    <fileSet><directory>${project.build.directory}/adapter</directory><outputDirectory/></fileSet>
+    <fileSet><directory>${top.directory}/src/jms/rar</directory><outputDirectory/></fileSet>
   </fileSets>
+  <files>
+    <file><source>${output.directory}/lockstep-adapter.jar</source></file>
+  </files>
+  <dependencySets>
+    <dependencySet>
+      <scope>provided</scope>
+      <useProjectArtifact>false</useProjectArtifact>
+      <includes><include>org.apache.activemq:*</include></includes>
+      <outputFileNameMapping>${artifact.artifactId}.jar</outputFileNameMapping>
+    </dependencySet>
+  </dependencySets>
 </assembly>

@@ -16,11 +16,11 @@
       <directory>${server.directory}/bin</directory><outputDirectory>bin</outputDirectory>
       <excludes><exclude>*.bat</exclude><exclude>*.ps1</exclude><exclude>systemd/**</exclude></excludes>
     </fileSet>
-    <fileSet><directory>src/jms/module</directory><outputDirectory>modules/dev/lockstep/jms/main</outputDirectory></fileSet>
-    <fileSet><directory>src/run/bin</directory><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></fileSet>
-    <fileSet><directory>${project.build.directory}/launcher</directory><outputDirectory>launcher</outputDirectory><fileMode>0644</fileMode></fileSet>
+    <fileSet><directory>${top.directory}/src/jms/module</directory><outputDirectory>modules/dev/lockstep/jms/main</outputDirectory></fileSet>
+    <fileSet><directory>${top.directory}/src/run/bin</directory><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></fileSet>
+    <fileSet><directory>${output.directory}/launcher</directory><outputDirectory>launcher</outputDirectory><fileMode>0644</fileMode></fileSet>
     <fileSet>
-      <directory>${project.basedir}</directory><outputDirectory/>
+      <directory>${top.directory}</directory><outputDirectory/>
       <includes>
         <include>README.md</include><include>LICENSE</include><include>docs/**</include>
         <include>server-config/*.cli</include><include>server-config/*.yaml</include><include>server-config/monitoring/*</include>
@@ -29,47 +29,47 @@
     </fileSet>
   </fileSets>
   <files>
-    <file><source>${project.build.directory}/lockstep.war</source><outputDirectory>standalone/deployments</outputDirectory></file>
-    <file><source>${project.build.directory}/lockstep-classes.jar</source><outputDirectory>launcher</outputDirectory></file>
-    <file><source>server-config/image/healthcheck</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></file>
-    <file><source>server-config/environment.sh</source><outputDirectory>bin</outputDirectory></file>
-    <file><source>${project.build.directory}/lockstep-jms.rar</source></file>
-    <file><source>${project.build.directory}/lockstep-wildfly.jar</source><outputDirectory>modules/dev/lockstep/jms/main</outputDirectory></file>
+    <file><source>${output.directory}/lockstep.war</source><outputDirectory>standalone/deployments</outputDirectory></file>
+    <file><source>${output.directory}/lockstep-classes.jar</source><outputDirectory>launcher</outputDirectory></file>
+    <file><source>${top.directory}/server-config/image/healthcheck</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></file>
+    <file><source>${top.directory}/server-config/environment.sh</source><outputDirectory>bin</outputDirectory></file>
+    <file><source>${output.directory}/lockstep-jms.rar</source></file>
+    <file><source>${output.directory}/lockstep-wildfly.jar</source><outputDirectory>modules/dev/lockstep/jms/main</outputDirectory></file>
     <!-- a Maven repository -->
     <file>
-      <source>src/pom.xml</source>
+      <source>${top.directory}/src/${module.target}/flat.pom</source>
       <destName>libraries/dev/lockstep/lockstep-libraries/${project.version}/lockstep-libraries-${project.version}.pom</destName>
     </file>
     <file>
-      <source>src/api/pom.xml</source>
+      <source>${top.directory}/src/api/${module.target}/flat.pom</source>
       <destName>libraries/dev/lockstep/lockstep-api/${project.version}/lockstep-api-${project.version}.pom</destName>
     </file>
     <file>
-      <source>${project.build.directory}/lockstep-api.jar</source>
+      <source>${output.directory}/lockstep-api.jar</source>
       <destName>libraries/dev/lockstep/lockstep-api/${project.version}/lockstep-api-${project.version}.jar</destName>
     </file>
     <file>
-      <source>src/client/pom.xml</source>
+      <source>${top.directory}/src/client/${module.target}/flat.pom</source>
       <destName>libraries/dev/lockstep/lockstep-client/${project.version}/lockstep-client-${project.version}.pom</destName>
     </file>
     <file>
-      <source>${project.build.directory}/lockstep-client.jar</source>
+      <source>${output.directory}/lockstep-client.jar</source>
       <destName>libraries/dev/lockstep/lockstep-client/${project.version}/lockstep-client-${project.version}.jar</destName>
     </file>
     <file>
-      <source>src/testkit/pom.xml</source>
+      <source>${top.directory}/src/testkit/${module.target}/flat.pom</source>
       <destName>libraries/dev/lockstep/lockstep-testkit/${project.version}/lockstep-testkit-${project.version}.pom</destName>
     </file>
     <file>
-      <source>${project.build.directory}/lockstep-testkit.jar</source>
+      <source>${output.directory}/lockstep-testkit.jar</source>
       <destName>libraries/dev/lockstep/lockstep-testkit/${project.version}/lockstep-testkit-${project.version}.jar</destName>
     </file>
     <file>
-      <source>src/jms/pom.xml</source>
+      <source>${top.directory}/src/jms/${module.target}/flat.pom</source>
       <destName>libraries/dev/lockstep/lockstep-jms/${project.version}/lockstep-jms-${project.version}.pom</destName>
     </file>
     <file>
-      <source>${project.build.directory}/lockstep-jms.jar</source>
+      <source>${output.directory}/lockstep-jms.jar</source>
       <destName>libraries/dev/lockstep/lockstep-jms/${project.version}/lockstep-jms-${project.version}.jar</destName>
     </file>
   </files>

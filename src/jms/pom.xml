@@ -1,22 +1,22 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>dev.lockstep</groupId><artifactId>lockstep-libraries</artifactId><version>1.0.0-SNAPSHOT</version></parent>
+  <parent><groupId>dev.lockstep</groupId><artifactId>lockstep-libraries</artifactId><version>${revision}</version></parent>
   <artifactId>lockstep-jms</artifactId>
   <name>Lockstep Jakarta Messaging</name>
   <description>A Jakarta Messaging provider over HTTP, for Java services outside the server</description>
 
   <dependencies>
-    <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-client</artifactId><version>1.0.0-SNAPSHOT</version></dependency>
-    <dependency><groupId>jakarta.jms</groupId><artifactId>jakarta.jms-api</artifactId><version>3.1.0</version></dependency>
-    <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId><version>10.0.0</version><scope>provided</scope></dependency>
+    <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-client</artifactId></dependency>
+    <dependency><groupId>jakarta.jms</groupId><artifactId>jakarta.jms-api</artifactId></dependency>
+    <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId><scope>provided</scope></dependency>
     <!-- the parser of selectors, and its class of strings -->
     <dependency>
-      <groupId>org.apache.activemq</groupId><artifactId>artemis-selector</artifactId><version>2.44.0</version>
+      <groupId>org.apache.activemq</groupId><artifactId>artemis-selector</artifactId><version>${version.artemis}</version>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
-      <groupId>org.apache.activemq</groupId><artifactId>artemis-commons</artifactId><version>2.44.0</version>
+      <groupId>org.apache.activemq</groupId><artifactId>artemis-commons</artifactId><version>${version.artemis}</version>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
   </dependencies>

@@ -13,7 +13,6 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
@@ -26,6 +25,7 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.step.StatementLimit;
+import dev.lockstep.testing.ClassesOfTheWar;
 import jakarta.ejb.Schedule;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Stateless;
@@ -62,7 +62,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The dependencies that packages may have. */
-@AnalyzeClasses(packages = "dev.lockstep", importOptions = DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "dev.lockstep", importOptions = ClassesOfTheWar.class)
 class ArchitectureTest {
     private static final String DATABASE_START = "dev.lockstep.platform.database..";
 

@@ -38,7 +38,8 @@ class ConsumerTest {
     @Test
     void closingWhileAPopWaitsLogsNoFailure() throws IOException {
         String classes = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-            .filter(entry -> !entry.endsWith(".jar") || entry.contains("jackson")).collect(Collectors.joining(File.pathSeparator));
+            .filter(entry -> !entry.endsWith(".jar") || new File(entry).getName().matches("(jackson|lockstep).*"))
+            .collect(Collectors.joining(File.pathSeparator));
         Process service = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-cp", classes, Service.class.getName())
             .redirectErrorStream(true).start();
         String logged = new String(service.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

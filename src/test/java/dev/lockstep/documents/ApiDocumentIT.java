@@ -35,6 +35,8 @@ import org.junit.jupiter.api.TestFactory;
 class ApiDocumentIT {
     private static final int FIRST_ERROR = 300;
 
+    private static ApiDocument fetched;
+
     @Deployment
     static WebArchive war() {
         return LockstepArchive.with();
@@ -158,6 +160,9 @@ class ApiDocumentIT {
     }
 
     private static ApiDocument document() {
-        return ApiDocument.of(Http.ofTestServer());
+        if (fetched == null) {
+            fetched = ApiDocument.of(Http.ofTestServer());
+        }
+        return fetched;
     }
 }

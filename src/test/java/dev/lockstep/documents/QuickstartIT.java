@@ -29,14 +29,15 @@ class QuickstartIT {
         <project xmlns="http://maven.apache.org/POM/4.0.0">
           <modelVersion>4.0.0</modelVersion>
           <groupId>test</groupId><artifactId>test</artifactId><version>1</version><packaging>pom</packaging>
-          <modules><module>src</module><module>docs/quickstart</module></modules>
+          <modules><module>lockstep/src</module><module>lockstep/docs/quickstart</module></modules>
         </project>""";
-    private static final List<String> SOURCES = List.of("src/pom.xml", "src/api/pom.xml", "src/api/java", "src/client/pom.xml",
+    private static final List<String> SOURCES = List.of("pom.xml", "src/pom.xml", "src/api/pom.xml", "src/api/java", "src/client/pom.xml",
         "src/client/java", "src/jms/pom.xml", "src/jms/java", "src/testkit/pom.xml", "src/testkit/java",
         "docs/quickstart/pom.xml", "docs/quickstart/src");
     private static final long LIMIT_MINUTES = 10;
 
     private final Path folder = Path.of(System.getProperty("test.build.directory"), "quickstart");
+    private final Path copy = folder.resolve("lockstep");
 
     @Deployment(testable = false)
     static WebArchive lockstep() {
@@ -47,7 +48,7 @@ class QuickstartIT {
     void passesItsTestBesideLockstep() throws IOException, InterruptedException {
         Path project = Path.of(System.getProperty("test.project.directory"));
         Folders.delete(folder);
-        SOURCES.forEach(source -> Folders.copy(project.resolve(source), folder.resolve(source)));
+        SOURCES.forEach(source -> Folders.copy(project.resolve(source), copy.resolve(source)));
         Files.writeString(folder.resolve("pom.xml"), BUILD);
 
         Path server = Path.of(System.getProperty("test.server.log"));
@@ -60,7 +61,7 @@ class QuickstartIT {
         assertTrue(read(log).contains("ShopIT"));
         for (String library : List.of("api", "client", "jms", "testkit")) {
             for (String content : List.of("", "-sources", "-javadoc")) {
-                Path jar = folder.resolve("src/%s/target/lockstep-%s-%s%s.jar".formatted(library, library, BuildVersion.application(), content));
+                Path jar = copy.resolve("src/%s/target/lockstep-%s-%s%s.jar".formatted(library, library, BuildVersion.application(), content));
                 assertTrue(Files.exists(jar), jar.toString());
             }
         }
@@ -68,7 +69,7 @@ class QuickstartIT {
 
     private int maven(Path log) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(System.getProperty("test.maven.home") + "/bin/mvn", "-B", "verify",
-            "-Dmaven.repo.local=" + System.getProperty("test.maven.repository")));
+            "-Dchecks.skip=true", "-Dmodule.target=target", "-Dmaven.repo.local=" + System.getProperty("test.maven.repository")));
         command.addAll(List.of(System.getProperty("test.quickstart.options").split(" ")));
         if (System.getProperty("test.maven.mode").equals("offline=true")) {
             command.add("-o");

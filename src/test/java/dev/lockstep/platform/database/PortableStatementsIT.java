@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import dev.lockstep.testing.ClassesOfTheWar;
 import dev.lockstep.testing.TestDatabase;
 import java.lang.reflect.Field;
 import java.time.Duration;
@@ -40,7 +40,7 @@ class PortableStatementsIT {
 
     static Map<String, String> statementsOfRepositories() throws ReflectiveOperationException {
         Map<String, String> all = new TreeMap<>();
-        for (JavaField field : new ClassFileImporter().withImportOption(new DoNotIncludeTests()).importPackages("dev.lockstep").stream()
+        for (JavaField field : new ClassFileImporter().withImportOption(new ClassesOfTheWar()).importPackages("dev.lockstep").stream()
                 .filter(type -> type.getSimpleName().endsWith("Repository")).flatMap(type -> type.getFields().stream())
                 .filter(field -> field.getRawType().isEquivalentTo(String.class) && field.getModifiers().contains(JavaModifier.STATIC)).toList()) {
             Field constant = field.reflect();

@@ -2,7 +2,7 @@ package dev.lockstep.platform.security;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import dev.lockstep.testing.ClassesOfTheWar;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
 import java.lang.annotation.Annotation;
@@ -48,7 +48,7 @@ public final class Routes {
     }
 
     private static List<Route> find() {
-        return new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("dev.lockstep").stream()
+        return new ClassFileImporter().withImportOption(new ClassesOfTheWar()).importPackages("dev.lockstep").stream()
                 .filter(type -> type.isAnnotatedWith(Path.class))
                 .map(JavaClass::reflect)
                 .flatMap(Routes::of)

@@ -1,0 +1,298 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.lockstep</groupId><artifactId>lockstep-parent</artifactId><version>${revision}</version><relativePath>../..</relativePath>
+  </parent>
+  <artifactId>lockstep-tests</artifactId>
+  <name>Lockstep tests</name>
+  <description>All tests, and the benchmark, which is made of their tools</description>
+
+  <properties>
+    <test.forks>3</test.forks>
+    <test.unit.phase>test</test.unit.phase>
+    <test.includes>**/*IT.java</test.includes>
+    <test.directory>${output.directory}/it-${surefire.forkNumber}</test.directory>
+    <!-- the optimising compiler costs a short test run more than it gains -->
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.jvm>
+    <maven.main.skip>true</maven.main.skip>
+    <maven.install.skip>true</maven.install.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <flatten.skip>true</flatten.skip>
+    <version.spring>6.2.12</version.spring>
+  </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <!-- one JUnit Platform for Jupiter, jqwik and ArchUnit -->
+      <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>5.14.1</version><type>pom</type><scope>import</scope></dependency>
+      <!-- the WAR's, not Spring's -->
+      <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>${version.micrometer}</version><type>pom</type><scope>import</scope></dependency>
+    </dependencies>
+  </dependencyManagement>
+
+  <dependencies>
+    <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-platform</artifactId><type>pom</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-application</artifactId><classifier>classes</classifier><scope>test</scope></dependency>
+    <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-launcher</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-jms</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-wildfly</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-testkit</artifactId><scope>test</scope></dependency>
+    <!-- the server and the archive -->
+    <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep</artifactId><version>${revision}</version><type>pom</type><scope>test</scope></dependency>
+
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-jms</artifactId><version>${version.spring}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>${version.spring}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.jboss.arquillian.junit5</groupId><artifactId>arquillian-junit5-container</artifactId><version>1.10.2.Final</version><scope>test</scope></dependency>
+    <dependency><groupId>org.jboss.arquillian.protocol</groupId><artifactId>arquillian-protocol-servlet-jakarta</artifactId><version>10.0.0.Final</version><scope>test</scope></dependency>
+    <dependency><groupId>org.wildfly.arquillian</groupId><artifactId>wildfly-arquillian-container-managed</artifactId><version>5.1.0.Final</version><scope>test</scope></dependency>
+    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-testing</artifactId><version>${version.opentelemetry}</version><scope>test</scope></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>1.4.1</version><scope>test</scope></dependency>
+    <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>1.9.3</version><scope>test</scope></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
+    <!-- validates the document at /openapi -->
+    <dependency>
+      <groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><version>2.1.35</version><scope>test</scope>
+      <exclusions><exclusion><groupId>jakarta.validation</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <!-- the console's tests, in a real browser -->
+    <dependency>
+      <groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>4.53.0</version><scope>test</scope>
+      <!-- only for tracing the browser's commands, and newer than what the tests of tracing use -->
+      <exclusions><exclusion><groupId>io.opentelemetry</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><version>4.11.0</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <sourceDirectory>none</sourceDirectory>
+    <testSourceDirectory>java</testSourceDirectory>
+    <testResources>
+      <testResource><directory>resources</directory></testResource>
+      <testResource><directory>../bench/resources</directory></testResource>
+    </testResources>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId><artifactId>properties-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>build-properties</id><phase>initialize</phase><goals><goal>read-project-properties</goal></goals>
+            <configuration><files><file>${output.directory}/build.properties</file></files></configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>bench</id><phase>generate-test-sources</phase><goals><goal>add-test-source</goal></goals>
+            <configuration><sources><source>../bench/java</source></sources></configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions><execution><id>default-test</id><phase>${test.unit.phase}</phase></execution></executions>
+        <configuration>
+          <includes><include>**/*Test.java</include></includes>
+          <forkCount>${test.forks}</forkCount>
+          <argLine>${test.jvm}</argLine>
+          <basedir>${top.directory}</basedir>
+          <workingDirectory>${top.directory}</workingDirectory>
+          <reportsDirectory>${output.directory}/surefire-reports</reportsDirectory>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions><execution><id>default-jar</id><phase>none</phase></execution></executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- a WildFly as users have it, for OwnWildFlyIT -->
+            <id>wildfly</id><phase>pre-integration-test</phase><goals><goal>unpack</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>org.wildfly</groupId><artifactId>wildfly-dist</artifactId><version>${version.wildfly}</version><type>zip</type></artifactItem>
+              </artifactItems>
+              <outputDirectory>${output.directory}</outputDirectory>
+              <markersDirectory>${output.directory}/unpacked</markersDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
+        <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
+        <configuration>
+          <includes><include>${test.includes}</include></includes>
+          <!-- Most tests wait more than they compute. Each fork has a server and a PostgreSQL of its own. -->
+          <forkCount>${test.forks}</forkCount>
+          <!-- tests that share a deployment follow one another -->
+          <runOrder>alphabetical</runOrder>
+          <properties>
+            <configurationParameters>junit.jupiter.extensions.autodetection.enabled = true</configurationParameters>
+          </properties>
+          <argLine>${test.jvm}</argLine>
+          <basedir>${top.directory}</basedir>
+          <workingDirectory>${top.directory}</workingDirectory>
+          <reportsDirectory>${output.directory}/failsafe-reports</reportsDirectory>
+          <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+          <environmentVariables>
+            <LOCKSTEP_PORT>${surefire.forkNumber}${test.ports}1</LOCKSTEP_PORT>
+            <LOCKSTEP_MANAGEMENT_PORT>${surefire.forkNumber}${test.ports}2</LOCKSTEP_MANAGEMENT_PORT>
+            <LOCKSTEP_PG_HOST>localhost</LOCKSTEP_PG_HOST>
+            <LOCKSTEP_PG_PORT>${surefire.forkNumber}${test.ports}3</LOCKSTEP_PG_PORT>
+            <LOCKSTEP_PG_PASSWORD>${test.postgres.password}</LOCKSTEP_PG_PASSWORD>
+          </environmentVariables>
+          <systemPropertyVariables>
+            <test.server.home>${server.directory}</test.server.home>
+            <test.wildfly.home>${output.directory}/wildfly-${version.wildfly}</test.wildfly.home>
+            <test.server.base>${output.directory}/it-${surefire.forkNumber}/server</test.server.base>
+            <test.management.port>${surefire.forkNumber}${test.ports}2</test.management.port>
+            <test.http.port>${surefire.forkNumber}${test.ports}1</test.http.port>
+            <test.war>${output.directory}/lockstep.war</test.war>
+            <test.distribution>${output.directory}/lockstep-${project.version}.tar.gz</test.distribution>
+            <test.project.directory>${top.directory}</test.project.directory>
+            <!-- QuickstartIT runs Maven like this. The settings file and the flag are no texts, hence the words before them. -->
+            <test.maven.home>${maven.home}</test.maven.home>
+            <test.maven.repository>${settings.localRepository}</test.maven.repository>
+            <test.maven.settings>settings=${session.request.userSettingsFile}</test.maven.settings>
+            <test.maven.mode>offline=${settings.offline}</test.maven.mode>
+            <test.quickstart.options>-Dwildfly.port=${surefire.forkNumber}${test.ports}2</test.quickstart.options>
+            <test.server.log>${output.directory}/it-${surefire.forkNumber}/server/log/server.log</test.server.log>
+            <test.build.directory>${test.directory}</test.build.directory>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <!-- `mvn -Pbench verify`: the benchmark and nothing else (docs/benchmark.md) -->
+    <profile>
+      <id>bench</id>
+      <properties>
+        <test.jvm/>
+        <test.unit.phase>none</test.unit.phase>
+        <test.includes>dev/lockstep/bench/Benchmark.java</test.includes>
+        <test.directory>${output.directory}</test.directory>
+      </properties>
+      <dependencies>
+        <!-- the peers of handlers -->
+        <dependency><groupId>com.github.kagkarlsson</groupId><artifactId>db-scheduler</artifactId><version>16.7.1</version><scope>test</scope></dependency>
+        <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>7.0.2</version><scope>test</scope></dependency>
+        <dependency><groupId>org.apache.activemq</groupId><artifactId>artemis-jakarta-server</artifactId><version>${version.artemis}</version><scope>test</scope></dependency>
+        <dependency><groupId>org.jboss.narayana.jta</groupId><artifactId>narayana-jta</artifactId><version>7.3.4.Final</version><scope>test</scope></dependency>
+        <dependency><groupId>org.jboss</groupId><artifactId>jboss-transaction-spi</artifactId><version>8.0.0.Final</version><scope>test</scope></dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>peers</id><phase>generate-test-sources</phase><goals><goal>add-test-source</goal></goals>
+                <configuration><sources><source>../bench/peers</source></sources></configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- `mvn -Pcitus verify -Dcitus.url=...`: the tests for a cluster of Citus that is already running (docs/scaling.md) -->
+    <profile>
+      <id>citus</id>
+      <properties><test.forks>1</test.forks><test.unit.phase>none</test.unit.phase><test.includes>**/*OnCitus.java</test.includes></properties>
+    </profile>
+    <!-- `mvn -Pquick verify`: what to run before each commit: all unit tests, and the integration tests that touch most -->
+    <profile>
+      <id>quick</id>
+      <properties><test.includes>HttpCasesIT, ExampleStepIT, JavaCallerIT, TransactionalOutcomesIT</test.includes></properties>
+    </profile>
+    <!-- `mvn verify -Ppayara`: on Payara Micro, then on Payara Server -->
+    <profile>
+      <id>payara</id>
+      <properties>
+        <test.forks>1</test.forks>
+        <!-- the classes are the ones that the build without this profile tests -->
+        <test.unit.phase>none</test.unit.phase>
+        <test.includes>
+          ExampleStepIT, HttpCasesIT, TransactionBoundaryIT, JavaCallerIT, TransactionalOutcomesIT, HandlerTransactionsIT,
+          RegularModeIT, IdempotencyIT, DeliveryCapIT, StepHistoryIT, HandlerStepIT, HandlerWorkQueuesIT, AtCommitIT
+        </test.includes>
+      </properties>
+      <dependencies>
+        <dependency><groupId>fish.payara.arquillian</groupId><artifactId>arquillian-payara-micro-managed</artifactId><version>3.1</version><scope>test</scope></dependency>
+        <dependency><groupId>fish.payara.arquillian</groupId><artifactId>arquillian-payara-server-remote</artifactId><version>3.1</version><scope>test</scope></dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution><id>wildfly</id><phase>none</phase></execution>
+              <execution><id>payara-server</id><phase>pre-integration-test</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <!-- else a copy of the WAR would stay in /tmp for each start of the server -->
+              <argLine>${test.jvm} -Djava.io.tmpdir=${output.directory}/server</argLine>
+              <environmentVariables>
+                <LOCKSTEP_PG_URL>jdbc:postgresql://localhost:${surefire.forkNumber}${test.ports}3/postgres</LOCKSTEP_PG_URL>
+              </environmentVariables>
+              <systemPropertyVariables>
+                <test.server>payara</test.server>
+              </systemPropertyVariables>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default</id>
+                <configuration>
+                  <classpathDependencyExcludes>
+                    <classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude>
+                    <classpathDependencyExclude>fish.payara.arquillian:arquillian-payara-server-remote</classpathDependencyExclude>
+                  </classpathDependencyExcludes>
+                  <systemPropertyVariables>
+                    <arquillian.xml>arquillian-payara-micro.xml</arquillian.xml>
+                    <test.payara.libraries>${payara.libraries}/lockstep-api.jar:${payara.libraries}/postgresql.jar:${payara.libraries}/jackson-datatype-jsr310.jar:${payara.libraries}/jackson-datatype-jdk8.jar</test.payara.libraries>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <id>payara-server</id><goals><goal>integration-test</goal></goals>
+                <configuration>
+                  <reportNameSuffix>payara-server</reportNameSuffix>
+                  <includes combine.children="append">
+                    <include>CallerEntitiesIT, QuickstartIT, UndoneWorkIT, ApplicationSetupIT, MessagingOnPayara</include>
+                  </includes>
+                  <classpathDependencyExcludes>
+                    <classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude>
+                    <classpathDependencyExclude>fish.payara.arquillian:arquillian-payara-micro-managed</classpathDependencyExclude>
+                  </classpathDependencyExcludes>
+                  <environmentVariables>
+                    <LOCKSTEP_CONTEXT_ROOT>/lockstep</LOCKSTEP_CONTEXT_ROOT>
+                  </environmentVariables>
+                  <systemPropertyVariables>
+                    <arquillian.xml>arquillian-payara-server.xml</arquillian.xml>
+                    <test.payara.home>${output.directory}/payara6</test.payara.home>
+                    <test.payara.libraries>${payara.libraries}</test.payara.libraries>
+                    <test.quickstart.options>-Ppayara -Dpayara.port=${surefire.forkNumber}${test.ports}1 -Dpayara.admin.port=${surefire.forkNumber}${test.ports}2</test.quickstart.options>
+                    <test.server.log>${output.directory}/it-${surefire.forkNumber}/domains/lockstep/logs/server.log</test.server.log>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
+</project>
