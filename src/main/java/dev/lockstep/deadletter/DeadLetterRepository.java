@@ -172,10 +172,11 @@ public class DeadLetterRepository extends PipelineRepository {
      * @param partition null when the partition does not exist any more
      */
     public record Stored(UUID id, String queue, String partition, String group, String transactionId, UUID traceId, String producerSub,
-                         String payload, String headers, Short priority) {
+                         String payload, String headers, Short priority, String replayOf) {
         /** A replayed message does not expire, and begins a new trace context. */
-        MessageAttributes attributes() {
-            return new MessageAttributes(traceId, producerSub, null, headers, priority == null ? null : Long.valueOf(priority), null, null);
+        MessageAttributes attributes(boolean keepsTransactionId) {
+            return new MessageAttributes(traceId, producerSub, null, headers, priority == null ? null : Long.valueOf(priority), null, null,
+                null, replayOf == null && !keepsTransactionId ? transactionId : replayOf);
         }
     }
 
@@ -282,7 +283,7 @@ public class DeadLetterRepository extends PipelineRepository {
     List<Stored> find(UUID tenant, List<UUID> ids) {
         return read(tenant, ids, row -> new Stored(Columns.uuid(row, "id"), row.getString("queue"), row.getString("partition"),
             row.getString("consumer_group"), row.getString("transaction_id"), Columns.uuid(row, "trace_id"), row.getString("producer_sub"),
-            row.getString("payload"), row.getString("headers"), row.getObject("priority", Short.class)));
+            row.getString("payload"), row.getString("headers"), row.getObject("priority", Short.class), row.getString("replay_of")));
     }
 
     /** The same as responses show them. */

@@ -154,8 +154,8 @@ public class ReplayService {
         String origin = deadLetter.partition() == null ? Push.DEFAULT_PARTITION : deadLetter.partition();
         return new NewMessage(null, target.queue() == null ? deadLetter.queue() : target.queue(),
             target.partition() == null ? origin : target.partition(),
-            keepsTransactionId ? deadLetter.transactionId() : TRANSACTION_ID_PREFIX + deadLetter.id(), deadLetter.attributes(),
-            target.payload() == null ? deadLetter.payload() : target.payload(), Encryption.AS_QUEUE);
+            keepsTransactionId ? deadLetter.transactionId() : TRANSACTION_ID_PREFIX + deadLetter.id(),
+            deadLetter.attributes(keepsTransactionId), target.payload() == null ? deadLetter.payload() : target.payload(), Encryption.AS_QUEUE);
     }
 
     private void requireStorable(NewMessage message) {

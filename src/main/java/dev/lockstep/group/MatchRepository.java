@@ -41,18 +41,21 @@ public class MatchRepository extends PipelineRepository {
     private static final int FEW_ROWS = 2;
     private static final int MANY_ROWS = 32;
 
-    private static final String FORMER = """
-        select f.replaced_at, f.message_filter from lockstep.former_filter f
-        where f.queue_id = ? and f.consumer_group = ? and f.replaced_at > (
-          select m.created_at from lockstep.message m where m.partition_id = ? and m.message_offset >= ?
-          order by m.message_offset limit 1)""";
+    private static final String FORMER =
+        "select f.replaced_at, f.message_filter from lockstep.former_filter f where f.queue_id = ? and f.consumer_group = ?";
+
+    /** Has the payloads of the messages that were pushed before an instant, or of all without one. */
     private static final String PAGE = """
         select *
         from (select m.*, sum(m.bytes) over (order by m.message_offset rows unbounded preceding) as total
-              from (select message_offset, message_id, transaction_id, headers, only_group, created_at, encrypted,
-                      case when ?::boolean then payload end as payload,
-                      octet_length(transaction_id) + ?::boolean::int * octet_length(payload) + coalesce(octet_length(headers), 0) as bytes
-                    from lockstep.message where partition_id = ? and %s) m) counted
+              from (select message_offset, message_id, coalesce(replay_of, transaction_id) as transaction_id, headers, only_group,
+                      encrypted, j.pushed_at, case when j.has_payload then payload end as payload,
+                      octet_length(transaction_id) + j.has_payload::int * octet_length(payload)
+                        + coalesce(octet_length(headers), 0) as bytes
+                    from lockstep.message s
+                    cross join lateral (select coalesce(s.pushed_at, s.created_at) as pushed_at,
+                      coalesce(coalesce(s.pushed_at, s.created_at) < ?::timestamptz, true) as has_payload) j
+                    where partition_id = ? and %s order by message_offset limit ?) m) counted
         where total - bytes < %d order by message_offset""";
     private static final String PAGE_OF_RANGE = PAGE.formatted("message_offset >= ? and message_offset < ?", PAGE_BYTES);
     private static final String PAGE_OF_LIST = PAGE.formatted("message_offset = any (?)", PAGE_BYTES);
@@ -70,7 +73,7 @@ public class MatchRepository extends PipelineRepository {
         return new Judge(partition);
     }
 
-    /** Judges messages of one partition, each by the filter that the group had when it was created. */
+    /** Judges messages of one partition, each by the filter that the group had when it was pushed. */
     public final class Judge {
         private final FilteredPartition place;
         private final MessageFilter current;
@@ -119,15 +122,15 @@ public class MatchRepository extends PipelineRepository {
 
         /** Pages grow, so that little is read beyond the last match that is wanted. */
         private MatchRun read(long first, long end, long wanted, long maxCost) {
-            boolean withPayload = loadFilters(first);
+            Instant payloadsUntil = loadFilters();
             List<Long> found = new ArrayList<>();
             long at = first;
             long size = Math.max(MIN_PAGE, wanted);
             do {
-                long pageEnd = Math.min(end, at + Math.min(size, MAX_PAGE));
-                MatchRun page = readPage(pageEnd, PAGE_OF_RANGE, withPayload, withPayload, place.partitionId(), at, pageEnd);
+                long most = Math.min(size, MAX_PAGE);
+                MatchRun page = readPage(end, most, PAGE_OF_RANGE, payloadsUntil, place.partitionId(), at, end, most);
                 found.addAll(page.offsets());
-                size = (page.end() < pageEnd ? 1 : 2) * (page.end() - at);
+                size = page.end() - at < most ? page.end() - at : 2 * most;
                 at = page.end();
             } while (at < end && found.size() < wanted && cost < maxCost);
             return new MatchRun(found, at);
@@ -144,31 +147,33 @@ public class MatchRepository extends PipelineRepository {
             List<Long> found = new ArrayList<>(recorded.offsets().stream().filter(open::contains).toList());
             open.headSet(recorded.end()).clear();
             cost += (long) COST_OF_RECORDED * (offsets.size() - open.size());
-            boolean withPayload = !open.isEmpty() && loadFilters(open.first());
+            Instant payloadsUntil = open.isEmpty() ? null : loadFilters();
             while (!open.isEmpty()) {
-                MatchRun page = readPage(end, PAGE_OF_LIST, withPayload, withPayload, place.partitionId(), SqlArray.bigints(open));
+                MatchRun page = readPage(end, open.size(), PAGE_OF_LIST, payloadsUntil, place.partitionId(), SqlArray.bigints(open),
+                    (long) open.size());
                 found.addAll(page.offsets());
                 open.headSet(page.end()).clear();
             }
             return found;
         }
 
-        /** Loads the filters that the group has had since this message. Returns whether one of them reads payloads. */
-        private boolean loadFilters(long first) {
+        /** Loads the filters that the group has had. Returns until when they read payloads; null if the current one does. */
+        private @Nullable Instant loadFilters() {
             Pipeline pipeline = new Pipeline();
             pipeline.query(FORMER,
                 row -> former.put(Columns.instant(row, "replaced_at"), WhereParser.ofStored(row.getString("message_filter"))),
-                place.queueId(), place.group(), place.partitionId(), first);
+                place.queueId(), place.group());
             run(pipeline);
-            return current.readsPayload() || former.values().stream().anyMatch(MessageFilter::readsPayload);
+            return current.readsPayload() ? null : former.descendingMap().entrySet().stream()
+                .filter(filter -> filter.getValue().readsPayload()).map(Map.Entry::getKey).findFirst().orElse(Instant.EPOCH);
         }
 
-        /** The run reaches {@code end}, unless the messages before it fill a page. */
-        private MatchRun readPage(long end, String sql, Object... values) {
+        /** The run reaches {@code end}, unless the messages before it fill a page by their number or their bytes. */
+        private MatchRun readPage(long end, long most, String sql, @Nullable Object... values) {
             Pipeline pipeline = new Pipeline();
             Rows<Judged> rows = pipeline.query(sql, row -> {
                 cost += COST_OF_ROW + row.getLong("bytes");
-                return new Judged(row.getLong("message_offset"), matches(row), row.getLong("total") >= PAGE_BYTES);
+                return new Judged(row.getLong("message_offset"), matches(row), row.getLong("total") >= PAGE_BYTES || row.getRow() == most);
             }, values);
             run(pipeline);
             return new MatchRun(rows.list().stream().filter(Judged::matches).map(Judged::offset).toList(),
@@ -181,7 +186,7 @@ public class MatchRepository extends PipelineRepository {
             if (onlyGroup != null) {
                 return onlyGroup.equals(place.group());
             }
-            Map.Entry<Instant, MessageFilter> earlier = former.isEmpty() ? null : former.higherEntry(Columns.instant(row, "created_at"));
+            Map.Entry<Instant, MessageFilter> earlier = former.isEmpty() ? null : former.higherEntry(Columns.instant(row, "pushed_at"));
             MessageFilter filter = earlier == null ? current : earlier.getValue();
             return filter.matches(new MessageFilter.Subject(place.queue(), place.partition(), row.getString("transaction_id"),
                 MessageHeaders.ofText(row.getString("headers")), payload(row)));

@@ -39,12 +39,18 @@ public final class AttributesRepository {
     /** What {@link #read} needs. */
     public static final AttributesRepository DELIVERED = BASIC.and(
         Attribute.of("headers", all -> SqlArray.texts(all, MessageAttributes::headers)));
-    /** Those of the table {@code message}. */
-    static final AttributesRepository STORED = DELIVERED.and(
+    private static final AttributesRepository PUSHED = DELIVERED.and(
         Attribute.of("priority", all -> SqlArray.bigints(all, MessageAttributes::priority)),
         Attribute.fromNow("expires_at", all -> SqlArray.bigints(all, MessageAttributes::ttlMillis)));
+    /** Those of the table {@code message}. */
+    static final AttributesRepository STORED = PUSHED.and(
+        Attribute.of("pushed_at", all -> SqlArray.instants(all, MessageAttributes::pushedAt)),
+        Attribute.of("replay_of", all -> SqlArray.texts(all, MessageAttributes::replayOf)));
+
     /** Those of buffered and delayed messages. */
-    static final AttributesRepository WAITING = STORED.and(
+    static final AttributesRepository WAITING = PUSHED.and(
+        new Attribute("pushed_at", "coalesce(a.pushed_at, statement_timestamp())",
+            all -> SqlArray.instants(all, MessageAttributes::pushedAt)),
         Attribute.fromNow("due_at", all -> SqlArray.bigints(all, MessageAttributes::delayMillis)));
 
     private final List<Attribute> attributes;
@@ -79,13 +85,13 @@ public final class AttributesRepository {
 
     /** Reads what a consumer is shown. */
     public static MessageAttributes read(ResultSet row) throws SQLException {
-        return read(row, null, null, null);
+        return read(row, null, null, null, null);
     }
 
-    private static MessageAttributes read(ResultSet row, @Nullable Long priority, @Nullable Long ttl, @Nullable Long delay)
-            throws SQLException {
+    private static MessageAttributes read(ResultSet row, @Nullable Long priority, @Nullable Long ttl, @Nullable Long delay,
+                                          @Nullable Instant pushedAt) throws SQLException {
         return new MessageAttributes(Columns.uuid(row, "trace_id"), row.getString("producer_sub"),
-            TraceContext.ofText(row.getString("trace_context")), row.getString("headers"), priority, ttl, delay);
+            TraceContext.ofText(row.getString("trace_context")), row.getString("headers"), priority, ttl, delay, pushedAt, null);
     }
 
     /** Reads a buffered or delayed message. The row has the database's clock as {@code now}. */
@@ -95,7 +101,8 @@ public final class AttributesRepository {
         Instant dueAt = Columns.instant(row, "due_at");
         MessageAttributes attributes = read(row, row.getObject("priority") == null ? null : Long.valueOf(row.getLong("priority")),
             expiresAt == null ? null : Long.valueOf(ChronoUnit.MILLIS.between(now, expiresAt)),
-            dueAt == null || !dueAt.isAfter(now) ? null : Long.valueOf(ChronoUnit.MILLIS.between(now, dueAt) + 1));
+            dueAt == null || !dueAt.isAfter(now) ? null : Long.valueOf(ChronoUnit.MILLIS.between(now, dueAt) + 1),
+            Columns.instant(row, "pushed_at"));
         UUID messageId = Columns.uuid(row, "message_id");
         String transactionId = row.getString("transaction_id");
         // without a transactionId of its own the message is no duplicate, and needs no search for one

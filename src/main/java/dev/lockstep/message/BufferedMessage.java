@@ -24,6 +24,7 @@ public class BufferedMessage {
     private Short priority;
     private Instant expiresAt;
     private Instant dueAt;
+    private Instant pushedAt;
     private boolean encrypted;
     private String payload;
     private Instant bufferedAt;

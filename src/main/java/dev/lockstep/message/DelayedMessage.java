@@ -28,6 +28,7 @@ public class DelayedMessage {
     @Nullable String headers;
     @Nullable Short priority;
     @Nullable Instant expiresAt;
+    @Nullable Instant pushedAt;
     boolean encrypted;
     String payload;
 

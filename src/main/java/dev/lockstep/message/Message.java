@@ -33,6 +33,10 @@ public class Message {
     /** Null for the usual one. */
     private Short priority;
     private Instant expiresAt;
+    /** Null unless it was delayed or buffered. */
+    private Instant pushedAt;
+    /** The transactionId that it had first, if it is a replay under a new one. */
+    private String replayOf;
     /** JSON text, or an envelope if it is encrypted. */
     private String payload;
 

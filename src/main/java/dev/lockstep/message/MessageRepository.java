@@ -199,7 +199,7 @@ public class MessageRepository extends PipelineRepository {
 
     /** Refuses messages with attributes that older nodes would lose. */
     void requireKnownToAllNodes(List<NewMessage> messages) {
-        if (!messages.stream().allMatch(message -> message.attributes().isBasic())) {
+        if (!messages.stream().allMatch(message -> message.attributes().isKnownToFormat2())) {
             olderNodes.requireNone(OlderFormat.TWO, "headers, delayMs, priority and ttlMs");
         }
     }

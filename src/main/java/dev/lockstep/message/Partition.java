@@ -26,6 +26,8 @@ public class Partition {
     private long onlyGroupEnd;
     /** Behind the last message that has a time to live. */
     private long expiringEnd;
+    /** Before this offset, retention may have left gaps. */
+    private long sweptEnd;
     /** Whether it ever had a delayed message. */
     private boolean hasDelayed;
     private Instant createdAt;

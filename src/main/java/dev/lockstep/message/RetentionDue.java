@@ -16,6 +16,8 @@ public class RetentionDue {
     @Column(name = "due_at", nullable = false)
     private Instant dueAt;
 
+    private long revisitFrom;
+
     protected RetentionDue() {
     }
 }

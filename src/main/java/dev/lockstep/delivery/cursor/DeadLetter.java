@@ -25,6 +25,7 @@ public class DeadLetter {
     private String producerSub;
     private String headers;
     private Short priority;
+    private String replayOf;
     /** JSON text, never encrypted. */
     private String payload;
     private Instant messageCreatedAt;

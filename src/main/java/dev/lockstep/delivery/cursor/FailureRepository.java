@@ -27,9 +27,9 @@ public class FailureRepository extends PipelineRepository {
     /** A message that fails again after a seek replaces its dead letter. Without an error of its own, it has that of its last attempt. */
     private static final String ADD_DEAD_LETTERS = """
         insert into lockstep.dead_letter (id, queue_id, partition_id, message_offset, consumer_group, message_id, transaction_id, trace_id,
-            producer_sub, headers, priority, payload, message_created_at, error, detail, skip_reason, retry_count)
+            producer_sub, headers, priority, replay_of, payload, message_created_at, error, detail, skip_reason, retry_count)
         select gen_random_uuid(), p.queue_id, m.partition_id, m.message_offset, a.consumer_group, m.message_id, m.transaction_id,
-            m.trace_id, m.producer_sub, m.headers, m.priority, coalesce(a.payload, m.payload), m.created_at,
+            m.trace_id, m.producer_sub, m.headers, m.priority, m.replay_of, coalesce(a.payload, m.payload), m.created_at,
             coalesce(a.error, f.error, nullif(a.skip_reason, ''), case when a.skip_reason is null then 'Retries exhausted' else 'Skipped' end),
             case when a.error is null then f.detail else a.detail end, a.skip_reason, a.retry_count
         from unnest(?, ?, ?, ?, ?, ?, ?, ?) as a (partition_id, message_offset, consumer_group, error, detail, skip_reason, retry_count, payload)

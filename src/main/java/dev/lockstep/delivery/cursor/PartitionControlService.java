@@ -32,6 +32,8 @@ public class PartitionControlService {
     @Inject
     private CursorRepository cursors;
     @Inject
+    private NextMessageRepository nextMessages;
+    @Inject
     private AckNotifier notifier;
 
     private record Locked(AckState state, CursorChanges changes, CursorKey key) {
@@ -86,11 +88,23 @@ public class PartitionControlService {
     public void skip(Caller caller, long partitionId, String group, String transactionId, String reason) {
         Ack ack = new Ack(transactionId, partitionId, group, null, Ack.Status.DEAD_LETTER, null);
         Locked locked = lock(caller, ack);
+        passOthers(locked, ack);
         AckDecision decision = AckDecision.skip(caller.tenant(), ack, reason == null ? "" : reason, locked.state(), locked.changes());
         if (!decision.results().get(0).outcome().isSuccess()) {
             throw conflict("this is not the next message of the group any more");
         }
         write(locked, List.of(decision));
+    }
+
+    /** Moves an ordered cursor over what is not for its group, as a pop would, but no further than to the acked message. */
+    private void passOthers(Locked locked, Ack ack) {
+        CursorState cursor = locked.cursor();
+        long last = locked.state().found(ack).stream().mapToLong(AckState.FoundMessage::offset).max().orElse(-1);
+        if (!cursor.isShared()) {
+            nextMessages.find(locked.state().partitions().get(ack.partitionId()), ack.consumerGroup(), cursor.committed() + 1, last)
+                .filter(next -> next > cursor.committed() + 1)
+                .ifPresent(next -> locked.changes().put(locked.key(), cursor.released(next - 1, 0)));
+        }
     }
 
     private Locked lock(Caller caller, Ack ack) {
