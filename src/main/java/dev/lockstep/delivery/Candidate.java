@@ -80,9 +80,23 @@ record Candidate(long partitionId, String partition, long queueId, String queue,
         return Math.min(ripeEnd, endForGroup(next(), firstForGroup(next())));
     }
 
+    /** The end of the delay of a retry or of a reservation; null without one, and if retention has removed its message. */
+    @Nullable Instant delayedUntil() {
+        return nextRead < logStart ? null : notBefore;
+    }
+
     /** Whether a lease, the delay of a retry or a reservation keeps the cursor where it is. */
     boolean isHeldAt(Instant now) {
-        return lease != null && lease.isLive(now) || notBefore != null && notBefore.isAfter(now);
+        Instant delayed = delayedUntil();
+        return lease != null && lease.isLive(now) || delayed != null && delayed.isAfter(now);
+    }
+
+    /** How often the group has got this message at least, as far as its cursor knows. */
+    int deliveries(long offset) {
+        if (attemptOffset != null && attemptOffset == offset) {
+            return attemptCount;
+        }
+        return lease != null && lease.start() <= offset && offset <= lease.end() ? 1 : 0;
     }
 
     /** What its next messages count for when the group gets them. The queue has limits. */

@@ -123,7 +123,7 @@ public class CandidateRepository extends PipelineRepository {
             q.max_leased, q.rate_limit, q.rate_interval, q.limit_key, q.shared_limits, q.max_deliveries, q.dead_letter_queue,
             case when c.attempt_offset is not null then c.expired_offset end as expired_offset,
             c.expired_count,
-            g.message_filter, p.expiring_end > s.next_read as may_expire,
+            g.message_filter, p.expiring_end > s.next_read as may_expire, p.swept_end > greatest(s.next_read, p.log_start) as has_gaps,
             c.scanned is not null as is_shared, not q.ordered and p.name = 'Default' as is_to_share, c.next_due,
             q.max_wait_time_seconds > 0 or q.retention_enabled and q.retention_seconds > 0 as may_be_removed,
             %s as reserved_until, (select clock_timestamp()) as now,
@@ -285,7 +285,7 @@ public class CandidateRepository extends PipelineRepository {
             row.getLong("largest_message"), filter == null ? measured(row) : null,
             filter == null ? Columns.longs(row, "not_for_group") : null, isLocked ? cap(row) : null, limits(row),
             run == null ? null : run.get(0), sharing(row, askedAt),
-            Sieve.of(filter, row.getBoolean("may_expire"), row.getBoolean("dead_letter_queue")));
+            Sieve.of(filter, row.getBoolean("may_expire"), row.getBoolean("has_gaps"), row.getBoolean("dead_letter_queue")));
     }
 
     /** A group that was conflating before its queue became a work queue goes on so. */

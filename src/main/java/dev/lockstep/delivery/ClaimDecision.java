@@ -55,7 +55,7 @@ final class ClaimDecision {
         }
     }
 
-    /** Messages up to an offset that the group passes, because another group alone gets them. */
+    /** Messages up to an offset that the group passes, because they are gone or another group alone gets them. */
     record Passed(Candidate candidate, long end) {
     }
 
@@ -323,7 +323,7 @@ final class ClaimDecision {
 
     private static Instant claimableAt(Candidate candidate, long start) {
         Instant at = candidate.lease() == null ? null : candidate.lease().until();
-        at = latest(at, candidate.notBefore());
+        at = latest(at, candidate.delayedUntil());
         at = latest(at, candidate.quietAt());
         return start >= candidate.ripeEnd() ? latest(at, candidate.ripeAt()) : at;
     }
@@ -373,6 +373,9 @@ final class ClaimDecision {
             untouched.add(candidate.partitionId());
             bytes = MAX_BYTES;
             return;
+        }
+        if (start > candidate.nextRead() && candidate.hasCursor()) {
+            passed.add(new Passed(candidate, start - 1));
         }
         bytes += more;
         claims.add(claim);

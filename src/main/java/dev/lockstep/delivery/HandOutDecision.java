@@ -60,9 +60,9 @@ final class HandOutDecision {
     }
 
     /** A message that becomes a dead letter, or is dropped if the queue keeps none. */
-    record GivenUp(long offset, boolean isEncrypted, int attempts, String why) {
-        GivenUp(Item item, String why) {
-            this(item.offset(), item.isEncrypted(), item.attempts(), why);
+    record GivenUp(long offset, boolean isEncrypted, int attempts, boolean isExpired, String why) {
+        static GivenUp expired(long offset, boolean isEncrypted, int attempts) {
+            return new GivenUp(offset, isEncrypted, attempts, true, FailureRepository.expired(attempts > 0));
         }
     }
 
@@ -110,9 +110,9 @@ final class HandOutDecision {
     private boolean drops(Item item) {
         Integer expiries = item.expiries();
         if (item.isWanted() && item.isExpired()) {
-            givenUp.add(new GivenUp(item, FailureRepository.EXPIRED));
+            givenUp.add(GivenUp.expired(item.offset(), item.isEncrypted(), item.attempts()));
         } else if (item.isWanted() && state.maxDeliveries() > 0 && expiries != null && expiries >= state.maxDeliveries()) {
-            givenUp.add(new GivenUp(item, FailureRepository.NO_ACK.formatted(expiries)));
+            givenUp.add(new GivenUp(item.offset(), item.isEncrypted(), item.attempts(), false, FailureRepository.NO_ACK.formatted(expiries)));
         } else if (item.isWanted()) {
             return false;
         }

@@ -6,7 +6,6 @@ import dev.lockstep.delivery.HandOutRepository.Share;
 import dev.lockstep.delivery.SharedCursorRepository.Locked;
 import dev.lockstep.delivery.cursor.AckNotifier;
 import dev.lockstep.delivery.cursor.CursorKey;
-import dev.lockstep.delivery.cursor.FailureRepository;
 import dev.lockstep.delivery.cursor.LeaseId;
 import dev.lockstep.delivery.cursor.OpenMessageRepository;
 import dev.lockstep.group.MatchRepository;
@@ -86,7 +85,7 @@ public class HandOuts {
         Optional<Allowance> allowance = decision.first().filter(first -> partition.limits() != null)
             .map(first -> limits.lock(limitKey(partition, cursor, first), partition.limits(), together));
         List<Share> shares = pops.stream().map(pop -> take(pop, cursor, decision, allowance)).toList();
-        notifier.countExpiredAfterCommit(decision.givenUp().stream().filter(one -> one.why().equals(FailureRepository.EXPIRED)).count());
+        notifier.countExpiredAfterCommit(decision.givenUp().stream().filter(HandOutDecision.GivenUp::isExpired).count());
         if (locked.deadLetters()) {
             messages.giveUp(partition, cursor, decision.givenUp());
             notifier.countDeadLettersAfterCommit(decision.givenUp().size());

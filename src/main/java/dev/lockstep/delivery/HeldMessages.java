@@ -78,12 +78,12 @@ public class HeldMessages {
             return HoldAttempt.MUST_LEASE;
         }
         boolean holdable = decision.claims().stream().anyMatch(claim -> claim.candidate().hasCursor());
-        if (holdable) {
+        if (holdable && decision.passed().isEmpty()) {
             return HoldAttempt.of(pops.hold(decision), request.group());
         }
         pops.move(decision);
         notifier.countDeadLettersAfterCommit(decision.deadLettered());
-        return HoldAttempt.of(decision);
+        return holdable ? HoldAttempt.MOVED : HoldAttempt.of(decision);
     }
 
     /** The same with a message that this worker has leased. On a queue with limits the lease must be live: another may have the place. */

@@ -125,10 +125,11 @@ public class PopRepository extends PipelineRepository {
         cross join lateral %s newest
         where c.ctid = newest.place""".formatted(CURSOR);
 
-    /** Moves cursors over messages that are not for their group. They are locked. */
+    /** Moves locked cursors without a live lease over messages that are not delivered, and forgets their failures and their delay. */
     private static final String PASS = """
         update lockstep.cursor c
-        set committed = a.committed
+        set committed = a.committed, retries_used = 0, not_before = null,
+            lease_id = null, lease_start = null, lease_end = null, lease_until = null
         from (select *, ?::text as consumer_group from unnest(?, ?) as i (partition_id, committed)) a
         cross join lateral %s newest
         where c.ctid = newest.place""".formatted(CURSOR);
@@ -236,6 +237,13 @@ public class PopRepository extends PipelineRepository {
         pass(pipeline, PASS, group, passed.stream().filter(one -> one.candidate().hasCursor()).toList());
         pass(pipeline, PASS_FIRST, group, passed.stream().filter(one -> !one.candidate().hasCursor()).toList());
         countExpired(pipeline, group, decisions.stream().flatMap(decision -> decision.expired().stream()).toList());
+    }
+
+    /** Moves locked cursors of a group over messages that are not delivered. */
+    void pass(String group, List<Passed> passed) {
+        Pipeline pipeline = new Pipeline();
+        pass(pipeline, PASS, group, passed);
+        run(pipeline);
     }
 
     private static void pass(Pipeline pipeline, String statement, String group, List<Passed> passed) {

@@ -90,7 +90,8 @@ public class ReadinessRepository extends PipelineRepository {
                 select p.name, p.id, q.ordered, p.next_offset > n.next_read or c.next_due is not null as ready,
                     coalesce(c.lease_acquired_at, c.last_consumed_at) as served_at,
                     greatest(case when p.next_offset <= n.next_read then c.next_due
-                                  when q.ordered or p.name <> 'Default' then greatest(c.lease_until, c.not_before) end,
+                                  when q.ordered or p.name <> 'Default'
+                                  then greatest(c.lease_until, case when c.committed + 1 >= p.log_start then c.not_before end) end,
                         case when q.window_buffer > 0
                              then p.last_created_at + make_interval(secs => least(q.window_buffer, 3155760000)) end,
                         case when q.delayed_processing > 0 and p.next_offset > n.next_read and c.next_due is null

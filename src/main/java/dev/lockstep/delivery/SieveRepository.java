@@ -1,8 +1,8 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.cursor.Cursors;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashMap;
@@ -15,44 +15,56 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class SieveRepository extends PipelineRepository {
-    private static final String EXPIRED = """
-        select a.message_offset, m.encrypted
-        from unnest(?) as a (message_offset)
-        cross join lateral (select * from lockstep.message where partition_id = ? and message_offset = a.message_offset offset 0) m
-        where m.expires_at <= statement_timestamp()""";
-    /** The cursors are locked, and have no live lease. Their retries were those of a message that is passed. */
-    private static final String PASS = """
-        update lockstep.cursor c
-        set committed = a.committed, retries_used = 0, not_before = null,
-          lease_id = null, lease_start = null, lease_end = null, lease_until = null
-        from (select *, ?::text as consumer_group from unnest(?, ?) as i (partition_id, committed)) a
-        cross join lateral %s newest
-        where c.ctid = newest.place""".formatted(Cursors.PLACE);
+    private static final String LOST = """
+        select a.message_offset, m.message_id is not null as is_stored, m.encrypted, f.attempt
+        from (select ?::bigint as partition_id, ?::text as consumer_group) w
+        cross join unnest(?) as a (message_offset)
+        left join lateral (
+            select * from lockstep.message where partition_id = w.partition_id and message_offset = a.message_offset offset 0) m on true
+        left join lockstep.failed_attempt f on f.partition_id = w.partition_id and f.consumer_group = w.consumer_group
+            and f.message_offset = a.message_offset
+        where m.message_id is null or m.expires_at <= statement_timestamp()""";
 
-    /** Those of the messages that have expired, and whether each is stored encrypted. */
-    Map<Long, Boolean> expired(Candidate partition, List<Long> offsets) {
-        Map<Long, Boolean> expired = new HashMap<>();
-        if (Objects.requireNonNull(partition.sieve()).mayExpire() && !offsets.isEmpty()) {
+    private static final String FIRST_STORED = """
+        select message_offset from lockstep.message where partition_id = ? and message_offset >= ? order by message_offset limit 1""";
+
+    /**
+     * A message that cannot be delivered any more.
+     *
+     * @param isStored true if it has expired, false if retention has deleted it
+     * @param failures how often the group has reported that it failed
+     */
+    record Lost(boolean isStored, boolean isEncrypted, int failures) {
+    }
+
+    /** Those of the messages that have expired or are gone. */
+    Map<Long, Lost> lost(Candidate partition, String group, List<Long> offsets) {
+        Map<Long, Lost> lost = new HashMap<>();
+        Sieve sieve = Objects.requireNonNull(partition.sieve());
+        if ((sieve.mayExpire() || sieve.hasGaps()) && !offsets.isEmpty()) {
             Pipeline pipeline = new Pipeline();
-            pipeline.query(EXPIRED, row -> expired.put(row.getLong("message_offset"), row.getBoolean("encrypted")),
-                SqlArray.bigints(offsets), partition.partitionId());
+            pipeline.query(LOST, row -> lost.put(row.getLong("message_offset"),
+                    new Lost(row.getBoolean("is_stored"), row.getBoolean("encrypted"), row.getInt("attempt"))),
+                partition.partitionId(), group, SqlArray.bigints(offsets));
             run(pipeline);
         }
-        return expired;
+        return lost;
+    }
+
+    /** The first offset that the group has not read and that has a message, or the end. */
+    long firstStored(Candidate partition) {
+        if (!Objects.requireNonNull(partition.sieve()).hasGaps()) {
+            return partition.next();
+        }
+        Pipeline pipeline = new Pipeline();
+        Rows<Long> first = pipeline.query(FIRST_STORED, row -> row.getLong("message_offset"), partition.partitionId(), partition.next());
+        run(pipeline);
+        return Math.min(partition.nextOffset(), first.first().orElse(Long.MAX_VALUE));
     }
 
     void createCursors(String group, List<Candidate> partitions) {
         Pipeline pipeline = new Pipeline();
         HeldRepository.createCursors(pipeline, group, partitions);
         run(pipeline);
-    }
-
-    /** Sets {@code committed} on these partitions. */
-    void pass(String group, Map<Long, Long> committed) {
-        if (!committed.isEmpty()) {
-            Pipeline pipeline = new Pipeline();
-            pipeline.update(PASS, group, SqlArray.bigints(committed.keySet()), SqlArray.bigints(committed.values()));
-            run(pipeline);
-        }
     }
 }

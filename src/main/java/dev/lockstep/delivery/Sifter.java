@@ -1,9 +1,10 @@
 package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.ClaimDecision.Candidates;
+import dev.lockstep.delivery.HandOutDecision.GivenUp;
+import dev.lockstep.delivery.SieveRepository.Lost;
 import dev.lockstep.delivery.cursor.AckNotifier;
 import dev.lockstep.delivery.cursor.CursorKey;
-import dev.lockstep.delivery.cursor.FailureRepository;
 import dev.lockstep.group.MatchRepository;
 import dev.lockstep.group.MatchRun;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -15,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Prepares ordered partitions for a claim where the group has a filter or messages may expire: moves the cursor to the first message that
- * can be delivered, makes dead letters of the expired ones before it, and tells {@link ClaimDecision} what follows. It costs other
- * partitions nothing.
+ * Prepares ordered partitions for a claim where the group has a filter, or messages may be expired or gone: moves the cursor to the first
+ * message that can be delivered, makes dead letters of the expired ones before it, and tells {@link ClaimDecision} what follows. It costs
+ * other partitions nothing.
  */
 @NullMarked
 @ApplicationScoped
@@ -48,6 +48,8 @@ public class Sifter {
     @Inject
     private SieveRepository sieves;
     @Inject
+    private PopRepository pops;
+    @Inject
     private HandOutRepository messages;
     @Inject
     private AckNotifier notifier;
@@ -69,7 +71,7 @@ public class Sifter {
         Candidates locked = unread.isEmpty() ? loaded : reload.get();
         Turn turn = new Turn(request);
         toSift(locked, request).filter(Candidate::locked).forEach(turn::sift);
-        sieves.pass(request.group(), turn.passed);
+        pops.pass(request.group(), turn.passed);
         Candidates after = turn.passed.isEmpty() ? locked : reload.get();
         Map<Long, Candidate> byId = new HashMap<>(after.byId());
         turn.found.forEach((id, sieve) -> byId.computeIfPresent(id, (same, candidate) -> candidate.with(sieve)));
@@ -86,8 +88,7 @@ public class Sifter {
     private final class Turn {
         private final PopRequest request;
         private final Map<Long, Sieve> found = new HashMap<>();
-        /** The new {@code committed} by partition. */
-        private final Map<Long, Long> passed = new TreeMap<>();
+        private final List<ClaimDecision.Passed> passed = new ArrayList<>();
         private long cost;
 
         Turn(PopRequest request) {
@@ -100,20 +101,19 @@ public class Sifter {
             }
             long wanted = Math.min(request.batch(), ClaimDecision.MAX_BYTES / Candidate.BYTES_PER_MESSAGE);
             MatchRun next = next(candidate, wanted);
-            Map<Long, Boolean> expired = sieves.expired(candidate, next.offsets());
-            if (!candidate.conflation() && !expired.isEmpty() && expired.containsKey(next.offsets().get(0))) {
+            Map<Long, Lost> lost = sieves.lost(candidate, request.group(), next.offsets());
+            if (!candidate.conflation() && !lost.isEmpty() && lost.containsKey(next.offsets().get(0))) {
                 // expired messages seldom come alone
                 next = next(candidate, wanted + Candidate.LOOK_AHEAD);
-                expired = sieves.expired(candidate, next.offsets());
+                lost = sieves.lost(candidate, request.group(), next.offsets());
             }
-            giveUp(candidate, next.offsets().stream().takeWhile(expired::containsKey).toList(), expired);
-            List<Long> live = next.offsets().stream().dropWhile(expired::containsKey).takeWhile(Predicate.not(expired::containsKey))
-                .toList();
+            giveUp(candidate, next.offsets().stream().takeWhile(lost::containsKey).toList(), lost);
+            List<Long> live = next.offsets().stream().dropWhile(lost::containsKey).takeWhile(Predicate.not(lost::containsKey)).toList();
             long start = live.isEmpty() ? next.end() : live.get(0);
             boolean mayHaveNewer = candidate.conflation() && next.end() < candidate.newestEnd() && start > candidate.next();
             // the lease of a conflating group covers what lies before its message
             if (start > candidate.next() && (!candidate.conflation() || live.isEmpty() || mayHaveNewer)) {
-                passed.put(candidate.partitionId(), start - 1);
+                passed.add(new ClaimDecision.Passed(candidate, start - 1));
             }
             if (!live.isEmpty() && !mayHaveNewer) {
                 found.put(candidate.partitionId(), Objects.requireNonNull(candidate.sieve()).found(live.get(live.size() - 1) + 1, live));
@@ -122,19 +122,19 @@ public class Sifter {
 
         /** For a conflating group only the last of them. */
         private MatchRun next(Candidate candidate, long wanted) {
-            long first = candidate.next();
+            long first = sieves.firstStored(candidate);
             long end = Math.max(first, candidate.conflation() ? candidate.newestEnd() : candidate.nextOffset());
             if (candidate.filter() != null) {
-                return nextMatches(candidate, end, candidate.conflation() ? MAX_PAGE : wanted);
+                return nextMatches(candidate, first, end, candidate.conflation() ? MAX_PAGE : wanted);
             }
             return candidate.conflation() ? new MatchRun(range(Math.max(first, end - 1), end), end)
                 : new MatchRun(range(first, Math.min(end, first + wanted)), Math.min(end, first + wanted));
         }
 
-        private MatchRun nextMatches(Candidate candidate, long end, long wanted) {
+        private MatchRun nextMatches(Candidate candidate, long first, long end, long wanted) {
             MatchRepository.Judge judge = matches.judge(candidate.filteredFor(request.group()));
             List<Long> offsets = new ArrayList<>();
-            long at = candidate.next();
+            long at = first;
             do {
                 MatchRun run = judge.next(at, end, wanted, MAX_COST - cost);
                 offsets.addAll(run.offsets());
@@ -147,13 +147,19 @@ public class Sifter {
             return new MatchRun(offsets, at);
         }
 
-        private void giveUp(Candidate candidate, List<Long> offsets, Map<Long, Boolean> isEncrypted) {
+        private void giveUp(Candidate candidate, List<Long> offsets, Map<Long, Lost> lost) {
             cost += (long) offsets.size() * Candidate.BYTES_PER_MESSAGE;
-            notifier.countExpiredAfterCommit(offsets.size());
-            if (!offsets.isEmpty() && Objects.requireNonNull(candidate.sieve()).deadLetters()) {
-                messages.giveUp(candidate, new CursorKey(candidate.partitionId(), request.group()), offsets.stream().map(offset ->
-                    new HandOutDecision.GivenUp(offset, isEncrypted.getOrDefault(offset, false), 0, FailureRepository.EXPIRED)).toList());
-                notifier.countDeadLettersAfterCommit(offsets.size());
+            List<GivenUp> expired = new ArrayList<>();
+            for (long offset : offsets) {
+                Lost one = Objects.requireNonNull(lost.get(offset));
+                if (one.isStored()) {
+                    expired.add(GivenUp.expired(offset, one.isEncrypted(), Math.max(one.failures(), candidate.deliveries(offset))));
+                }
+            }
+            notifier.countExpiredAfterCommit(expired.size());
+            if (!expired.isEmpty() && Objects.requireNonNull(candidate.sieve()).deadLetters()) {
+                messages.giveUp(candidate, new CursorKey(candidate.partitionId(), request.group()), expired);
+                notifier.countDeadLettersAfterCommit(expired.size());
             }
         }
     }

@@ -1,12 +1,14 @@
 package dev.lockstep.group;
 
+import dev.lockstep.message.StoredMessages;
+
 /**
  * SQL that computes how many messages each consumer group still has to settle, on partitions that it has read and on those that it has
  * not. Everything that shows lag, depth or a backlog begins with it, so that all of it agrees.
  *
- * <p>It defines two common table expressions: {@code part}, the partitions, and {@code backlog}, a row for each partition and each group
- * that has a cursor or a registration on its queue. Offsets are dense, so a backlog is the difference of two offsets and no message is
- * counted, but for the open ones of {@link SharedCursors}, and for the matches of a filter that {@link MatchCountJob} has recorded.
+ * <p>It defines two common table expressions: {@code part}, the partitions with how many messages are {@code stored}, and {@code backlog}, a
+ * row for each partition and each group that has a cursor or a registration on its queue. A backlog is mostly the difference of two offsets
+ * ({@link StoredMessages}). It counts the open messages of {@link SharedCursors}, and the matches that {@link MatchCountJob} has recorded.
  * On a partition without a cursor a group starts where its registration says. Nothing is locked.
  *
  * <p>Columns of {@code backlog}: {@code queue_id}, {@code partition_id}, {@code partition} (its name), {@code consumer_group};
@@ -26,7 +28,8 @@ public final class Backlog {
     /** When the first unsettled message of row {@code b} of {@code backlog} was created; null if all are settled. */
     public static final String OLDEST = """
         case when b.unsettled > 0 then
-            (select m.created_at from lockstep.message m where m.partition_id = b.partition_id and m.message_offset = b.next_read) end""";
+            (select m.created_at from lockstep.message m where m.partition_id = b.partition_id and m.message_offset >= b.next_read
+             order by m.message_offset limit 1) end""";
 
     /** The first offset of partition {@code p} that lies before a group with the cursor {@code c} and the registration {@code g}. */
     static final String NEXT_READ = """
@@ -54,7 +57,8 @@ public final class Backlog {
 
     private static final String PARTITIONS = """
         with part as materialized (
-            select p.id, p.queue_id, p.name, p.log_start, p.next_offset, p.last_created_at, p.created_at
+            select p.id, p.queue_id, p.name, p.log_start, p.next_offset, p.last_created_at, p.created_at, p.swept_end, p.expiring_end,
+                %s as stored
             from lockstep.partition p where %s
         ), queue_group as materialized (
             %s
@@ -70,7 +74,7 @@ public final class Backlog {
             select r.queue_id, r.name as consumer_group, p.id as partition_id, p.name as partition,
                    least(coalesce(s.matches[2], n.next_read), s.open[3]) as next_read,
                    greatest(coalesce(s.matches[1],
-                     p.next_offset - n.next_read - least(c.ahead, greatest(c.scanned + 1 - n.next_read, 0))), 0)
+                     %s - least(c.ahead, greatest(c.scanned + 1 - n.next_read, 0))), 0)
                      + coalesce(s.open[1], 0) as unsettled,
                    case when c.lease_until > clock_timestamp()
                         then least(greatest(least(c.lease_end + 1, p.next_offset) - greatest(c.committed + 1, p.log_start), 0),
@@ -91,18 +95,19 @@ public final class Backlog {
                     from lockstep.open_message o
                     where o.partition_id = p.id and o.consumer_group = r.name and o.message_offset >= p.log_start) end as open,
                     case when g.message_filter is not null then (%s) end as matches offset 0) s
-        )""".formatted(LEASED_MATCHES, NEXT_READ, MATCHES);
+        )""".formatted(StoredMessages.count("p", "n.next_read"), LEASED_MATCHES, NEXT_READ, MATCHES);
 
     private Backlog() {
     }
 
     /** The backlogs of all groups on the partitions {@code p} that meet a condition. */
     public static String of(String partitions) {
-        return PARTITIONS.formatted(partitions, ALL_GROUPS) + BACKLOG;
+        return PARTITIONS.formatted(StoredMessages.count("p"), partitions, ALL_GROUPS) + BACKLOG;
     }
 
     /** The backlogs of one group, whose name is the parameter after those of the condition. */
     public static String ofGroup(String partitions) {
-        return PARTITIONS.formatted(partitions, "select distinct p.queue_id, ?::text as name from part p") + BACKLOG;
+        return PARTITIONS.formatted(StoredMessages.count("p"), partitions, "select distinct p.queue_id, ?::text as name from part p")
+            + BACKLOG;
     }
 }

@@ -4,7 +4,11 @@ import dev.lockstep.message.FullQueues;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 
 /** Counts for {@code maxBacklog}. Consumers without a group are a reader like any other. */
@@ -12,14 +16,79 @@ import org.jspecify.annotations.NullMarked;
 @ApplicationScoped
 public class SlowestReaderRepository extends PipelineRepository implements FullQueues.Readers {
     private static final String LARGEST = Backlog.of(Backlog.OF_QUEUE) + """
+
         select coalesce((select sum(unsettled) from backlog group by consumer_group order by 1 desc limit 1),
-                        (select sum(next_offset - log_start) from part), 0)::bigint as messages""";
+                        (select sum(stored) from part), 0)::bigint as messages,
+            exists (select from part where expiring_end > log_start) as may_expire""";
+
+    private static final String IS_LIVE = "coalesce(m.expires_at > statement_timestamp(), true)";
+
+    /** The first message of each partition that has not expired. The search goes on where the last one ended. */
+    private static final String FIRST_LIVE = """
+        select p.id, coalesce((select m.message_offset from lockstep.message m
+            where m.partition_id = p.id and m.message_offset >= greatest(p.log_start, w.first) and %s
+            order by m.message_offset limit 1), p.next_offset) as first
+        from lockstep.partition p left join unnest(?, ?) as w (id, first) on w.id = p.id
+        where p.queue_id = ? and p.expiring_end > p.log_start""".formatted(IS_LIVE);
+
+    /** The same as {@link #LARGEST} without expired messages. It reads the others, up to a limit for each reader and partition. */
+    private static final String LARGEST_LIVE = Backlog.of(Backlog.OF_QUEUE) + """
+
+        select coalesce(max(messages), 0)::bigint as messages
+        from (select sum(case when p.expiring_end <= r.next_read then r.unsettled else least(r.unsettled, (select count(*) from (
+                  select from lockstep.open_message o
+                  cross join lateral (select * from lockstep.message where partition_id = p.id and message_offset = o.message_offset
+                                      offset 0) m
+                  where o.partition_id = p.id and o.consumer_group = r.consumer_group and %1$s
+                  union all
+                  select from lockstep.message m
+                  where m.partition_id = p.id and m.message_offset >= greatest(r.next_read, c.committed + 1, w.first) and %1$s
+                    and (m.priority is null or m.message_offset > coalesce(c.scanned, -1))
+                    and coalesce((select m.message_offset < v.first_offset or m.message_offset = any (v.matches)
+                                  from lockstep.filter_verdict v
+                                  where v.queue_id = p.queue_id and v.consumer_group = r.consumer_group and v.partition_id = p.id
+                                    and v.end_offset > m.message_offset order by v.end_offset limit 1), true)
+                  limit ?) live)) end) as messages
+              from (select consumer_group, partition_id, next_read, unsettled from backlog
+                    union all
+                    select null, id, log_start, stored from part where not exists (select from backlog)) r
+              join part p on p.id = r.partition_id
+              left join lockstep.cursor c on c.partition_id = p.id and c.consumer_group = r.consumer_group
+              left join unnest(?, ?) as w (id, first) on w.id = p.id
+              group by r.consumer_group) readers""".formatted(IS_LIVE);
+
+    private record Largest(long messages, boolean mayExpire) {
+    }
+
+    /** For queues that are full but for expired messages: the offset before which all have expired, by partition. */
+    private final Map<Long, Map<Long, Long>> firstLive = new ConcurrentHashMap<>();
 
     @Override
-    public long largestBacklog(long queueId) {
+    public long largestBacklog(long queueId, long bound) {
         Pipeline pipeline = new Pipeline();
-        Rows<Long> largest = pipeline.query(LARGEST, row -> row.getLong("messages"), queueId);
+        Rows<Largest> rows = pipeline.query(LARGEST, row -> new Largest(row.getLong("messages"), row.getBoolean("may_expire")), queueId);
         run(pipeline);
-        return largest.list().get(0);
+        Largest largest = rows.list().get(0);
+        if (largest.messages() < bound || !largest.mayExpire()) {
+            firstLive.remove(queueId);
+            return largest.messages();
+        }
+        Map<Long, Long> first = findFirstLive(queueId);
+        Pipeline counting = new Pipeline();
+        Rows<Long> live = counting.query(LARGEST_LIVE, row -> row.getLong("messages"), queueId, bound, SqlArray.bigints(first.keySet()),
+            SqlArray.bigints(first.values()));
+        run(counting);
+        return live.list().get(0);
+    }
+
+    private Map<Long, Long> findFirstLive(long queueId) {
+        Map<Long, Long> known = firstLive.getOrDefault(queueId, Map.of());
+        Map<Long, Long> found = new HashMap<>();
+        Pipeline pipeline = new Pipeline();
+        pipeline.query(FIRST_LIVE, row -> found.put(row.getLong("id"), row.getLong("first")), SqlArray.bigints(known.keySet()),
+            SqlArray.bigints(known.values()), queueId);
+        run(pipeline);
+        firstLive.put(queueId, found);
+        return found;
     }
 }

@@ -21,8 +21,11 @@ public class FullQueues {
 
     /** Counts backlogs. */
     public interface Readers {
-        /** The unsettled messages of the slowest reader; all messages if nobody reads the queue. */
-        long largestBacklog(long queueId);
+        /**
+         * The unsettled messages of the slowest reader; all messages if nobody reads the queue. Expired ones do not make it reach the
+         * bound, and counting may stop there.
+         */
+        long largestBacklog(long queueId, long bound);
     }
 
     /** A queue with its {@code maxBacklog}, which is not 0. */
@@ -63,7 +66,7 @@ public class FullQueues {
         Count count = counts.get(bound.queueId());
         if (count == null || count.isStale()) {
             counts.values().removeIf(Count::isStale);
-            count = new Count(readers.largestBacklog(bound.queueId()), System.nanoTime());
+            count = new Count(readers.largestBacklog(bound.queueId(), bound.most()), System.nanoTime());
             counts.put(bound.queueId(), count);
         }
         return count.messages() < bound.most() ? Optional.empty() : Optional.of(new Refusal(ErrorCode.QUEUE_FULL,

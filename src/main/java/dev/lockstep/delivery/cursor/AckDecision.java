@@ -226,7 +226,7 @@ public final class AckDecision {
         String error = errors(offsets, any -> any != Ack.Status.COMPLETED).apply(offset);
         offsets.entrySet().stream().filter(entry -> entry.getValue() == offset).map(entry -> acks.get(entry.getKey()))
             .filter(ack -> ack.status() == status).findFirst()
-            .ifPresent(ack -> changes.delay(key, state.partitions().get(key.partitionId()).retryPolicy().delay(ack, cursor.retriesUsed())));
+            .ifPresent(ack -> changes.delay(key, state.delay(ack, offset, cursor.retriesUsed())));
         if (status.isFailure() || error != null) {
             retried.add(new Retried(key, offset, cursor.retriesUsed() + 1, error));
         }

@@ -65,12 +65,16 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
      * @param deadLettered whether the message is a dead letter of the group that acks it
      * @param onlyGroup whether the message is for this group alone
      * @param decryptedPayload the payload, if it is stored encrypted and the ack may make the message a dead letter, otherwise null
+     * @param expiresAt null without a time to live, and if all acks complete their messages
      */
-    public record FoundMessage(long offset, boolean deadLettered, boolean onlyGroup, String decryptedPayload) {
+    public record FoundMessage(long offset, boolean deadLettered, boolean onlyGroup, String decryptedPayload, Instant expiresAt) {
+        public FoundMessage(long offset, boolean deadLettered, boolean onlyGroup, String decryptedPayload) {
+            this(offset, deadLettered, onlyGroup, decryptedPayload, null);
+        }
     }
 
-    /** A locked open message, with the error of its last attempt. */
-    record Open(CursorKey cursor, long offset, @Nullable UUID lease, Instant dueAt, long failures, @Nullable String error) {
+    /** A locked open message. */
+    record Open(CursorKey cursor, long offset, @Nullable UUID lease, Instant dueAt, long failures) {
     }
 
     /**
@@ -108,6 +112,18 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
 
     List<FoundMessage> found(Ack ack) {
         return found.getOrDefault(MessageKey.of(ack), List.of());
+    }
+
+    /**
+     * How long a message waits that the ack gives back. It does not wait beyond its time to live, because it may hold others back.
+     *
+     * @param failures how often it has failed before
+     */
+    Duration delay(Ack ack, long offset, long failures) {
+        Duration wanted = partitions.get(ack.partitionId()).retryPolicy().delay(ack, failures);
+        return found(ack).stream().filter(message -> message.offset() == offset && message.expiresAt() != null).findFirst()
+            .map(message -> Duration.ofMillis(Math.max(0, Duration.between(now, message.expiresAt()).toMillis() + 1)))
+            .filter(left -> left.compareTo(wanted) < 0).orElse(wanted);
     }
 
     /** Completed acks of a work queue do without the cursor, so that they wait neither for pops nor for each other. */

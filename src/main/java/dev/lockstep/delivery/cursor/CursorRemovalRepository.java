@@ -20,7 +20,7 @@ public final class CursorRemovalRepository {
             order by c.partition_id, c.consumer_group
             for no key update of c skip locked)
         update lockstep.cursor c
-        set committed = b.last_offset, not_before = null,
+        set committed = b.last_offset, not_before = null, retries_used = 0,
             lease_id = null, lease_start = null, lease_end = null, lease_until = null, lease_acquired_at = null
         from behind b
         where c.partition_id = b.partition_id and c.consumer_group = b.consumer_group""";

@@ -98,7 +98,7 @@ public class CursorRepository extends PipelineRepository {
             m.only_group is not null as only_group%s
         from unnest(?, ?, ?%s) as a (partition_id, consumer_group, transaction_id%s)
         cross join lateral (
-            select s.message_offset, s.encrypted, s.payload, s.message_id, s.only_group
+            select s.message_offset, s.encrypted, s.payload, s.message_id, s.only_group, s.expires_at
             from lockstep.message s
             where %s and (s.only_group is null or s.only_group = a.consumer_group)) m%s
         order by m.message_offset""";
@@ -111,7 +111,7 @@ public class CursorRepository extends PipelineRepository {
      */
     private static final String MESSAGES_THAT_MAY_FAIL = FOUND.formatted("""
         , case when a.may_fail and m.encrypted then m.payload end as encrypted_payload,
-            m.message_id, place.tenant, place.queue, place.partition""", ", ?", ", may_fail", ACKED, """
+            m.expires_at, m.message_id, place.tenant, place.queue, place.partition""", ", ?", ", may_fail", ACKED, """
 
         left join lateral (
             select q.tenant, q.name as queue, p.name as partition
@@ -294,10 +294,10 @@ public class CursorRepository extends PipelineRepository {
         SqlArray groups = SqlArray.texts(messages, message -> message.cursor().group());
         SqlArray ids = SqlArray.texts(messages, MessageKey::transactionId);
         if (!mayFail.containsValue(true)) {
-            return pipeline.query(MESSAGES, row -> found(row, null), partitions, groups, ids)::list;
+            return pipeline.query(MESSAGES, row -> found(row, null, null), partitions, groups, ids)::list;
         }
         Object[] values = {partitions, groups, ids, SqlArray.booleans(mayFail.values())};
-        RowReader<FoundRow> reader = row -> found(row, decrypted(row));
+        RowReader<FoundRow> reader = row -> found(row, decrypted(row), Columns.instant(row, "expires_at"));
         if (cipher.isActive() && CallMemory.isCounting()) {
             PayloadRows<FoundRow> rows = new PayloadRows<>(pipeline, MESSAGES_THAT_MAY_FAIL, "octet_length(encrypted_payload)", reader, values);
             return () -> rows.read(this, Pipeline::new);
@@ -349,10 +349,11 @@ public class CursorRepository extends PipelineRepository {
             row.getString("queue"), row.getString("partition"), Columns.uuid(row, "message_id")));
     }
 
-    private static FoundRow found(ResultSet row, String decrypted) throws SQLException {
+    private static FoundRow found(ResultSet row, String decrypted, Instant expiresAt) throws SQLException {
         CursorKey cursor = new CursorKey(row.getLong("partition_id"), row.getString("consumer_group"));
         return new FoundRow(new MessageKey(cursor, row.getString("transaction_id")),
-            new FoundMessage(row.getLong("message_offset"), row.getBoolean("is_dead_letter"), row.getBoolean("only_group"), decrypted));
+            new FoundMessage(row.getLong("message_offset"), row.getBoolean("is_dead_letter"), row.getBoolean("only_group"), decrypted,
+                expiresAt));
     }
 
     /** Adds the statements that write changed cursors, and the failures and dead letters of acks. No two changes are of the same cursor. */

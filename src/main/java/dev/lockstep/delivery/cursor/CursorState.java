@@ -58,9 +58,9 @@ public record CursorState(long committed, Lease lease, Released released, long r
         return new CursorState(committed, null, null, 0, null, 0, metadata, 0);
     }
 
-    /** Moves the cursor and keeps the lease. */
+    /** Moves a cursor that has no lease. The failures were those of a message that is settled now. */
     CursorState advancedTo(long offset) {
-        return new CursorState(offset, lease, released, retriesUsed, attemptOffset, attemptCount, metadata, consumed(offset));
+        return new CursorState(offset, lease, released, 0, attemptOffset, attemptCount, metadata, consumed(offset));
     }
 
     /** Moves the cursor inside the leased batch. The current attempt continues at the next message. */

@@ -95,7 +95,8 @@ public final class OpenAcks {
         }
         decided.add(open);
         if (status == Ack.Status.RETRY || (status == Ack.Status.FAILED && open.failures() < policy.retryLimit())) {
-            givenBack.add(new GivenBack(open, status == Ack.Status.FAILED, policy.delay(ack, open.failures()), ack.error()));
+            givenBack.add(new GivenBack(open, status == Ack.Status.FAILED, state.delay(ack, open.offset(), open.failures()),
+                ack.error()));
             return;
         }
         closed.add(open);
@@ -103,8 +104,7 @@ public final class OpenAcks {
             dead.add(open);
             String payload = state.found(ack).stream().filter(message -> message.offset() == open.offset()).findFirst()
                 .map(FoundMessage::decryptedPayload).orElse(null);
-            deadLetters.accept(new DeadLettered(open.cursor(), open.offset(), open.failures(),
-                ack.error() == null ? open.error() : ack.error(), payload, null));
+            deadLetters.accept(new DeadLettered(open.cursor(), open.offset(), open.failures(), ack.error(), payload, null));
         }
     }
 
