@@ -115,7 +115,7 @@ public class CandidateRepository extends PipelineRepository {
                  then lockstep.first_offset_since(p.id, p.log_start, p.next_offset, clock_timestamp() - d.delay + interval '1 microsecond')
                  else p.next_offset end as ripe_end,
             case when q.window_buffer > 0 then p.last_created_at + d.quiet end as quiet_at,
-            coalesce(g.conflation, ?) as conflation,
+            coalesce(g.conflation, ? and q.ordered) as conflation,
             r.age is not null and coalesce(
                 (select m.created_at < clock_timestamp() - r.age + interval '2 minutes' from lockstep.message m
                  where m.partition_id = p.id and m.message_offset = greatest(s.next_read, p.log_start)), true) as is_aging,
@@ -290,9 +290,12 @@ public class CandidateRepository extends PipelineRepository {
 
     /** A group that was conflating before its queue became a work queue goes on so. */
     private static Sharing sharing(ResultSet row, long askedAt) throws SQLException {
-        return row.getBoolean("is_shared") || row.getBoolean("is_to_share") && !row.getBoolean("conflation")
-            ? new Sharing(row.getBoolean("is_shared"), Columns.instant(row, "next_due"), row.getBoolean("may_be_removed"),
-                row.getLong("max_deliveries") > 0, askedAt) : null;
+        if (!row.getBoolean("is_shared") && (!row.getBoolean("is_to_share") || row.getBoolean("conflation"))) {
+            return null;
+        }
+        Instant nextDue = Columns.instant(row, "next_due");
+        return new Sharing(row.getBoolean("is_shared"), nextDue, nextDue != null && !nextDue.isAfter(Columns.instant(row, "now")),
+            !row.getBoolean("is_to_share"), row.getBoolean("may_be_removed"), row.getLong("max_deliveries") > 0, askedAt);
     }
 
     private static Limits limits(ResultSet row) throws SQLException {

@@ -28,16 +28,19 @@ final class Choice {
      * @param open the chosen messages that are open and due
      */
     static State passing(State read, List<Item> open) {
+        if (read.order() == HandOutDecision.Order.BY_OFFSET) {
+            return read;
+        }
         List<Item> items = new ArrayList<>(open);
         long committed = read.hasAllNext() ? Math.max(read.committed(), read.scanned()) : read.committed();
         for (Item item : read.items()) {
-            if (item.source() != Source.OPEN && item.offset() <= read.scanned()) {
+            if (item.source() != Source.OPEN) {
                 committed = item.source() == Source.NEXT ? Math.max(committed, item.offset()) : committed;
                 items.add(new Item(Source.RANKED, item.offset(), item.priority(), item.dueAt(), item.isWanted(), item.isExpired(),
                     item.isEncrypted(), item.bytes(), item.limitValue(), item.attempts(), item.expiries()));
             }
         }
         return new State(read.now(), committed, read.scanned(), read.ahead() - (committed - read.committed()), read.hasAllNext(),
-            read.maxDeliveries(), items);
+            read.maxDeliveries(), read.order(), items);
     }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class HandOutDecision {
     static final int USUAL_PRIORITY = Push.DEFAULT_PRIORITY;
-
+    private static final int HIGHEST_PRIORITY = 9;
     /** Where a message was found. */
     enum Source {
         /** Among the open messages that are due. */
@@ -32,6 +32,18 @@ final class HandOutDecision {
         RANKED,
         /** Next behind the cursor. */
         NEXT
+    }
+
+    /** Whose turn it is. */
+    enum Order {
+        BY_PRIORITY,
+        /** More messages wait than were scanned, and one of them may have the highest priority. */
+        NOT_KNOWN_YET,
+        /**
+         * The queue is ordered again. Each ack still settles its message alone, so messages are handed out one at a time. The state has
+         * only the first open message, also if it is leased or not due.
+         */
+        BY_OFFSET
     }
 
     /**
@@ -46,6 +58,12 @@ final class HandOutDecision {
         Item unwanted() {
             return new Item(source, offset, priority, dueAt, false, isExpired, isEncrypted, bytes, limitValue, attempts, expiries);
         }
+
+        /** The same while a consumer has it or is settling it, so that it is neither due nor given up. */
+        Item leasedAt(Instant now) {
+            Instant until = ClaimDecision.latest(dueAt, now.plus(ClaimDecision.BUSY));
+            return new Item(source, offset, priority, until, true, false, isEncrypted, bytes, limitValue, attempts, null);
+        }
     }
 
     /**
@@ -56,7 +74,8 @@ final class HandOutDecision {
      * @param hasAllNext whether they also have all others up to there
      * @param maxDeliveries 0 for any number
      */
-    record State(Instant now, long committed, long scanned, long ahead, boolean hasAllNext, long maxDeliveries, List<Item> items) {
+    record State(Instant now, long committed, long scanned, long ahead, boolean hasAllNext, long maxDeliveries, Order order,
+                 List<Item> items) {
     }
 
     /** A message that becomes a dead letter, or is dropped if the queue keeps none. */
@@ -76,8 +95,8 @@ final class HandOutDecision {
     private long committed;
     private long ahead;
     private long passed;
-    private boolean isChosen;
-
+    private @Nullable List<Long> chosenOffsets;
+    private boolean hasHandedOut;
     HandOutDecision(State state) {
         this.state = state;
         this.committed = state.committed();
@@ -87,9 +106,7 @@ final class HandOutDecision {
 
     private void add(Item item) {
         if (item.source() == Source.NEXT) {
-            if (item.offset() <= state.scanned()) {
-                next.add(item);
-            }
+            next.add(item);
             return;
         }
         if (item.source() == Source.RANKED) {
@@ -119,13 +136,13 @@ final class HandOutDecision {
         return dropped.add(item);
     }
 
-    /** Hands out nothing but the first of these messages that waits. The state has none that is next. */
+    /** Hands out nothing but the first of these messages that waits. */
     HandOutDecision choosing(List<Long> offsets) {
         Optional<Item> chosen = waiting.stream().filter(item -> offsets.contains(item.offset()))
             .min(Comparator.comparingInt(item -> offsets.indexOf(item.offset())));
         waiting.clear();
         chosen.ifPresent(waiting::add);
-        isChosen = true;
+        chosenOffsets = offsets;
         return this;
     }
 
@@ -139,8 +156,35 @@ final class HandOutDecision {
             ahead = 0;
         }
         Optional<Item> usual = Optional.ofNullable(next.peekFirst()).filter(item -> !item.dueAt().isAfter(state.now()));
-        boolean usualMayWait = usual.isPresent() || (!isChosen && next.isEmpty() && !state.hasAllNext());
-        return Optional.ofNullable(waiting.peek()).filter(item -> item.priority() >= USUAL_PRIORITY || !usualMayWait).or(() -> usual);
+        boolean mayHaveUnread = next.isEmpty() && !state.hasAllNext();
+        Optional<Item> open = Optional.ofNullable(waiting.peek());
+        List<Long> chosen = chosenOffsets;
+        if (state.order() == Order.BY_OFFSET) {
+            return (isOpenFirst() ? open : usual).filter(item -> !hasHandedOut && (chosen == null || chosen.contains(item.offset())));
+        }
+        if (chosen != null) {
+            return open;
+        }
+        if (state.order() == Order.NOT_KNOWN_YET) {
+            return open.filter(item -> item.priority() == HIGHEST_PRIORITY);
+        }
+        return open.filter(item -> item.priority() >= USUAL_PRIORITY || (usual.isEmpty() && !mayHaveUnread)).or(() -> usual);
+    }
+
+    /** Whether no message behind the cursor has a lower offset than the first open one. */
+    private boolean isOpenFirst() {
+        long lowestNext = !next.isEmpty() ? next.getFirst().offset() : state.hasAllNext() ? Long.MAX_VALUE : committed + 1;
+        return firstOpen().filter(item -> item.offset() <= lowestNext).isPresent();
+    }
+
+    private Optional<Item> firstOpen() {
+        return state.items().stream().filter(item -> item.source() == Source.OPEN).findFirst();
+    }
+
+    /** In an ordered queue: until when the lease or the delay of the first message holds all others back. */
+    Optional<Instant> blockedUntil() {
+        return state.order() == Order.BY_OFFSET && isOpenFirst()
+            ? firstOpen().filter(item -> !dropped.contains(item)).map(Item::dueAt).filter(state.now()::isBefore) : Optional.empty();
     }
 
     /** All messages between two of the usual priority have one of their own, unless none is ahead: then a filter left them out. */
@@ -171,6 +215,7 @@ final class HandOutDecision {
                 ranked.remove(waiting.remove());
             }
             taken.add(item);
+            hasHandedOut = true;
         }
         return taken;
     }
@@ -193,7 +238,7 @@ final class HandOutDecision {
     }
 
     long ahead() {
-        return ahead;
+        return Math.max(0, ahead);
     }
 
     /** How many messages have left the log for the group. */

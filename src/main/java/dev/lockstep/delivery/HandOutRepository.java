@@ -58,6 +58,15 @@ public class HandOutRepository extends PipelineRepository {
         where c.ctid = newest.place
         returning c.next_due""".formatted(Cursors.PLACE);
 
+    /** Over gaps, offsets do not tell how many messages with a priority the cursor has passed. */
+    private static final String COUNT_AHEAD = """
+        update lockstep.cursor c
+        set ahead = greatest(0, a.before - (select count(m.priority) from lockstep.message m
+            where m.partition_id = a.partition_id and m.message_offset > a.committed and m.message_offset <= newest.committed))
+        from (select ?::bigint as partition_id, ?::text as consumer_group, ?::bigint as committed, ?::bigint as before) a
+        cross join lateral %s newest
+        where c.ctid = newest.place""".formatted(Cursors.narrow("committed"));
+
     /**
      * Raises {@code next_due} to the first open message. The index keeps the entries of settled messages until a vacuum, so a busy cursor
      * looks only up to a horizon, and no search reads what an earlier one has passed.
@@ -115,6 +124,11 @@ public class HandOutRepository extends PipelineRepository {
         Rows<Optional<Instant>> moved = pipeline.query(MOVE, nextDue, decision.committed(), locked.state().scanned(), decision.ahead(),
             opened.stream().map(Opened::dueAt).min(Comparator.naturalOrder()).orElse(null), decision.passed(), cursor.partitionId(),
             cursor.group());
+        if (locked.hasGaps()) {
+            HandOutDecision.State read = locked.state();
+            pipeline.update(COUNT_AHEAD, cursor.partitionId(), cursor.group(), read.committed(),
+                read.ahead() + read.items().stream().filter(item -> item.source() == Source.RANKED).count());
+        }
         return !locked.hasDue() ? moved
             : pipeline.query(FIND_NEXT_DUE, nextDue, cursor.partitionId(), cursor.group(), opened.isEmpty() ? null : now.plusSeconds(1));
     }

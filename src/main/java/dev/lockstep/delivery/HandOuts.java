@@ -63,7 +63,7 @@ public class HandOuts {
     Delivery serve(ClaimDecision pop, List<Long> offsets) {
         CursorKey cursor = new CursorKey(pop.shared().partitionId(), pop.request().group());
         return serve(List.of(pop), cursor, cursors.lock(pop.shared(), cursor, Choice.reach(pop.shared(), offsets), false), read ->
-            new HandOutDecision(Choice.passing(read, cursors.lockDue(cursor, offsets, read.now()))).choosing(offsets), false).get(0);
+            new HandOutDecision(Choice.passing(read, cursors.due(cursor, offsets, read.now()))).choosing(offsets), false).get(0);
     }
 
     private List<Delivery> serve(List<ClaimDecision> pops, CursorKey cursor, Optional<Locked> locked, Function<HandOutDecision.State,
@@ -165,11 +165,13 @@ public class HandOuts {
 
     private static Optional<Duration> lookAgain(Locked locked, HandOutDecision decision, Optional<Instant> nextDue, boolean delivered) {
         Instant now = locked.state().now();
-        Optional<Instant> behindCursor = decision.nextRipeAt().or(() -> Optional.of(now).filter(at -> decision.committed() < locked.end()));
-        boolean wentOn = delivered || decision.passed() > 0 || !decision.dropped().isEmpty();
+        Optional<Instant> behindCursor = decision.nextRipeAt().or(() -> Optional.of(now).filter(at -> decision.committed() < locked.end()))
+            .or(() -> Optional.ofNullable(locked.ripeAt()));
+        boolean wentOn = delivered || decision.passed() > 0 || !decision.dropped().isEmpty()
+            || decision.committed() > locked.state().committed() || locked.state().order() == HandOutDecision.Order.NOT_KNOWN_YET;
         // what is due and was not to be had is being settled by its consumer
         Duration least = wentOn ? Duration.ZERO : ClaimDecision.BUSY;
-        return Stream.concat(behindCursor.stream(), nextDue.stream()).min(Comparator.naturalOrder())
+        return decision.blockedUntil().or(() -> Stream.concat(behindCursor.stream(), nextDue.stream()).min(Comparator.naturalOrder()))
             .map(at -> at.isAfter(now) ? Duration.between(now, at) : least);
     }
 

@@ -67,6 +67,11 @@ public record HeldMessage(PoppedMessage message, String group, long partitionId,
             return claim().candidate().limits() != null;
         }
 
+        /** Whether other consumers may be waiting until its messages are settled. */
+        boolean holdsOthersBack() {
+            return isLimited() || isShared() && claim().candidate().sharing().isInOrder();
+        }
+
         PartitionsReady released() {
             return claim().released(request.group());
         }

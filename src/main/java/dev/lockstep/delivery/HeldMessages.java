@@ -117,7 +117,7 @@ public class HeldMessages {
         HeldMessage message = all.get(all.size() - 1);
         Supplier<Optional<String>> session = held.complete(pipeline, all);
         afterCommit.run(() -> all.forEach(one -> notifier.countCompleted()));
-        if (message.lease() != null && message.lease().isLimited()) {
+        if (message.lease() != null && message.lease().holdsOthersBack()) {
             afterCommit.fire(List.of(message.lease().released()));
         }
         return () -> {

@@ -1,10 +1,12 @@
 package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.HandOutDecision.Item;
+import dev.lockstep.delivery.HandOutDecision.Order;
 import dev.lockstep.delivery.HandOutDecision.Source;
 import dev.lockstep.delivery.cursor.CursorKey;
 import dev.lockstep.delivery.cursor.CursorRepository;
 import dev.lockstep.delivery.cursor.Cursors;
+import dev.lockstep.delivery.cursor.OpenMessageRepository;
 import dev.lockstep.group.MatchRun;
 import dev.lockstep.group.SharedCursors;
 import dev.lockstep.platform.database.Columns;
@@ -19,10 +21,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Locks a shared cursor and reads what it may hand out. The cost grows neither with the backlog nor with what waits for a retry. */
 @NullMarked
@@ -36,19 +41,27 @@ public class SharedCursorRepository extends PipelineRepository {
     private static final String DELAY = "make_interval(secs => least(q.delayed_processing, 3155760000))";
     private static final String PARTITION = Newest.of("lockstep.partition", "id", "a.partition_id");
 
-    /** What the cursor has leased or is about to retry becomes open messages, so that its consumer can still ack them. */
+    /**
+     * What the cursor has leased or is about to retry becomes open messages, so that its consumer can still ack them. No filter judges open
+     * messages, so only those become open that the group has got.
+     */
     private static final String OPEN_LEASE = """
         insert into lockstep.open_message (partition_id, consumer_group, message_offset, priority, lease_id, due_at, attempts, failures,
-            alone)
-        select a.partition_id, a.consumer_group, n, %d, c.lease_id, coalesce(c.lease_until, c.not_before, clock_timestamp()),
-            c.attempt_count, case when n = c.committed + 1 then c.retries_used else 0 end, c.lease_start is not distinct from c.lease_end
+            alone, error, detail, failed_at)
+        select a.partition_id, a.consumer_group, n, coalesce(m.priority, %d), c.lease_id,
+            coalesce(c.lease_until, c.not_before, clock_timestamp()), c.attempt_count,
+            case when n = c.committed + 1 then c.retries_used else 0 end, c.lease_start is not distinct from c.lease_end,
+            f.error, f.detail, f.failed_at
         from %s
         cross join lateral %s c
-        cross join generate_series(greatest(c.committed + 1, c.lease_start),
-            coalesce(c.lease_end, case when c.retries_used > 0 or c.not_before is not null then c.committed + 1 end)) n
-        where c.scanned is null and coalesce(n in (c.lease_start, c.lease_end) or n = any (c.lease_matches), true)
-          and n < (select p.next_offset from %s p)"""
-        .formatted(HandOutDecision.USUAL_PRIORITY, WANTED, Cursors.NEWEST, PARTITION);
+        cross join generate_series(greatest(c.committed + 1, c.lease_start), coalesce(c.lease_end, c.committed + 1)) n
+        cross join lateral (select priority from lockstep.message where partition_id = a.partition_id and message_offset = n offset 0) m
+        left join lockstep.failed_attempt f on f.partition_id = a.partition_id and f.consumer_group = a.consumer_group
+            and f.message_offset = n
+        where c.scanned is null and c.attempt_offset is not null
+          and case when c.lease_id is not null then coalesce(n in (c.lease_start, c.lease_end) or n = any (c.lease_matches), true)
+                   else c.attempt_offset = n or c.not_before is not null or c.retries_used > 0 and f.message_offset is not null end"""
+        .formatted(HandOutDecision.USUAL_PRIORITY, WANTED, Cursors.NEWEST);
 
     private static final String SHARE = """
         update lockstep.cursor c
@@ -75,58 +88,68 @@ public class SharedCursorRepository extends PipelineRepository {
                 then m.created_at + s.delay else s.now end, 0, null::int, %s
         from lockstep.message m where m.partition_id = s.partition_id and m.message_offset <= s.scan_end""";
 
+    private static final String FROM_OPEN = """
+        select 'OPEN' as source, o.message_offset, o.priority, o.due_at, o.attempts, o.expiries, %s
+        from %%s o
+        left join lateral (
+            select * from lockstep.message where partition_id = o.partition_id and message_offset = o.message_offset offset 0) m on true"""
+        .formatted(MESSAGE);
+
+    private static final String DUE_BY_PRIORITY = FROM_OPEN.formatted("""
+        (select o.* from generate_series(0, 9) lane
+         cross join lateral (select * from lockstep.open_message o where %s and o.due_at between s.next_due and s.now
+                             order by o.due_at, o.message_offset + 0 limit s.most) o)""".formatted(SharedCursors.inLane("s", "lane")));
+
     /**
-     * The cursor in each row, with an item if there are any. Only those who lock the cursor change open messages without a lease, so only
-     * expired leases are locked. A queue that is ordered again hands out nothing new, but for what lies before open messages.
+     * The cursor in each row, with an item if there are any. Only those who lock the cursor change open messages without a lease, so these
+     * are not locked. The scan ends with the first message that delayed processing holds back. A queue that is ordered again hands out
+     * nothing new, but for what lies before open messages.
      */
     private static final String READ = """
         select s.*, i.*
         from (select a.partition_id, a.consumer_group, ?::bigint as most, statement_timestamp() as now, c.next_due, p.next_offset,
-                  q.ordered, q.max_deliveries, q.dead_letter_queue, %11$s as delay,
-                  greatest(c.committed, p.log_start - 1) as committed, greatest(c.scanned, c.committed, p.log_start - 1) as scanned,
-                  case when not q.ordered then least(p.next_offset - 1, greatest(c.scanned, c.committed, p.log_start - 1) + %1$d)
+                  q.ordered, q.max_deliveries, q.dead_letter_queue, %6$s as delay, r.ripe_end,
+                  greatest(c.committed, p.log_start - 1) as committed, r.scanned,
+                  case when not q.ordered then greatest(r.scanned, least(p.next_offset - 1, r.ripe_end, r.scanned + %1$d))
                        when c.ahead > 0 then c.scanned else c.committed end as scan_end,
                   case when c.ahead > 0 and (c.committed + 1 < p.log_start or c.committed >= c.scanned)
                        then (select count(m.priority) from lockstep.message m
-                             where m.partition_id = p.id and m.message_offset > c.committed and m.message_offset <= c.scanned)
+                             where m.partition_id = p.id and m.message_offset >= greatest(c.committed + 1, p.log_start)
+                               and m.message_offset <= c.scanned)
                        else c.ahead end as ahead,
-                  q.ordered and not exists (select from lockstep.open_message o
-                      where o.partition_id = p.id and o.consumer_group = a.consumer_group offset 0) as is_drained
+                  p.swept_end > greatest(c.committed + 1, p.log_start) as has_gaps, p.log_start
               from %3$s
               cross join lateral %4$s c
               cross join lateral %5$s p
               cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
+              cross join lateral (
+                  select greatest(c.scanned, c.committed, p.log_start - 1) as scanned,
+                      case when q.delayed_processing > 0 then lockstep.first_offset_since(p.id, p.log_start, p.next_offset,
+                          statement_timestamp() - %6$s + interval '1 microsecond') else p.next_offset end as ripe_end offset 0) r
               where c.scanned is not null offset 0) s
         left join lateral (
-            select 'OPEN' as source, o.message_offset, o.priority, o.due_at, o.attempts,
-                case when o.lease_id is null then o.expiries else coalesce(o.expiries, 0) + o.alone::int end as expiries, %6$s
-            from (select o.* from generate_series(0, 9) lane
-                  cross join lateral (select * from lockstep.open_message o where %7$s and o.due_at between s.next_due and s.now
-                                      order by o.due_at, o.message_offset + 0 limit s.most) o
-                  union all
-                  select * from (select * from lockstep.open_message o where %8$s and o.due_at between s.next_due and s.now
-                                 order by o.due_at, o.message_offset + 0 limit s.most for update skip locked) expired) o
-            left join lateral (
-                select * from lockstep.message where partition_id = o.partition_id and message_offset = o.message_offset offset 0) m on true
-            where s.next_due <= s.now
+            %7$s where s.next_due <= s.now and not s.ordered
             union all
-            (%9$s and m.message_offset > s.scanned and m.priority is not null order by m.message_offset limit %2$d)
+            (%8$s and m.message_offset > s.scanned and m.priority is not null order by m.message_offset limit %2$d)
             union all
-            (%10$s and m.message_offset > s.committed and m.priority is null order by m.message_offset limit s.most)) i on true"""
-        .formatted(MAX_SCANNED, MAX_RANKED, WANTED, Cursors.NEWEST, PARTITION, MESSAGE, SharedCursors.inLane("s", "lane"),
-            SharedCursors.inLane("s", SharedCursors.LEASED), FROM_LOG.formatted(Source.RANKED, HandOutDecision.USUAL_PRIORITY, MESSAGE),
-            FROM_LOG.formatted(Source.NEXT, HandOutDecision.USUAL_PRIORITY, MESSAGE), DELAY);
+            (%9$s and m.message_offset > s.committed and m.priority is null order by m.message_offset limit s.most)) i on true"""
+        .formatted(MAX_SCANNED, MAX_RANKED, WANTED, Cursors.NEWEST, PARTITION, DELAY, DUE_BY_PRIORITY,
+            FROM_LOG.formatted(Source.RANKED, HandOutDecision.USUAL_PRIORITY, MESSAGE),
+            FROM_LOG.formatted(Source.NEXT, HandOutDecision.USUAL_PRIORITY, MESSAGE));
 
-    private static final String LOCK_DUE = """
-        select 'OPEN' as source, o.message_offset, o.priority, o.due_at, o.attempts,
-            case when o.lease_id is null then o.expiries else coalesce(o.expiries, 0) + o.alone::int end as expiries, %s
-        from (select a.*, ?::timestamptz as now from %s) s cross join unnest(?) wanted (message_offset)
+    private static final String CHOSEN_DUE = """
+        select i.* from (select a.*, ?::timestamptz as now from %s) s cross join unnest(?) wanted (message_offset)
+        cross join lateral (%s) i""".formatted(WANTED, FROM_OPEN.formatted("""
+            (select * from lockstep.open_message o where o.partition_id = s.partition_id and o.consumer_group = s.consumer_group
+             and o.message_offset = wanted.message_offset and o.lease_id is null and o.due_at <= s.now offset 0)"""));
+
+    /** The open message with the lowest offset that retention has not removed, due or not. */
+    private static final String FIRST_OPEN = """
+        select i.*, first.lease_id is not null as is_leased
+        from (select a.*, ?::timestamptz as now, ?::bigint as log_start from %s) s
         cross join lateral (select * from lockstep.open_message o where o.partition_id = s.partition_id
-            and o.consumer_group = s.consumer_group and o.message_offset = wanted.message_offset and o.due_at <= s.now
-            for update skip locked) o
-        left join lateral (
-            select * from lockstep.message where partition_id = o.partition_id and message_offset = o.message_offset offset 0) m on true"""
-        .formatted(MESSAGE, WANTED);
+            and o.consumer_group = s.consumer_group and o.message_offset >= s.log_start order by o.message_offset limit 1) first
+        cross join lateral (%s) i""".formatted(WANTED, FROM_OPEN.formatted("(select first.*)"));
 
     private static final String READ_MATCHES = """
         select i.*
@@ -142,9 +165,17 @@ public class SharedCursorRepository extends PipelineRepository {
      *
      * @param hasDue whether open messages may have been due
      * @param end the last offset that it may hand out
-     * @param isDrained whether its queue is ordered again, and it has nothing left that needs sharing
+     * @param ripeAt when delayed processing ends for the message behind that; null if there is none, or it was not read
+     * @param hasGaps whether retention may have deleted some of the messages behind it
      */
-    record Locked(HandOutDecision.State state, boolean hasDue, long end, boolean deadLetters, boolean isDrained) {
+    record Locked(HandOutDecision.State state, boolean hasDue, long end, @Nullable Instant ripeAt, boolean deadLetters, boolean hasGaps,
+                  long logStart) {
+        /** Whether its queue is ordered again, and it has nothing left that needs sharing. */
+        boolean isDrained() {
+            return state.order() == Order.BY_OFFSET && state.ahead() == 0
+                && state.items().stream().noneMatch(item -> item.source() == Source.OPEN);
+        }
+
         /** The same for a group that wants only these of the messages that are not open yet. */
         Locked matching(Set<Long> offsets) {
             return with(state.hasAllNext(), state.items().stream()
@@ -158,7 +189,7 @@ public class SharedCursorRepository extends PipelineRepository {
 
         private Locked with(boolean hasAllNext, List<Item> items) {
             return new Locked(new HandOutDecision.State(state.now(), state.committed(), state.scanned(), state.ahead(), hasAllNext,
-                state.maxDeliveries(), items), hasDue, end, deadLetters, isDrained);
+                state.maxDeliveries(), state.order(), items), hasDue, end, ripeAt, deadLetters, hasGaps, logStart);
         }
     }
 
@@ -184,6 +215,9 @@ public class SharedCursorRepository extends PipelineRepository {
             pipeline.update(OPEN_LEASE, cursor.partitionId(), cursor.group());
             pipeline.update(SHARE, cursor.partitionId(), cursor.group());
         }
+        if (sharing.hasDue() || !sharing.hasBegun()) {
+            OpenMessageRepository.endExpiredLeases(pipeline, cursor);
+        }
         if (sharing.mayBeRemoved()) {
             pipeline.query(KEEP, row -> true, cursor.partitionId());
         }
@@ -196,7 +230,17 @@ public class SharedCursorRepository extends PipelineRepository {
             return row.isLast() && locked.add(locked(row, items, most));
         }, most, cursor.partitionId(), cursor.group());
         run(pipeline);
-        return locked.stream().findFirst();
+        return locked.stream().findFirst().map(read -> read.state().order() == Order.BY_OFFSET ? withFirstOpen(cursor, read) : read);
+    }
+
+    private Locked withFirstOpen(CursorKey cursor, Locked locked) {
+        Instant now = locked.state().now();
+        List<Item> items = new ArrayList<>(locked.state().items());
+        Pipeline pipeline = new Pipeline();
+        pipeline.query(FIRST_OPEN, row -> items.add(row.getBoolean("is_leased") ? item(row).leasedAt(now) : item(row)), now,
+            locked.logStart(), cursor.partitionId(), cursor.group());
+        run(pipeline);
+        return locked.with(locked.state().hasAllNext(), items);
     }
 
     /** A cursor without priorities, with the matches behind it in place of all next messages. */
@@ -217,11 +261,11 @@ public class SharedCursorRepository extends PipelineRepository {
         return locked.with(last >= state.scanned(), items);
     }
 
-    /** Those of the messages that are open and due, and that nobody is settling. The cursor is locked. */
-    List<Item> lockDue(CursorKey cursor, List<Long> offsets, Instant now) {
+    /** Those of the messages that are open and due. The cursor is locked. */
+    List<Item> due(CursorKey cursor, List<Long> offsets, Instant now) {
         List<Item> items = new ArrayList<>();
         Pipeline pipeline = new Pipeline();
-        pipeline.query(LOCK_DUE, row -> items.add(item(row)), now, cursor.partitionId(), cursor.group(),
+        pipeline.query(CHOSEN_DUE, row -> items.add(item(row)), now, cursor.partitionId(), cursor.group(),
             SqlArray.bigints(Set.copyOf(offsets)));
         run(pipeline);
         return items;
@@ -237,14 +281,23 @@ public class SharedCursorRepository extends PipelineRepository {
     private static Locked locked(ResultSet row, List<Item> items, long most) throws SQLException {
         LongSummaryStatistics ranked = offsets(items, Source.RANKED);
         LongSummaryStatistics next = offsets(items, Source.NEXT);
+        boolean ordered = row.getBoolean("ordered");
         long committed = row.getLong("committed");
-        long scanned = ranked.getCount() == MAX_RANKED ? ranked.getMax() : Math.max(committed, row.getLong("scan_end"));
+        long end = ordered ? row.getLong("next_offset") - 1 : Math.max(row.getLong("scanned"), row.getLong("ripe_end") - 1);
+        long read = ranked.getCount() == MAX_RANKED ? ranked.getMax() : row.getLong("scan_end");
+        long scanned = Math.max(committed, Math.min(read, end));
         Instant now = Columns.instant(row, "now");
         Instant due = Columns.instant(row, "next_due");
+        Order order = ordered ? Order.BY_OFFSET : scanned < end ? Order.NOT_KNOWN_YET : Order.BY_PRIORITY;
+        Map<Boolean, List<Item>> byRipeness = items.stream()
+            .collect(Collectors.groupingBy(item -> item.source() == Source.OPEN || item.offset() <= scanned));
         HandOutDecision.State state = new HandOutDecision.State(now, committed, scanned, row.getLong("ahead"),
-            next.getCount() < most || next.getMax() >= scanned, row.getLong("max_deliveries"), items);
-        return new Locked(state, due != null && !due.isAfter(now), row.getBoolean("ordered") ? scanned : row.getLong("next_offset") - 1,
-            row.getBoolean("dead_letter_queue"), row.getBoolean("is_drained") && state.ahead() == 0);
+            next.getCount() < most || next.getMax() >= scanned, row.getLong("max_deliveries"), order,
+            byRipeness.getOrDefault(true, List.of()));
+        Instant ripeAt = byRipeness.getOrDefault(false, List.of()).stream().filter(item -> item.offset() > end).map(Item::dueAt)
+            .findAny().orElse(null);
+        return new Locked(state, due != null && !due.isAfter(now), end, ripeAt, row.getBoolean("dead_letter_queue"),
+            row.getBoolean("has_gaps"), row.getLong("log_start"));
     }
 
     private static LongSummaryStatistics offsets(List<Item> items, Source source) {

@@ -9,10 +9,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param hasBegun whether the cursor is shared already
  * @param nextDue no open message is due earlier; null if there is none
+ * @param hasDue whether that time has come
+ * @param isInOrder whether the queue is ordered again, so that the cursor is shared only until it has no more open messages
  * @param mayBeRemoved whether retention removes messages that are not settled
  * @param countsDeliveries whether the queue has {@code maxDeliveries}
  * @param askedAt the time before the database was asked, by {@link Uptime#now}
  */
 @NullMarked
-record Sharing(boolean hasBegun, @Nullable Instant nextDue, boolean mayBeRemoved, boolean countsDeliveries, long askedAt) {
+record Sharing(boolean hasBegun, @Nullable Instant nextDue, boolean hasDue, boolean isInOrder, boolean mayBeRemoved,
+               boolean countsDeliveries, long askedAt) {
 }

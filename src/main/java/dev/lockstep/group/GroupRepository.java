@@ -26,13 +26,14 @@ public class GroupRepository extends PipelineRepository {
     /**
      * Registers groups that are new on existing queues. Locks the queues as their foreign key would, so that a queue that is being deleted
      * is skipped instead of causing an error. Sorted, because each row waits for a concurrent registration of the same group.
+     * No group conflates a work queue: a pop by discovery may ask for that without knowing its queues.
      */
     private static final String REGISTER = """
         insert into lockstep.consumer_group (queue_id, name, mode, start_at, conflation, message_filter)
-        select q.id, a.name, a.mode, coalesce(a.start_at, clock_timestamp()), a.conflation, a.message_filter
+        select q.id, a.name, a.mode, coalesce(a.start_at, clock_timestamp()), a.conflation and q.ordered, a.message_filter
         from unnest(?, ?, ?, ?, ?, ?) as a (queue, name, mode, start_at, conflation, message_filter)
         cross join lateral (
-            select o.id from lockstep.queue o
+            select o.id, o.ordered from lockstep.queue o
             where o.tenant = ? and o.name = a.queue
               and not exists (select from lockstep.consumer_group g where g.queue_id = o.id and g.name = a.name offset 0)
             for key share) q

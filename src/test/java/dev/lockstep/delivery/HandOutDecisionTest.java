@@ -20,7 +20,7 @@ class HandOutDecisionTest {
     }
 
     private static HandOutDecision upTo(long scanned, boolean hasAllNext, Item... items) {
-        return new HandOutDecision(new State(NOW, 9, scanned, 0, hasAllNext, 0, List.of(items)));
+        return new HandOutDecision(new State(NOW, 9, scanned, 0, hasAllNext, 0, HandOutDecision.Order.BY_PRIORITY, List.of(items)));
     }
 
     private static List<Long> take(HandOutDecision decision, long messages, long bytes) {

@@ -241,11 +241,11 @@ public final class AckDecision {
     /**
      * The lowest offset after the cursor that the ack can mean; inside the leased batch, if there is a lease, live or not. Without one it
      * cannot mean a replayed message, which has the transactionId of the first one: the ack may be a late one of that, and would skip all
-     * messages between the two.
+     * messages between the two. On a work queue it would skip them too, so there it can only mean the next message.
      */
     private Long offsetInWindow(Ack ack, CursorState cursor, AckedPartition partition) {
         long low = Math.max(cursor.committed() + 1, partition.logStart());
-        long high = cursor.lease() == null ? partition.nextOffset() - 1 : cursor.lease().end();
+        long high = cursor.lease() != null ? cursor.lease().end() : partition.isOrdered() ? partition.nextOffset() - 1 : low;
         return state.found(ack).stream().filter(message -> cursor.lease() != null || !message.onlyGroup())
             .map(FoundMessage::offset).filter(offset -> low <= offset && offset <= high)
             .filter(offset -> cursor.lease() == null || !cursor.lease().isGap(offset))

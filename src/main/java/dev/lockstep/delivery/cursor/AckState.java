@@ -27,9 +27,16 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
         this(now, cursors, partitions, found, Found.NOTHING);
     }
 
-    /** The partition of an acked message, with its queue's options for failed messages. */
+    /**
+     * The partition of an acked message, with its queue's options for failed messages.
+     *
+     * @param isOrdered false for the partition {@code Default} of a work queue
+     */
     public record AckedPartition(long id, long queueId, UUID tenant, String queue, long logStart, long nextOffset,
-                                 RetryPolicy retryPolicy) {
+                                 RetryPolicy retryPolicy, boolean isOrdered) {
+        public AckedPartition(long id, long queueId, UUID tenant, String queue, long logStart, long nextOffset, RetryPolicy retryPolicy) {
+            this(id, queueId, tenant, queue, logStart, nextOffset, retryPolicy, true);
+        }
     }
 
     /**
@@ -82,7 +89,7 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
      *
      * @param open their open messages, lowest offset first
      * @param settled the messages that a shared cursor has handed out and that are not open any more
-     * @param limited the partitions whose queue has {@code maxLeased}
+     * @param limited the partitions whose open messages hold others back: by {@code maxLeased}, or because the queue is ordered again
      */
     public record Found(Map<MessageKey, List<Open>> open, Set<MessageKey> settled, Set<Long> limited) {
         static final Found NOTHING = new Found(Map.of(), Set.of(), Set.of());

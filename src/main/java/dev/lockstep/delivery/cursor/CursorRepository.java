@@ -83,12 +83,13 @@ public class CursorRepository extends PipelineRepository {
 
     private static final String PARTITIONS = """
         select p.id, q.id as queue_id, q.tenant, q.name as queue, p.log_start, p.next_offset, q.retry_limit, q.dead_letter_queue,
-            q.retry_backoff
+            q.retry_backoff, q.ordered or p.name <> 'Default' as is_ordered
         from unnest(?) as a (id)
         cross join lateral %s p
         cross join lateral (
-            select id, tenant, name, retry_limit, dead_letter_queue, retry_backoff from lockstep.queue where id = p.queue_id offset 0) q"""
-        .formatted(Newest.narrow("lockstep.partition", "id", "a.id", "id", "queue_id", "log_start", "next_offset"));
+            select id, tenant, name, retry_limit, dead_letter_queue, retry_backoff, ordered
+            from lockstep.queue where id = p.queue_id offset 0) q"""
+        .formatted(Newest.narrow("lockstep.partition", "id", "a.id", "id", "name", "queue_id", "log_start", "next_offset"));
 
     /** The acked messages, with the further columns and joins that are put in. */
     private static final String FOUND = """
@@ -340,7 +341,8 @@ public class CursorRepository extends PipelineRepository {
     private static AckedPartition partition(ResultSet row) throws SQLException {
         return new AckedPartition(row.getLong("id"), row.getLong("queue_id"), Columns.uuid(row, "tenant"), row.getString("queue"),
             row.getLong("log_start"), row.getLong("next_offset"),
-            new RetryPolicy(row.getLong("retry_limit"), row.getBoolean("dead_letter_queue"), RetryBackoff.ofColumn(row.getString("retry_backoff"))));
+            new RetryPolicy(row.getLong("retry_limit"), row.getBoolean("dead_letter_queue"), RetryBackoff.ofColumn(row.getString("retry_backoff"))),
+            row.getBoolean("is_ordered"));
     }
 
     private String decrypted(ResultSet row) throws SQLException {

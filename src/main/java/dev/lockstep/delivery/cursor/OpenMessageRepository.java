@@ -53,7 +53,7 @@ public final class OpenMessageRepository {
 
     private static final String FACTS = """
         select a.partition_id, a.consumer_group, a.transaction_id, c.scanned is not null and %s as is_settled,
-            (select q.max_leased > 0 from %s p join lockstep.queue q on q.id = p.queue_id) as is_limited
+            (select q.max_leased > 0 or q.ordered from %s p join lockstep.queue q on q.id = p.queue_id) as is_limited
         from %s cross join lateral %s c""".formatted(SharedCursors.hasSettled("c", "a"),
             Newest.of("lockstep.partition", "id", "a.partition_id"), ACKED, Cursors.NEWEST);
 
@@ -113,7 +113,17 @@ public final class OpenMessageRepository {
 
     private static final String END_LEASES = """
         update lockstep.open_message set lease_id = null, due_at = statement_timestamp()
-        where partition_id = ? and consumer_group = ? and due_at > statement_timestamp() and (lease_id is not null) = ?""";
+        where partition_id = ? and consumer_group = ? and due_at > statement_timestamp() and (lease_id is not null) = ? and attempts > 0""";
+
+    /** Skips messages that are being settled. */
+    private static final String END_EXPIRED = """
+        with expired as materialized (
+            select o.* from (select ?::bigint as partition_id, ?::text as consumer_group) a
+            cross join lateral %s c
+            cross join lateral (select o.partition_id, o.consumer_group, o.message_offset from lockstep.open_message o
+                                where %s and o.due_at between c.next_due and statement_timestamp() for update skip locked) o)
+        update lockstep.open_message o set lease_id = null, expiries = coalesce(o.expiries, 0) + o.alone::int from expired a where %s"""
+        .formatted(Cursors.narrow("next_due"), SharedCursors.inLane("a", SharedCursors.LEASED), SAME);
 
     private static final String DROP = "delete from lockstep.open_message where partition_id = ? and consumer_group = ?";
 
@@ -205,6 +215,11 @@ public final class OpenMessageRepository {
     static Rows<Void> makeDue(Pipeline pipeline, CursorKey cursor, boolean leased) {
         pipeline.update(EXPECT, cursor.partitionId(), cursor.group(), 0L);
         return pipeline.update(END_LEASES, cursor.partitionId(), cursor.group(), leased);
+    }
+
+    /** Adds the statement that ends and counts the expired leases of a locked cursor. Their messages wait by their priority again. */
+    public static void endExpiredLeases(Pipeline pipeline, CursorKey cursor) {
+        pipeline.update(END_EXPIRED, cursor.partitionId(), cursor.group());
     }
 
     /** Adds the statements that make a locked cursor an ordinary one, without leases and retries. */
