@@ -13,7 +13,6 @@ import dev.lockstep.platform.database.RowReader;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -71,11 +70,12 @@ public class HeldRepository extends PipelineRepository {
 
     private static final String ARCHIVE = "select lockstep.archive_message(?, ?, ?)";
 
-    /** The cursor is locked. Does not count the attempt, and keeps what was settled under the lease. */
+    /** The cursor is locked. Does not count the attempt, and keeps what was settled under the lease. A lost lease delays nobody. */
     private static final String RELEASE = """
         update lockstep.cursor c
         set lease_id = null, lease_start = null, lease_end = null, lease_until = null, lease_acquired_at = null,
-            attempt_count = greatest(0, c.attempt_count - 1)
+            attempt_count = greatest(0, c.attempt_count - 1),
+            not_before = (select statement_timestamp() + nullif(?::bigint, 0) * interval '1 millisecond')
         from %s
         where c.ctid = newest.place and c.lease_id = ?""".formatted(WANTED);
 
@@ -183,11 +183,8 @@ public class HeldRepository extends PipelineRepository {
     void release(RunningLease lease, List<Long> offsets, long delayMillis) {
         Pipeline pipeline = new Pipeline();
         CursorRepository.lock(pipeline, List.of(new CursorKey(lease.partitionId(), lease.group())));
-        pipeline.update(RELEASE, lease.partitionId(), lease.group(), lease.token());
+        pipeline.update(RELEASE, delayMillis, lease.partitionId(), lease.group(), lease.token());
         OpenMessageRepository.release(pipeline, new CursorKey(lease.partitionId(), lease.group()), lease.token(), offsets, delayMillis);
-        if (delayMillis > 0) {
-            CursorRepository.delay(pipeline, Map.of(new CursorKey(lease.partitionId(), lease.group()), Duration.ofMillis(delayMillis)));
-        }
         run(pipeline);
     }
 

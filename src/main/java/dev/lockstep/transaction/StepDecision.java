@@ -1,8 +1,10 @@
 package dev.lockstep.transaction;
 
+import dev.lockstep.delivery.HeldMessage;
 import dev.lockstep.delivery.cursor.AckDecision;
 import dev.lockstep.delivery.cursor.AckOutcomes;
 import dev.lockstep.delivery.cursor.AckOutcomes.Outcome;
+import dev.lockstep.delivery.cursor.AckState;
 import dev.lockstep.delivery.cursor.CursorChanges;
 import dev.lockstep.delivery.cursor.CursorKey;
 import dev.lockstep.delivery.cursor.CursorState;
@@ -55,7 +57,9 @@ record StepDecision(StepCall call, CursorChanges cursors, AckDecision acks, KvDe
         CursorChanges cursors = cursors(call, state);
         AckDecision acks = null;
         if (!call.acks().isEmpty()) {
-            acks = AckDecision.of(call.tenant(), call.acks(), state.cursors(), cursors)
+            HeldMessage meant = call.handler() == null ? null : call.handler().acked();
+            AckState loaded = meant == null ? state.cursors() : state.cursors().meaning(meant.ack(), meant.message().offset());
+            acks = AckDecision.of(call.tenant(), call.acks(), loaded, cursors)
                 .withDetail(call.handler() == null ? null : call.handler().detail());
             requireAccepted(acks);
         }

@@ -18,6 +18,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
+import jakarta.jms.IllegalStateException;
 import java.util.List;
 
 /** Gives what handlers of both modes do to {@link StepService}, which joins the current transaction or opens one. */
@@ -80,7 +81,7 @@ public class HandlerSettlementService implements ContextSteps {
 
     private Outcome apply(StepCall step, List<Handled> all, List<HeldMessage> held) {
         rules.requireNotPaused(step.step());
-        return steps.applyWithPop(step.with(new HandlerPart(held,
+        return steps.applyWithPop(step.with(new HandlerPart(held, held.isEmpty() ? all.get(0).call().held() : null,
             all.stream().filter(one -> one.disposition().action() == Disposition.Action.ARCHIVE).map(one -> one.call().held()).toList(),
             all.stream().filter(one -> one.disposition().keepsWork()).flatMap(one -> one.call().output().writes().stream()).toList(),
             all.get(0).disposition().detail())));

@@ -385,7 +385,7 @@ public class CursorRepository extends PipelineRepository {
     }
 
     /** Adds the statement that delays the next deliveries of locked cursors, unless they have a lease. */
-    public static void delay(Pipeline pipeline, Map<CursorKey, Duration> delays) {
+    private static void delay(Pipeline pipeline, Map<CursorKey, Duration> delays) {
         if (!delays.isEmpty()) {
             pipeline.update(DELAY, SqlArray.bigints(delays.keySet(), CursorKey::partitionId),
                 SqlArray.texts(delays.keySet(), CursorKey::group), SqlArray.bigints(delays.values(), Duration::toMillis));
