@@ -69,6 +69,7 @@ language plpgsql set enable_seqscan = off set enable_bitmapscan = off set plan_c
 declare
     place tid;
     first_offset bigint;
+    swept_end bigint;
     has_delayed boolean;
     instant timestamptz;
     id uuid;
@@ -78,8 +79,8 @@ begin
         return;
     end if;
     -- not by its place: PostgreSQL would lock a newer version and not return it, and the line would wait for this transaction
-    select p.ctid, p.id, p.next_offset, p.log_start, p.has_delayed, p.last_created_at
-    into place, partition_id, message_offset, first_offset, has_delayed, instant
+    select p.ctid, p.id, p.next_offset, p.log_start, p.swept_end, p.has_delayed, p.last_created_at
+    into place, partition_id, message_offset, first_offset, swept_end, has_delayed, instant
     from ${schema}.partition p
     where p.queue_id = in_queue and p.name = in_partition
         and p.era >= (select v.era from ${schema}.partition v where v.queue_id = in_queue and v.name = in_partition order by v.era desc limit 1)
@@ -88,8 +89,8 @@ begin
     if not found then
         perform pg_advisory_xact_lock(hashtextextended('${schema}.partition', v.id))
         from (select v.id from ${schema}.partition v where v.queue_id = in_queue and v.name = in_partition order by v.era desc limit 1) v;
-        select p.ctid, p.id, p.next_offset, p.log_start, p.has_delayed, p.last_created_at
-        into place, partition_id, message_offset, first_offset, has_delayed, instant
+        select p.ctid, p.id, p.next_offset, p.log_start, p.swept_end, p.has_delayed, p.last_created_at
+        into place, partition_id, message_offset, first_offset, swept_end, has_delayed, instant
         from ${schema}.partition p where p.queue_id = in_queue and p.name = in_partition order by p.era desc limit 1
         for no key update;
         if not found then
@@ -100,7 +101,7 @@ begin
         perform from ${schema}.message m
         where m.partition_id + 0 = partition_id and left(m.transaction_id, 11) collate "C" = left(in_transaction_id, 11)
             and hashtext(m.transaction_id) = hashtext(in_transaction_id);
-        if not found and first_offset > 0 then
+        if not found and first_offset + swept_end > 0 then
             perform from ${schema}.removed_message m
             where m.partition_id + 0 = partition_id and left(m.transaction_id, 11) collate "C" = left(in_transaction_id, 11)
                 and hashtext(m.transaction_id) = hashtext(in_transaction_id);

@@ -55,7 +55,7 @@ public class BacklogRepository extends PipelineRepository {
     // the sums are over all partitions, also those beyond the limit; a queue without groups has everything before it
     private static final String DEPTH = """
         , depth as (
-            select p.name, coalesce(b.unsettled, p.next_offset - p.log_start) as pending, coalesce(b.leased, 0) as processing
+            select p.name, coalesce(b.unsettled, p.stored) as pending, coalesce(b.leased, 0) as processing
             from part p
             left join chosen c on true
             left join backlog b on b.partition_id = p.id and b.consumer_group = c.name
@@ -77,7 +77,7 @@ public class BacklogRepository extends PipelineRepository {
     private static final String LARGEST = SLOWEST_OF_PARTITION + """
         , largest as (
             select p.id, p.queue_id, p.name, coalesce(s.next_read, p.log_start) as next_read, p.next_offset,
-                   coalesce(s.unsettled, p.next_offset - p.log_start) as unsettled, coalesce(s.leased, 0) as leased
+                   coalesce(s.unsettled, p.stored) as unsettled, coalesce(s.leased, 0) as leased
             from part p
             left join slowest s on s.partition_id = p.id
             order by unsettled desc, p.id

@@ -9,6 +9,7 @@ import dev.lockstep.browse.QueueViews.Usage;
 import dev.lockstep.group.Backlog;
 import dev.lockstep.group.SharedCursors;
 import dev.lockstep.message.Queue;
+import dev.lockstep.message.StoredMessages;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -49,7 +50,7 @@ public class QueueBrowseRepository extends PipelineRepository {
                (select count(*) from lockstep.dead_letter d where d.queue_id = q.id) as dead_letters
         from unnest(?) with ordinality as q (id, place)
         left join (select queue_id, count(*) as partitions, count(*) filter (where next_offset > log_start) as non_empty,
-                          sum(next_offset - log_start)::bigint as total
+                          sum(stored)::bigint as total
                    from part group by queue_id) t on t.queue_id = q.id
         left join slowest s on s.queue_id = q.id
         cross join lateral (
@@ -69,17 +70,18 @@ public class QueueBrowseRepository extends PipelineRepository {
             from lockstep.message where partition_id = p.id and message_offset = p.log_start and p.log_start < p.next_offset) first on true
         left join lateral (
             select created_at, %1$s as bytes
-            from lockstep.message where partition_id = p.id and message_offset = p.next_offset - 1 and p.log_start < p.next_offset) last on true
+            from lockstep.message where partition_id = p.id and message_offset >= p.log_start
+            order by message_offset desc limit 1) last on true
         """.formatted(BYTES);
 
     private static final String PARTITIONS = Backlog.of("""
         p.id in (select i.id from lockstep.partition i where i.queue_id = ? order by i.name limit ? offset ?)""")
         + BacklogRepository.SLOWEST_OF_PARTITION + """
-        select p.id, p.name, p.created_at, p.next_offset - p.log_start as total,
-               coalesce(b.unsettled, p.next_offset - p.log_start) as unsettled, coalesce(b.leased, 0) as leased, l.dead_letters,
+        select p.id, p.name, p.created_at, p.stored as total,
+               coalesce(b.unsettled, p.stored) as unsettled, coalesce(b.leased, 0) as leased, l.dead_letters,
                coalesce(c.consumed, 0) as consumed, c.consumed_at, first.created_at as oldest, last.created_at as newest,
                greatest(p.created_at, p.last_created_at, c.consumed_at, c.leased_at) as last_activity,
-               coalesce((p.next_offset - p.log_start) * (first.bytes + last.bytes) / 2, 0) as bytes
+               coalesce(p.stored * (first.bytes + last.bytes) / 2, 0) as bytes
         from part p
         left join slowest b on b.partition_id = p.id
         cross join lateral (select count(*) as dead_letters from lockstep.dead_letter d where d.partition_id + 0 = p.id) l
@@ -96,9 +98,9 @@ public class QueueBrowseRepository extends PipelineRepository {
         limit ? offset ?""";
 
     private static final String SIZES = """
-        select p.name, coalesce((p.next_offset - p.log_start) * (first.bytes + last.bytes) / 2, 0) as bytes
-        from (select id, name, log_start, next_offset from lockstep.partition where queue_id = ? order by name limit ?) p
-        """ + FIRST_AND_LAST + "order by p.name";
+        select p.name, coalesce(p.stored * (first.bytes + last.bytes) / 2, 0) as bytes
+        from (select id, name, log_start, next_offset, %s as stored from lockstep.partition v where queue_id = ? order by name limit ?) p
+        """.formatted(StoredMessages.count("v")) + FIRST_AND_LAST + "order by p.name";
 
     private static final String KV_USAGE = """
         select (select count(*) from lockstep.kv where tenant = ?) as rows, avg(s.bytes) as bytes

@@ -106,7 +106,9 @@ final class HandOutDecision {
 
     private void add(Item item) {
         if (item.source() == Source.NEXT) {
-            next.add(item);
+            if (item.offset() <= state.scanned()) {
+                next.add(item);
+            }
             return;
         }
         if (item.source() == Source.RANKED) {
@@ -129,7 +131,8 @@ final class HandOutDecision {
         if (item.isWanted() && item.isExpired()) {
             givenUp.add(GivenUp.expired(item.offset(), item.isEncrypted(), item.attempts()));
         } else if (item.isWanted() && state.maxDeliveries() > 0 && expiries != null && expiries >= state.maxDeliveries()) {
-            givenUp.add(new GivenUp(item.offset(), item.isEncrypted(), item.attempts(), false, FailureRepository.NO_ACK.formatted(expiries)));
+            givenUp.add(new GivenUp(item.offset(), item.isEncrypted(), item.attempts(), false,
+                FailureRepository.NO_ACK.formatted(expiries)));
         } else if (item.isWanted()) {
             return false;
         }

@@ -39,7 +39,8 @@ public final class AttributesRepository {
     /** What {@link #read} needs. */
     public static final AttributesRepository DELIVERED = BASIC.and(
         Attribute.of("headers", all -> SqlArray.texts(all, MessageAttributes::headers)));
-    private static final AttributesRepository PUSHED = DELIVERED.and(
+    /** What a producer can give a message that is appended at once. */
+    static final AttributesRepository PUSHED = DELIVERED.and(
         Attribute.of("priority", all -> SqlArray.bigints(all, MessageAttributes::priority)),
         Attribute.fromNow("expires_at", all -> SqlArray.bigints(all, MessageAttributes::ttlMillis)));
     /** Those of the table {@code message}. */

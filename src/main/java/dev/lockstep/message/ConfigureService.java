@@ -33,6 +33,9 @@ public class ConfigureService {
     private Event<LimitsEnded> limitsEnded;
 
     @Inject
+    private Event<ProcessingDelayChanged> delayChanged;
+
+    @Inject
     private QueueRepository queues;
     @Inject
     private PayloadCipher cipher;
@@ -55,8 +58,24 @@ public class ConfigureService {
         if (mustBeNew && !isNew) {
             throw new Refusal(ErrorCode.CONFLICT, "queue is taken: a queue with this name exists already");
         }
-        Queue queue = existing.or(() -> queues.lock(caller.tenant(), request.queue()))
+        return configure(existing.orElseGet(() -> lockCreated(caller, request)), isNew, request);
+    }
+
+    /** Creates the queue as the request describes it. Returns false and changes nothing if it exists. */
+    public boolean createIfMissing(Caller caller, ConfigureRequest request) {
+        boolean isNew = queues.create(caller.tenant(), request.queue());
+        if (isNew) {
+            configure(lockCreated(caller, request), true, request);
+        }
+        return isNew;
+    }
+
+    private Queue lockCreated(Caller caller, ConfigureRequest request) {
+        return queues.lock(caller.tenant(), request.queue())
             .orElseThrow(() -> new ConcurrentChangeException("the queue was deleted while it was being configured"));
+    }
+
+    private Queue configure(Queue queue, boolean isNew, ConfigureRequest request) {
         QueueOptions before = isNew ? defaults.configured() : queue.options();
         QueueOptions after = request.optionsAfter(before, defaults.configured());
         requireKey(queue.name(), after);
@@ -74,6 +93,9 @@ public class ConfigureService {
         if (after.deliversEarlierThan(before)) {
             afterCommit.fire(List.of(
                 new PartitionsReady(queue.tenant(), queue.name(), queue.id(), null, queues.partitionsWithMessages(queue.id()))));
+        }
+        if (after.delayedProcessing() != before.delayedProcessing()) {
+            delayChanged.fire(new ProcessingDelayChanged(queue.id(), after.delayedProcessing()));
         }
         if (after.countsOtherwiseThan(before)) {
             limitsEnded.fire(new LimitsEnded(queue.id()));

@@ -28,10 +28,10 @@ public class DuplicateRepository extends PipelineRepository {
      */
     private static final String FIND = """
         with target as materialized (
-            select a.place, p.id, p.log_start, p.has_delayed, p.dedup_window_seconds
+            select a.place, p.id, p.has_removed, p.has_delayed, p.dedup_window_seconds
             from unnest(?, ?) with ordinality as a (queue, partition, place)
             cross join lateral (
-                select p.id, p.log_start, p.has_delayed, q.dedup_window_seconds
+                select p.id, p.log_start + p.swept_end > 0 as has_removed, p.has_delayed, q.dedup_window_seconds
                 from lockstep.queue q
                 cross join lateral %s p
                 where q.tenant = ? and q.name = a.queue and q.dedup_window_seconds > 0
@@ -47,7 +47,8 @@ public class DuplicateRepository extends PipelineRepository {
             %%s
             offset 0) m
         order by t.id, m.transaction_id, m.message_offset""".formatted(
-            Newest.narrow("lockstep.partition", "queue_id, name", "q.id, a.partition", "id", "log_start", "has_delayed"), same("s"));
+            Newest.narrow("lockstep.partition", "queue_id, name", "q.id, a.partition", "id", "log_start", "swept_end", "has_delayed"),
+            same("s"));
 
     private static final String AMONG_STORED = FIND.formatted("");
 
@@ -60,7 +61,7 @@ public class DuplicateRepository extends PipelineRepository {
         union all
         select r.transaction_id, r.message_id, r.message_offset
         from lockstep.removed_message r
-        where t.log_start > 0 and %s
+        where t.has_removed and %s
           and r.created_at > clock_timestamp() - make_interval(secs => least(t.dedup_window_seconds, 100000000000))"""
         .formatted(same("d"), same("r")));
 

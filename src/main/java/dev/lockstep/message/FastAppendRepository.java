@@ -28,7 +28,7 @@ public class FastAppendRepository extends PipelineRepository {
     /** A larger message may be refused, and gains nothing. */
     private static final int MAX_CHARACTERS = 65_536;
 
-    private static final String APPEND = AttributesRepository.STORED.in("""
+    private static final String APPEND = AttributesRepository.PUSHED.in("""
         select f.partition_id, f.message_offset, f.was_empty, f.created_micros
         from (select ?::bigint, ?::tid, ?::xid, ?::text, ?::bigint, ?::text, ?::text, ?::bigint)
             as m (queue_id, place, writer, partition, id_end, transaction_id, payload, bytes)
@@ -52,7 +52,7 @@ public class FastAppendRepository extends PipelineRepository {
         Rows<LockedPartition> appended = pipeline.call(APPEND,
             row -> new LockedPartition(row.getLong("partition_id"), queue.queueId(), row.getLong("message_offset"),
                 row.getLong("created_micros"), false, queue.retentionSeconds() != null && row.getBoolean("was_empty"), false, null, 0),
-            AttributesRepository.STORED.parameters(List.of(message), queue.queueId(), queue.place(), queue.writer(), message.partition(),
+            AttributesRepository.PUSHED.parameters(List.of(message), queue.queueId(), queue.place(), queue.writer(), message.partition(),
                 MessageIds.of(0, 0, random).getLeastSignificantBits(), message.transactionId(), message.payload(),
                 message.storedBytes(message.payload().getBytes(StandardCharsets.UTF_8))));
         return () -> appended.first().map(before -> new PushState(Map.of(message.target(), before), Map.of(), random)).orElseGet(() -> {

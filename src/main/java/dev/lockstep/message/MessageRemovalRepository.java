@@ -20,9 +20,13 @@ public class MessageRemovalRepository extends PipelineRepository {
             cross join lateral (select ctid as place from lockstep.message where partition_id = a.partition_id
                                 and message_offset >= a.first and message_offset < a.after_last offset 0) m))""";
 
+    private static final String MARK_SWEPT = "update lockstep.partition set swept_end = ? where id = ? and swept_end < ?";
+
+    /** A partition never begins with a gap. */
     private static final String MOVE_START = """
         update lockstep.partition p
-        set log_start = a.log_start
+        set log_start = case when p.swept_end <= a.log_start then a.log_start else coalesce((select m.message_offset from lockstep.message m
+            where m.partition_id = a.id and m.message_offset >= a.log_start order by m.message_offset limit 1), p.next_offset) end
         from unnest(?, ?) as a (id, log_start)
         where p.id = a.id""";
 
@@ -41,6 +45,11 @@ public class MessageRemovalRepository extends PipelineRepository {
     /** Adds the statement that sets the first offset of each partition. */
     public static Rows<Void> moveStarts(Pipeline pipeline, SqlArray partitionIds, SqlArray starts) {
         return pipeline.update(MOVE_START, partitionIds, starts);
+    }
+
+    /** Adds the statement that notes up to where a partition may have gaps. */
+    public static void markSwept(Pipeline pipeline, long partitionId, long end) {
+        pipeline.update(MARK_SWEPT, end, partitionId, end);
     }
 
     /** Adds the statement that deletes partitions without their messages. */

@@ -51,7 +51,7 @@ public class MessageRepository extends PipelineRepository {
                 where q.tenant = ? and q.name = a.queue
                 offset 0) t)
         select p.id, p.queue_id, p.next_offset, a.queue, a.partition, a.encrypts, a.expires and p.next_offset = p.log_start as expires,
-            a.is_buffered, a.limit_field, a.max_backlog, p.has_delayed or p.log_start > 0 as has_others,
+            a.is_buffered, a.limit_field, a.max_backlog, p.has_delayed or p.log_start + p.swept_end > 0 as has_others,
             (extract(epoch from greatest(clock_timestamp(), p.last_created_at + interval '1 microsecond')) * 1000000)::bigint
                 as next_created_at
         """.formatted(Newest.narrow("lockstep.partition", BY_NAME, "q.id, a.partition", "id", "name"));

@@ -225,6 +225,10 @@ public class QueueOptions {
         return encryptionEnabled;
     }
 
+    long delayedProcessing() {
+        return delayedProcessing;
+    }
+
     /** Whether messages become ready earlier with these options than with others. */
     boolean deliversEarlierThan(QueueOptions other) {
         return delayedProcessing < other.delayedProcessing || windowBuffer < other.windowBuffer || ordered != other.ordered;

@@ -42,7 +42,7 @@ public class QueueRepository extends PipelineRepository {
     }
 
     /** Creates the queue without labels; false if it exists already. */
-    public boolean create(UUID tenant, String name) {
+    boolean create(UUID tenant, String name) {
         Pipeline pipeline = new Pipeline();
         Rows<Long> made = limits.insertQueues(pipeline, tenant, CREATE, tenant, name);
         run(pipeline);
@@ -63,6 +63,14 @@ public class QueueRepository extends PipelineRepository {
 
     /** Whether messages of a work queue were delivered and are not settled. */
     boolean hasMessagesInWork(long queueId) {
+        return hasOpenMessages(queueId) || !entities.createQuery("""
+                select c.committed from Partition p join Cursor c on c.partitionId = p.id
+                where p.queueId = :queue and p.name = :name
+                  and (c.leaseUntil > instant or c.notBefore > instant and c.committed + 1 >= p.logStart)""", Long.class)
+            .setParameter("queue", queueId).setParameter("name", Push.DEFAULT_PARTITION).setMaxResults(1).getResultList().isEmpty();
+    }
+
+    private boolean hasOpenMessages(long queueId) {
         return !entities.createQuery("""
                 select o.attempts from Partition p join OpenMessage o on o.partitionId = p.id
                 where p.queueId = :queue and p.name = :name and o.attempts > 0 and o.messageOffset >= p.logStart""", Integer.class)

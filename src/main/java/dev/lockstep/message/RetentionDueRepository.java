@@ -35,6 +35,12 @@ public class RetentionDueRepository extends PipelineRepository {
             offset 0) f
         where d.partition_id = a.partition_id""";
 
+    private static final String REVISIT = """
+        update lockstep.retention_due d set revisit_from = a.first, due_at = a.due_at
+        from (select ?::bigint as partition_id, ?::bigint as first,
+                  statement_timestamp() + ? * interval '1 millisecond' as due_at offset 0) a
+        where d.partition_id = a.partition_id""";
+
     /** A push that adds a partition again at this moment waits for this transaction's lock. */
     private static final String CHECK_NEVER = "delete from lockstep.retention_due where partition_id = any (?)";
 
@@ -62,6 +68,11 @@ public class RetentionDueRepository extends PipelineRepository {
     public static Rows<Void> checkLater(Pipeline pipeline, SqlArray partitionIds, SqlArray starts, SqlArray anySeconds,
             SqlArray readSeconds, long pauseMillis) {
         return pipeline.update(CHECK_LATER, partitionIds, starts, anySeconds, readSeconds, pauseMillis);
+    }
+
+    /** Adds the statement that plans the next look at the messages that were left in a partition with gaps. */
+    public static void revisit(Pipeline pipeline, long partitionId, long first, long pauseMillis) {
+        pipeline.update(REVISIT, partitionId, first, pauseMillis);
     }
 
     /** Adds the statement that removes partitions from the list. */

@@ -1,6 +1,7 @@
 package dev.lockstep.observe;
 
 import dev.lockstep.message.QueueFilter;
+import dev.lockstep.message.StoredMessages;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.Pipeline;
@@ -48,14 +49,14 @@ public class LoadRepository extends PipelineRepository {
                count(*) filter (where p.created_at > n.now - interval '1 day') as created24h,
                min(p.last_created_at) filter (where p.next_offset > 0) as oldest,
                max(p.last_created_at) filter (where p.next_offset > 0) as newest,
-               coalesce(sum(p.next_offset - p.log_start), 0)::bigint as retained
+               coalesce(sum(%s), 0)::bigint as retained
         from lockstep.queue q
         cross join (select clock_timestamp() as now) n
         left join lockstep.partition p on p.queue_id = q.id
-        where q.tenant = ?%s
+        where q.tenant = ?%%s
         group by q.id, q.name, q.namespace, q.task
         order by partitions desc, q.name
-        limit ?""";
+        limit ?""".formatted(StoredMessages.count("p"));
 
     private static final String GROUPS = """
         select q.name, count(*) as groups

@@ -2,6 +2,7 @@ package dev.lockstep.observe;
 
 import dev.lockstep.group.SharedCursors;
 import dev.lockstep.message.QueueFilter;
+import dev.lockstep.message.StoredMessages;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.Pipeline;
@@ -31,8 +32,8 @@ public class SampleRepository extends PipelineRepository {
         select a.id as queue_id, coalesce(p.pushed, 0) as pushed, coalesce(c.consumed, 0) as consumed, coalesce(p.removed, 0) as removed
         from %1$s a
         left join (
-            select queue_id, sum(next_offset)::bigint as pushed, sum(log_start)::bigint as removed
-            from lockstep.partition where queue_id in (select id from %1$s)
+            select queue_id, sum(next_offset)::bigint as pushed, sum(next_offset - %3$s)::bigint as removed
+            from lockstep.partition v where queue_id in (select id from %1$s)
             group by queue_id) p on p.queue_id = a.id
         left join (
             select p.queue_id, sum(%2$s)::bigint as consumed
@@ -44,7 +45,7 @@ public class SampleRepository extends PipelineRepository {
     private static final String SAMPLE = """
         insert into lockstep.queue_sample (queue_id, sampled_at, pushed, consumed, removed)
         select n.queue_id, date_trunc('minute', clock_timestamp()), n.pushed, n.consumed, n.removed
-        from (""" + LIVE.formatted("lockstep.queue", SharedCursors.settledCount("c")) + """
+        from (""" + LIVE.formatted("lockstep.queue", SharedCursors.settledCount("c"), StoredMessages.count("v")) + """
             ) n
         left join lateral (
             select s.pushed, s.consumed, s.removed from lockstep.queue_sample s
@@ -76,7 +77,7 @@ public class SampleRepository extends PipelineRepository {
                 limit 1) b
             union all
             select n.queue_id, clock_timestamp(), n.pushed, n.consumed, n.removed
-            from (""" + LIVE.formatted("asked", SharedCursors.settledCount("c")) + """
+            from (""" + LIVE.formatted("asked", SharedCursors.settledCount("c"), StoredMessages.count("v")) + """
                 ) n
             where clock_timestamp() <= ?::timestamptz + interval '1 minute'
         ), step as (

@@ -111,7 +111,7 @@ public class StatisticsRepository extends PipelineRepository {
             union all
             select u.queue_id, null, sum(u.unsettled)::bigint, 0, 0, null, min(array[u.oldest, u.id]) filter (where u.unsettled > 0), null,
                    null, null, null
-            from (select p.queue_id, p.id, p.next_offset - p.log_start as unsettled, (extract(epoch from (
+            from (select p.queue_id, p.id, p.stored as unsettled, (extract(epoch from (
                              select m.created_at from lockstep.message m where m.partition_id = p.id and m.message_offset = p.log_start
                          )) * 1000000)::bigint as oldest
                   from part p

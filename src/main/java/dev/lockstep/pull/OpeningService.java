@@ -72,10 +72,7 @@ public class OpeningService {
     }
 
     private boolean create(Owned what, ConfigureRequest request) {
-        boolean isNew = queues.create(what.tenant(), what.queue());
-        if (isNew) {
-            configuration.configure(new Caller(what.tenant(), null), request);
-        }
+        boolean isNew = configuration.createIfMissing(new Caller(what.tenant(), null), request);
         if (what.group().isEmpty()) {
             return isNew;
         }

@@ -3,6 +3,7 @@ package dev.lockstep.retention;
 import dev.lockstep.delivery.cursor.SeekRepository;
 import dev.lockstep.message.DelayedMessageRepository;
 import dev.lockstep.message.MessageRemovalRepository;
+import dev.lockstep.message.StoredMessages;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -23,6 +24,9 @@ public class PurgeRepository extends PipelineRepository {
     private static final String STORED = """
         select id as partition_id, log_start as first_offset, next_offset as end_offset
         from lockstep.partition where id = any (?) and next_offset > log_start order by id""";
+
+    private static final String COUNT =
+        "select coalesce(sum(" + StoredMessages.count("p") + "), 0)::bigint as messages from lockstep.partition p where p.id = any (?)";
 
     private static final String ADD = """
         insert into lockstep.purged_range (partition_id, first_offset, end_offset)
@@ -53,13 +57,14 @@ public class PurgeRepository extends PipelineRepository {
         SqlArray ids = SqlArray.bigints(ranges, Range::partitionId);
         SqlArray ends = SqlArray.bigints(ranges, Range::end);
         Pipeline pipeline = new Pipeline();
+        Rows<Long> stored = pipeline.query(COUNT, row -> row.getLong("messages"), ids);
         SeekRepository.moveToEnd(pipeline, SqlArray.bigints(queue.cursors(), LockedCursor::partitionId),
             SqlArray.texts(queue.cursors(), LockedCursor::group));
         DelayedMessageRepository.deleteOfPartitions(pipeline, queue.partitionIds());
         MessageRemovalRepository.moveStarts(pipeline, ids, ends);
         pipeline.update(ADD, ids, SqlArray.bigints(ranges, Range::first), ends);
         run(pipeline);
-        return waiting + ranges.stream().mapToLong(range -> range.end() - range.first()).sum();
+        return waiting + stored.list().get(0);
     }
 
     /** Deletes at most so many purged messages, behind those of the skipped partitions. Returns whether there were any. */

@@ -65,7 +65,7 @@ record RetentionDecision(Partition partition, long to, Next next) {
      * @param readByAll the last offset that every group of the partition has read; null without a group
      * @param leasedFrom the first offset with a live lease; null without one
      */
-    record Partition(long id, long logStart, long nextOffset, Rules rules, Young young, Long readByAll, Long leasedFrom) {
+    record Partition(long id, long logStart, long nextOffset, Rules rules, Young young, Long readByAll, Long leasedFrom, Sweep sweep) {
         /** The first offset that has to stay. */
         private long keptFrom() {
             long end = logStart;
@@ -102,6 +102,11 @@ record RetentionDecision(Partition partition, long to, Next next) {
     /** How many messages to delete. */
     long count() {
         return to - partition.logStart();
+    }
+
+    /** Whether settled messages may lie behind the first one that stays. */
+    boolean leavesSettled() {
+        return next == Next.LATER && partition.rules().deletesCompleted() && partition.sweep().end() > to;
     }
 
     /** Whether this deletes the partition's last message. */

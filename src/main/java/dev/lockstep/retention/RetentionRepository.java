@@ -58,7 +58,8 @@ public class RetentionRepository extends PipelineRepository {
      * registration says. Consumers without a group start at the first message.
      */
     private static final String PARTITIONS = """
-        select p.id, p.log_start, p.next_offset,
+        select p.id, p.log_start, p.next_offset, p.swept_end,
+            (select d.revisit_from from lockstep.retention_due d where d.partition_id = p.id) as revisit_from,
             q.retention_enabled, q.retention_seconds, q.completed_retention_seconds, q.max_wait_time_seconds,
             %s as young_retention,
             %s as young_completed,
@@ -66,7 +67,6 @@ public class RetentionRepository extends PipelineRepository {
             case when q.completed_retention_seconds > 0 then least(
                 (select min(c.committed) from lockstep.cursor c where c.partition_id = p.id),
                 case when not q.keep_without_readers then p.next_offset - 1 end,
-                (select min(o.message_offset) - 1 from lockstep.open_message o where o.partition_id = p.id and o.message_offset >= p.log_start),
                 case when %s
                     and not exists (select from lockstep.cursor c where c.partition_id = p.id and c.consumer_group = '%s' offset 0)
                     then p.log_start - 1 end,
@@ -75,7 +75,9 @@ public class RetentionRepository extends PipelineRepository {
                  from lockstep.consumer_group g
                  where g.queue_id = q.id
                    and (not q.keep_without_readers or exists (select from lockstep.cursor c where c.partition_id = p.id))
-                   and not exists (select from lockstep.cursor c where c.partition_id = p.id and c.consumer_group = g.name))) end as read_by_all,
+                   and not exists (select from lockstep.cursor c where c.partition_id = p.id and c.consumer_group = g.name))) end as passed_by_all,
+            (select min(o.message_offset) from lockstep.open_message o where o.partition_id = p.id and o.message_offset >= p.log_start)
+                as first_open,
             least((select min(c.lease_start) from lockstep.cursor c where c.partition_id = p.id and c.lease_until > n.now),
                 (select min(o.message_offset) from lockstep.open_message o
                  where o.partition_id = p.id and o.lease_id is not null and o.due_at > n.now)) as leased_from
@@ -126,12 +128,16 @@ public class RetentionRepository extends PipelineRepository {
     }
 
     private static Partition partition(ResultSet row) throws SQLException {
+        Long passed = Columns.longOrNull(row, "passed_by_all");
+        Long open = Columns.longOrNull(row, "first_open");
+        Sweep sweep = passed == null || open == null ? Sweep.NONE
+            : new Sweep(Math.min(passed + 1, row.getLong("young_completed")), row.getLong("swept_end"), row.getLong("revisit_from"));
         return new Partition(row.getLong("id"), row.getLong("log_start"), row.getLong("next_offset"),
             new Rules(row.getBoolean("retention_enabled"), row.getLong("retention_seconds"), row.getLong("completed_retention_seconds"),
                 row.getLong("max_wait_time_seconds")),
             new Young(Columns.longOrNull(row, "young_retention"), Columns.longOrNull(row, "young_completed"),
                 Columns.longOrNull(row, "young_wait")),
-            Columns.longOrNull(row, "read_by_all"), Columns.longOrNull(row, "leased_from"));
+            passed == null || open == null ? passed : Long.valueOf(Math.min(passed, open - 1)), Columns.longOrNull(row, "leased_from"), sweep);
     }
 
     /** Adds the statement that deletes messages. */

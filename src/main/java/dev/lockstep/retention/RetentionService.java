@@ -1,6 +1,8 @@
 package dev.lockstep.retention;
 
 import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.upgrade.OlderFormat;
+import dev.lockstep.platform.upgrade.OlderNodes;
 import dev.lockstep.retention.RetentionDecision.Partition;
 import dev.lockstep.retention.RetentionRepository.Due;
 import jakarta.ejb.Stateless;
@@ -18,6 +20,10 @@ public class RetentionService {
     private RetentionRepository repository;
     @Inject
     private RemovedMessageRepository removed;
+    @Inject
+    private SweepRepository sweeps;
+    @Inject
+    private OlderNodes olderNodes;
 
     /**
      * What one transaction did.
@@ -36,8 +42,7 @@ public class RetentionService {
         Pipeline writing = new Pipeline();
         repository.unschedule(writing, due.stream().filter(one -> !one.isPresent()).map(Due::partitionId).toList());
         List<RetentionDecision> decisions = locked.isEmpty() ? List.of() : decide(locked, messages);
-        write(writing, decisions, true);
-        return new Deleted(due.size(), decisions.stream().mapToLong(RetentionDecision::count).sum(),
+        return new Deleted(due.size(), write(writing, decisions, messages, true),
             due.stream().filter(one -> one.isPresent() && !one.isLocked()).map(Due::partitionId).toList());
     }
 
@@ -59,9 +64,7 @@ public class RetentionService {
         if (!repository.lock(partitionId)) {
             return 0;
         }
-        List<RetentionDecision> decisions = decide(List.of(partitionId), messages);
-        write(new Pipeline(), decisions, deletesRows);
-        return decisions.stream().mapToLong(RetentionDecision::count).sum();
+        return write(new Pipeline(), decide(List.of(partitionId), messages), messages, deletesRows);
     }
 
     private List<RetentionDecision> decide(List<Long> locked, int messages) {
@@ -78,7 +81,8 @@ public class RetentionService {
         return decisions;
     }
 
-    private void write(Pipeline writing, List<RetentionDecision> decisions, boolean deletesRows) {
+    /** Returns how many messages it has deleted. */
+    private long write(Pipeline writing, List<RetentionDecision> decisions, int messages, boolean deletesRows) {
         List<RetentionDecision> deleting = decisions.stream().filter(decision -> decision.count() > 0).toList();
         if (!deleting.isEmpty()) {
             if (deletesRows) {
@@ -90,6 +94,24 @@ public class RetentionService {
         if (!decisions.isEmpty()) {
             repository.schedule(writing, decisions);
         }
+        long deleted = deleting.stream().mapToLong(RetentionDecision::count).sum();
+        if (deletesRows) {
+            deleted += sweep(writing, decisions, messages - deleted);
+        }
         repository.run(writing);
+        return deleted;
+    }
+
+    /** Adds the deletion of settled messages behind unsettled ones. Older nodes would miss their ids when they look for duplicates. */
+    private long sweep(Pipeline writing, List<RetentionDecision> decisions, long messages) {
+        long deleted = 0;
+        for (RetentionDecision decision : decisions) {
+            if (decision.leavesSettled() && !olderNodes.mayBeRunning(OlderFormat.THREE)) {
+                Sweep.Step step = sweeps.next(decision.partition().id(), decision.partition().sweep(), decision.to(), messages - deleted);
+                sweeps.write(writing, step);
+                deleted += step.deleted().size();
+            }
+        }
+        return deleted;
     }
 }

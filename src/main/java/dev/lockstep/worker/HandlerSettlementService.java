@@ -18,7 +18,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
-import jakarta.jms.IllegalStateException;
 import java.util.List;
 
 /** Gives what handlers of both modes do to {@link StepService}, which joins the current transaction or opens one. */

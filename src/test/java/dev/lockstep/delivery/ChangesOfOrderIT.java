@@ -62,6 +62,28 @@ class ChangesOfOrderIT {
     }
 
     @Test
+    void theNextMessageCanBeSkippedAsSoonAsTheQueueIsOrderedAgain() {
+        TestQueue queue = new TestQueue("ordered", false);
+        queue.push("done");
+        queue.ack(queue.one(), "completed");
+        queue.push("poison", "transactionId", "poison");
+        assertEquals(200, queue.configure("ordered", true));
+        assertEquals(200, queue.control("skip", "transactionId", "poison").status());
+        assertEquals(List.of(), queue.pop());
+    }
+
+    @Test
+    void aLeaseOfTheOrderedQueueKeepsAWorkQueueFromGoingBack() {
+        TestQueue queue = new TestQueue();
+        queue.push("job");
+        JsonNode job = queue.one();
+        queue.configure("ordered", false);
+        assertEquals(409, queue.configure("ordered", true));
+        queue.ack(job, "completed");
+        assertEquals(200, queue.configure("ordered", true));
+    }
+
+    @Test
     void anAckWithoutItsLeaseSettlesNoOtherJobAfterASeek() {
         TestQueue queue = new TestQueue("ordered", false);
         queue.pushAll(List.of("a", "b", "c"));

@@ -70,6 +70,18 @@ class PrioritiesIT {
     }
 
     @Test
+    void delayedProcessingAppliesToJobsThatAPopHasSeen() {
+        TestQueue queue = new TestQueue("ordered", false);
+        queue.pushAll(List.of("first", "second"), "priority", 9);
+        queue.ack(queue.one(), "completed");
+        queue.configure("delayedProcessing", 3600);
+        queue.control("retry");
+        assertEquals(List.of(), queue.pop());
+        queue.configure("delayedProcessing", 0);
+        assertEquals(List.of("second"), queue.drain("g"));
+    }
+
+    @Test
     void anOperatorsRetryDoesNotEndDelayedProcessing() {
         TestQueue queue = new TestQueue("ordered", false, "delayedProcessing", 3600);
         queue.push("in an hour", "priority", 5);

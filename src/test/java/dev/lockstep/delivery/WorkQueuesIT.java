@@ -180,7 +180,7 @@ class WorkQueuesIT {
         assertEquals(4, depth());
         assertEquals(List.of(2, 4, 5, 0), data(List.of(one(), one(), one(), one())));
         assertEquals(4, depth());
-        assertEquals(List.of("1 " + FailureRepository.EXPIRED, "6 " + FailureRepository.EXPIRED), deadLetters());
+        assertEquals(List.of("1 " + FailureRepository.expired(false), "6 " + FailureRepository.expired(false)), deadLetters());
     }
 
     @Test

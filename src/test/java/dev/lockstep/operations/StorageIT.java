@@ -60,7 +60,8 @@ class StorageIT implements OperatedServer {
     void givesNewQueuesTheDefaultsOfTheServer() {
         push(queue, "p", 1);
         broker().pop(queue + "-popped", "consumerGroup=g");
-        for (String name : List.of(queue, queue + "-popped", queue + "-configured")) {
+        assertEquals(200, server.http().post("/api/v1/pull/open", Map.of("queue", queue + "-opened")).status());
+        for (String name : List.of(queue, queue + "-popped", queue + "-opened", queue + "-configured")) {
             JsonNode options = configure(name, Map.of()).get("options");
             assertEquals("900 7", options.get("completedRetentionSeconds") + " " + options.at("/retryBackoff/initialMs"), name);
         }

@@ -23,7 +23,7 @@ class RetentionDecisionTest {
     }
 
     private static RetentionDecision decide(Rules rules, Young young, Long readByAll, Long leasedFrom, long limit) {
-        return RetentionDecision.of(new Partition(1, START, END, rules, young, readByAll, leasedFrom), limit);
+        return RetentionDecision.of(new Partition(1, START, END, rules, young, readByAll, leasedFrom, Sweep.NONE), limit);
     }
 
     private static Young old(long firstYoung) {
@@ -123,7 +123,7 @@ class RetentionDecisionTest {
 
     @Test
     void doesNotEmptyAnEmptyPartition() {
-        RetentionDecision decision = RetentionDecision.of(new Partition(1, END, END, OLD, old(END), null, null), 1000);
+        RetentionDecision decision = RetentionDecision.of(new Partition(1, END, END, OLD, old(END), null, null, Sweep.NONE), 1000);
         assertEquals(Next.NEVER, decision.next());
         assertFalse(decision.empties());
     }

@@ -42,7 +42,7 @@ class HandlersMeetIT {
         TestQueue queue = new TestQueue("ordered", false, "dedupWindowSeconds", 0);
         TestQueue done = new TestQueue();
         CountDownLatch mayFinish = new CountDownLatch(1);
-        // the first job shows the handler that it may lease several at once
+        // after the first job the handler leases several at once
         List.of("first", "good", "bad").forEach(job -> queue.push(job, "transactionId", "same"));
         try (HandlerRegistration running = start(queue, Map.of("concurrency", 4), (message, context) -> {
             String job = message.as(String.class);
@@ -52,9 +52,9 @@ class HandlersMeetIT {
             context.push(Push.to(done.name(), job));
             return mayFinish.await(1, TimeUnit.MINUTES) ? HandlerResult.completed() : HandlerResult.deadLetter("waited in vain");
         })) {
-            Awaitility.await().until(() -> !queue.deadLetters().isEmpty());
+            Awaitility.await().atMost(1, TimeUnit.MINUTES).until(() -> !queue.deadLetters().isEmpty());
             mayFinish.countDown();
-            Awaitility.await().until(() -> queue.depth("g") == 0);
+            Awaitility.await().atMost(1, TimeUnit.MINUTES).until(() -> queue.depth("g") == 0);
         }
         assertEquals(List.of("bad"), payloads(queue.deadLetters()));
         assertEquals(List.of("first", "good"), done.drain("g").stream().sorted().toList());
@@ -75,7 +75,7 @@ class HandlersMeetIT {
             assertTrue(runs.await(1, TimeUnit.MINUTES));
             queue.seekToStart("g");
             mayFinish.countDown();
-            Awaitility.await().until(() -> done.total() > 0 && queue.depth("g") == 0);
+            Awaitility.await().atMost(1, TimeUnit.MINUTES).until(() -> done.total() > 0 && queue.depth("g") == 0);
         }
         assertEquals(List.of("mine"), done.drain("g"));
     }

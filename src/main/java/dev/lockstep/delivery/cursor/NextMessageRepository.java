@@ -27,11 +27,28 @@ public class NextMessageRepository extends PipelineRepository {
               and coalesce(m.only_group, a.consumer_group) = a.consumer_group
             order by m.message_offset limit 1) m""".formatted(Newest.of("lockstep.partition", "id", "a.partition_id"));
 
+    private static final String IS_DRAINED = """
+        select from (select ?::bigint as partition_id, ?::text as consumer_group) a
+        cross join lateral %s c
+        cross join lateral %s p
+        where (select q.ordered from lockstep.queue q where q.id = p.queue_id) and c.ahead = 0 and not exists (
+            select from lockstep.open_message o
+            where o.partition_id = a.partition_id and o.consumer_group = a.consumer_group and o.message_offset >= p.log_start offset 0)"""
+        .formatted(Cursors.NEWEST, Newest.of("lockstep.partition", "id", "a.partition_id"));
+
     private record First(String partition, @Nullable String filter, long offset) {
     }
 
     @Inject
     private MatchRepository matches;
+
+    /** Whether a locked cursor is shared only because no pop has come since its queue is ordered again. */
+    boolean isDrained(CursorKey cursor) {
+        Pipeline pipeline = new Pipeline();
+        Rows<Boolean> drained = pipeline.query(IS_DRAINED, row -> true, cursor.partitionId(), cursor.group());
+        run(pipeline);
+        return drained.count() > 0;
+    }
 
     /** The first offset from {@code first} to {@code last} that is for the group and matches its filter. The cursor is locked. */
     Optional<Long> find(AckState.AckedPartition partition, String group, long first, long last) {

@@ -88,10 +88,17 @@ public class PartitionControlService {
     public void skip(Caller caller, long partitionId, String group, String transactionId, String reason) {
         Ack ack = new Ack(transactionId, partitionId, group, null, Ack.Status.DEAD_LETTER, null);
         Locked locked = lock(caller, ack);
-        passOthers(locked, ack);
+        if (locked.cursor().isShared() && nextMessages.isDrained(locked.key())) {
+            locked.changes().put(locked.key(), locked.cursor().positioned(locked.cursor().committed(), locked.cursor().metadata()));
+            write(locked, List.of());
+            locked = lock(caller, ack);
+        }
+        if (!locked.cursor().isShared()) {
+            passOthers(locked, ack);
+        }
         AckDecision decision = AckDecision.skip(caller.tenant(), ack, reason == null ? "" : reason, locked.state(), locked.changes());
         if (!decision.results().get(0).outcome().isSuccess()) {
-            throw conflict("this is not the next message of the group any more");
+            throw notNext();
         }
         write(locked, List.of(decision));
     }
@@ -100,10 +107,10 @@ public class PartitionControlService {
     private void passOthers(Locked locked, Ack ack) {
         CursorState cursor = locked.cursor();
         long last = locked.state().found(ack).stream().mapToLong(AckState.FoundMessage::offset).max().orElse(-1);
-        if (!cursor.isShared()) {
-            nextMessages.find(locked.state().partitions().get(ack.partitionId()), ack.consumerGroup(), cursor.committed() + 1, last)
-                .filter(next -> next > cursor.committed() + 1)
-                .ifPresent(next -> locked.changes().put(locked.key(), cursor.released(next - 1, 0)));
+        long next = nextMessages.find(locked.state().partitions().get(ack.partitionId()), ack.consumerGroup(), cursor.committed() + 1, last)
+            .orElseThrow(PartitionControlService::notNext);
+        if (next > cursor.committed() + 1) {
+            locked.changes().put(locked.key(), cursor.released(next - 1, 0));
         }
     }
 
@@ -150,6 +157,10 @@ public class PartitionControlService {
     private static boolean isLeased(Locked locked) {
         Lease lease = locked.cursor().lease();
         return lease != null && lease.isLive(locked.state().now());
+    }
+
+    private static Refusal notNext() {
+        return conflict("this is not the next message of the group any more");
     }
 
     private static Refusal conflict(String why) {

@@ -220,7 +220,7 @@ class SettlementTest {
         CursorState before = new CursorState(-1, null, EARLIER, 2, 0L, 3, "kept", 100);
         for (RetryPolicy policy : new RetryPolicy[] {new RetryPolicy(0, true), new RetryPolicy(3, true), DROPPING}) {
             Settlement after = settle(before, acks, policy);
-            assertEquals(new CursorState(committed, null, EARLIER, 2, 0L, 3, "kept", 101 + committed), after.cursor());
+            assertEquals(new CursorState(committed, null, EARLIER, committed < 0 ? 2 : 0, 0L, 3, "kept", 101 + committed), after.cursor());
             assertEquals(List.of(), after.failed());
         }
     }
