@@ -122,6 +122,7 @@ final class SchemaMigration {
             if (Pooler.losesStatements(connection)) {
                 throw new IllegalStateException(BEHIND_POOLER);
             }
+            CitusWorker.refuse(connection, description);
             DatabaseEncoding.check(connection, flyway.getConfiguration().getDefaultSchema());
             return null;
         } catch (SQLException e) {
