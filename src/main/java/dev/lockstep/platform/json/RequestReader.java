@@ -44,6 +44,7 @@ public class RequestReader {
         .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
         .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
         .addModule(new SimpleModule().addDeserializer(String.class, new StorableText()))
+        .addModule(WholeNumber.module())
         .build();
 
     private final Validator validator;
@@ -118,7 +119,7 @@ public class RequestReader {
             .filter(constraint -> constraint.getAnnotation() instanceof NotNull)
             .map(ConstraintDescriptor::getMessageTemplate)
             .findFirst().orElseGet(() -> field + (expected == String.class ? " must be a string without a NUL"
-                : " must be a " + expected.getSimpleName().toLowerCase(Locale.ROOT)));
+                : expected == Long.class ? " must be an integer" : " must be a " + expected.getSimpleName().toLowerCase(Locale.ROOT)));
     }
 
     private static Refusal refusal(String message) {

@@ -25,6 +25,28 @@ class RequestReaderTest {
     record Sample(Boolean on, String name, List<String> names) {
     }
 
+    record Numbers(int small, Integer boxed, long large, List<Long> several) {
+    }
+
+    private static Numbers readNumbers(String body) {
+        return new RequestReader(VALIDATOR).read(body.getBytes(StandardCharsets.UTF_8), Numbers.class);
+    }
+
+    @Test
+    void readsIntegersHoweverTheyAreWritten() {
+        assertEquals(new Numbers(60, 2147483647, 1000, List.of(9007199254740993L)),
+            readNumbers("{\"small\": 60.0, \"boxed\": 2147483647, \"large\": 1e3, \"several\": [9007199254740993.0]}"));
+        assertEquals(new Numbers(0, null, 0, null), readNumbers("{\"small\": null, \"boxed\": null}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"small, 0.5", "small, 2147483648", "small, \"1\"", "boxed, 60.5", "large, -0.5", "large, 1e-999999999",
+        "large, 1e999999999", "large, 9223372036854775808", "several, [1.5]"})
+    void cutsNothingOffANumber(String field, String value) {
+        assertEquals(field + " must be an integer",
+            assertThrows(Refusal.class, () -> readNumbers("{\"" + field + "\": " + value + "}")).getMessage());
+    }
+
     private static <T> T stub(Class<T> type, Object result) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, values) -> result));
     }
