@@ -79,4 +79,4 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "An old snapshot stops vacuum. Find its session in pg_stat_activity."
+          summary: "An old transaction stops vacuum. Find it in pg_stat_activity or pg_prepared_xacts."

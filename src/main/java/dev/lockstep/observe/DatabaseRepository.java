@@ -40,10 +40,9 @@ public class DatabaseRepository extends PipelineRepository {
                count(*) filter (where state = 'active') as active, count(*) filter (where state = 'idle') as idle,
                count(*) filter (where state like 'idle in transaction%') as in_transaction,
                count(*) filter (where wait_event_type = 'Lock') as waiting,
-               coalesce(round(max(extract(epoch from clock_timestamp() - xact_start)) filter (where backend_xmin is not null)), 0)::bigint
-                   as oldest_snapshot
+               round(:oldest)::bigint as oldest_snapshot
         from pg_stat_activity
-        where datname = current_database() and pid <> pg_backend_pid()""";
+        where datname = current_database() and pid <> pg_backend_pid()""".replace(":oldest", OldestSnapshot.SECONDS);
 
     private static final String TABLES = """
         select t.relname, greatest(c.reltuples, 0)::bigint as rows, t.n_live_tup, t.n_dead_tup, t.n_tup_upd, t.n_tup_hot_upd,

@@ -33,14 +33,11 @@ public class StatisticsRepository extends PipelineRepository {
      */
     private static final String ACTIVITY = """
         select clock_timestamp() as now, %s as backlogs, %s as timers, %s as dead_letters,
-               (select coalesce(extract(epoch from clock_timestamp() - min(a.xact_start)), 0)::double precision
-                from pg_stat_activity a
-                where a.datname = current_database() and a.backend_xmin is not null
-                  and a.pid <> pg_backend_pid()) as oldest_snapshot_seconds""".formatted(
+               %s::double precision as oldest_snapshot_seconds""".formatted(
         written("'lockstep.queue', 'lockstep.partition', 'lockstep.cursor', 'lockstep.consumer_group', 'lockstep.pause', "
             + "'lockstep.open_message', 'lockstep.delayed_message'"),
         written("'lockstep.timer'"),
-        written("'lockstep.dead_letter'"));
+        written("'lockstep.dead_letter'"), OldestSnapshot.SECONDS);
 
     private static final String QUEUES = """
         select q.id, q.tenant, q.name, q.namespace, q.task, q.lease_time, q.delayed_processing + q.window_buffer as delay,

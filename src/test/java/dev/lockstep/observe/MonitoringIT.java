@@ -30,7 +30,10 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.ds.PGSimpleDataSource;
+import org.postgresql.jdbc.PreferQueryMode;
 
 /** Each metric changes with what it counts, and the health checks distinguish ready from live. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -350,13 +353,20 @@ class MonitoringIT {
         await(() -> scrape().value("lockstep_backlog_messages{group=\"late\",queue=\"" + queue + "\"}") == 1);
     }
 
-    @Test
-    void showsAnOldSnapshotWhileASessionHoldsIt() throws SQLException {
-        try (Connection holder = connect(); Statement statement = holder.createStatement()) {
+    /** A transaction that has written holds vacuum back also while it has no snapshot, and from any database. */
+    @ParameterizedTest
+    @CsvSource({"set transaction isolation level repeatable read; select 1,", "select pg_current_xact_id(),",
+        "select pg_current_xact_id(), template1"})
+    void showsAnOldSnapshotWhileASessionHoldsIt(String sql, String otherDatabase) throws SQLException {
+        PGSimpleDataSource source = server.database().dataSource();
+        source.setDatabaseName(otherDatabase == null ? source.getDatabaseName() : otherDatabase);
+        // the portal of the extended protocol would keep a snapshot
+        source.setPreferQueryMode(PreferQueryMode.SIMPLE);
+        try (Connection holder = source.getConnection(); Statement statement = holder.createStatement()) {
             holder.setAutoCommit(false);
-            holder.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
-            statement.execute("select 1 from lockstep.queue");
+            statement.execute(sql);
             await(() -> scrape().value("lockstep_database_oldest_snapshot_seconds") > 1.5);
+            assertTrue(server.http().get("/api/v1/analytics/system-metrics").json().at("/connections/oldestSnapshotSeconds").asInt() > 1);
         }
         await(() -> scrape().value("lockstep_database_oldest_snapshot_seconds") < 1.5);
     }
