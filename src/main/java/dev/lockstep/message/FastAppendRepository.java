@@ -51,7 +51,8 @@ public class FastAppendRepository extends PipelineRepository {
         long random = MessageIds.random();
         Rows<LockedPartition> appended = pipeline.call(APPEND,
             row -> new LockedPartition(row.getLong("partition_id"), queue.queueId(), row.getLong("message_offset"),
-                row.getLong("created_micros"), false, queue.retentionSeconds() != null && row.getBoolean("was_empty"), false, null, 0),
+                row.getLong("created_micros"), false, queue.retentionSeconds() != null && row.getBoolean("was_empty"), false, null, 0,
+                !queue.setOptions().contains("ordered")),
             AttributesRepository.PUSHED.parameters(List.of(message), queue.queueId(), queue.place(), queue.writer(), message.partition(),
                 MessageIds.of(0, 0, random).getLeastSignificantBits(), message.transactionId(), message.payload(),
                 message.storedBytes(message.payload().getBytes(StandardCharsets.UTF_8))));

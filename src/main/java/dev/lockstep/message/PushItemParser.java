@@ -58,14 +58,12 @@ public final class PushItemParser {
         Long delay = number(item, "delayMs", 0, MAX_MILLIS, where);
         Long priority = number(item, "priority", 0, MAX_PRIORITY, where);
         Long ttl = number(item, "ttlMs", 1, MAX_MILLIS, where);
-        if (delay != null && ttl != null && ttl <= delay) {
-            Warnings.add("ttlMs counts from the push, so the message expires before its delayMs has ended");
-        }
         Push push = new Push(queue, text(item, "partition", where), text(item, "transactionId", where),
             traceId == null ? null : traceId.uuidOrNull(), Json.checked(payload.text()),
             MessageHeaders.parse(item.field("headers"), refusalOfHeaders(where)), delay == null ? null : Duration.ofMillis(delay),
             priority == null ? Push.DEFAULT_PRIORITY : priority.intValue(), ttl == null ? null : Duration.ofMillis(ttl));
         checkNames(push, where);
+        warnOfEarlyExpiry(push, where);
         if (push.traceId() == null && item.fieldOrNull("traceId") != null) {
             Warnings.add("traceId is no UUID and was ignored");
         }
@@ -80,6 +78,13 @@ public final class PushItemParser {
         requireTime(push.ttl(), "ttlMs", 1, where);
         if (push.priority() < 0 || push.priority() > MAX_PRIORITY) {
             throw outOfRange("priority", 0, MAX_PRIORITY, where);
+        }
+        warnOfEarlyExpiry(push, where);
+    }
+
+    private static void warnOfEarlyExpiry(Push push, String where) {
+        if (push.ttl() != null && push.ttl().compareTo(push.delay()) <= 0) {
+            Warnings.addOrLog("ttlMs of " + where + " counts from the push, so the message expires before its delayMs has ended");
         }
     }
 

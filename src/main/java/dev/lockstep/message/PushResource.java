@@ -5,6 +5,7 @@ import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
 import dev.lockstep.platform.input.KnownNames;
+import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
@@ -54,6 +55,7 @@ public class PushResource {
         SpanLinks.ofThisCall().describe(() -> MessagingCall.sending("push", items));
         List<ItemResponse> responses = pushes.push(caller.get(), trace, items,
             calls.key(body, Response.Status.CREATED.getStatusCode()));
+        responses.forEach(response -> response.warnings().forEach(Warnings::add));
         return Response.status(Response.Status.CREATED).type(MediaType.APPLICATION_JSON_TYPE).entity(responses).build();
     }
 

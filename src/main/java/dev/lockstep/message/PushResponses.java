@@ -1,8 +1,10 @@
 package dev.lockstep.message;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.lockstep.message.PushDecision.Result;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -19,10 +21,19 @@ public final class PushResponses {
      * @param messageId the stored message's id: that of the original if the status is {@code duplicate}
      * @param offset absent if the status is {@code error} or {@code buffered}, and while the message is delayed
      * @param error why the item was not stored, otherwise absent
+     * @param warnings for the call; they come with its results because a batch runs in another caller's thread
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ItemResponse(int index, @JsonProperty("message_id") UUID messageId, @JsonProperty("transaction_id") String transactionId,
-            String queueName, String status, @Nullable Long offset, @Nullable String error) {
+            String queueName, String status, @Nullable Long offset, @Nullable String error, @JsonIgnore List<String> warnings) {
+        ItemResponse(int index, UUID messageId, String transactionId, String queueName, String status, @Nullable Long offset,
+                @Nullable String error) {
+            this(index, messageId, transactionId, queueName, status, offset, error, List.of());
+        }
+
+        ItemResponse with(List<String> more) {
+            return new ItemResponse(index, messageId, transactionId, queueName, status, offset, error, more);
+        }
 
         /** @param index the place of the message in its call */
         public static ItemResponse of(int index, Result result) {

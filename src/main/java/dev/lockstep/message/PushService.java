@@ -87,7 +87,7 @@ public class PushService {
             storage.requireRoom();
             full.refusal(messages, locked, queue -> false).ifPresent(PushService::refuse);
         }
-        return responses(call, store(call.tenant(), List.of(messages), locked));
+        return responses(call, store(call.tenant(), List.of(messages), locked), locked);
     }
 
     /**
@@ -115,7 +115,13 @@ public class PushService {
             .filter(own -> state.holds(own) && full.refusal(own, state, queue -> false).isEmpty()).toList(), state);
         return calls.stream()
             .map(call -> Optional.of(call).filter(held -> results.keySet().containsAll(held.fitting()))
-                .map(held -> responses(held, results))).toList();
+                .map(held -> responses(held, results, state))).toList();
+    }
+
+    private List<ItemResponse> responses(PushCall call, Map<NewMessage, Result> results, PushState state) {
+        List<ItemResponse> responses = responses(call, results);
+        responses.set(0, responses.get(0).with(state.warnings(call.fitting())));
+        return responses;
     }
 
     private List<ItemResponse> responses(PushCall call, Map<NewMessage, Result> results) {

@@ -1,7 +1,10 @@
 package dev.lockstep.message;
 
+import dev.lockstep.platform.input.Warnings;
+import dev.lockstep.step.Push;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -25,9 +28,10 @@ public record PushState(Map<PartitionName, LockedPartition> partitions, Map<Stor
      * @param isBuffered whether messages are buffered for it, which a push must not overtake
      * @param limitField the field of the payload that the limits of its queue go by, a JSON Pointer; null if they go by none
      * @param maxBacklog of its queue; 0 for none
+     * @param isOrdered false if its queue is a work queue
      */
     public record LockedPartition(long id, long queueId, long nextOffset, long nextCreatedAt, boolean encrypts, boolean expires,
-                                  boolean isBuffered, String limitField, long maxBacklog) {
+                                  boolean isBuffered, String limitField, long maxBacklog, boolean isOrdered) {
     }
 
     /** A transactionId that is stored in a partition, inside the queue's deduplication window. */
@@ -45,6 +49,21 @@ public record PushState(Map<PartitionName, LockedPartition> partitions, Map<Stor
     /** Whether the partitions of all these messages are locked. */
     public boolean holds(List<NewMessage> messages) {
         return messages.stream().allMatch(message -> partitions.containsKey(message.target()));
+    }
+
+    /** What the sender of these messages is told: that a priority has no effect where it pushes. */
+    public List<String> warnings(List<NewMessage> messages) {
+        return messages.stream().filter(message -> message.attributes().priority() != null).map(this::warningOfPriority)
+            .flatMap(Optional::stream).distinct().toList();
+    }
+
+    private Optional<String> warningOfPriority(NewMessage message) {
+        String queue = Warnings.shown(message.queue());
+        if (partitions.get(message.target()).isOrdered()) {
+            return Optional.of("priority has no effect on the queue " + queue + ", which is ordered; ordered=false makes a work queue");
+        }
+        return message.partition().equals(Push.DEFAULT_PARTITION) ? Optional.empty()
+            : Optional.of("priority has no effect in named partitions of the queue " + queue + ", which keep their order");
     }
 
     /** The names of the queues that encrypt payloads. */

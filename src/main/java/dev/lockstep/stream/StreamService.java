@@ -19,6 +19,7 @@ import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.trace.TraceContext;
 import dev.lockstep.stream.CycleResponses.CycleResponse;
@@ -139,6 +140,7 @@ public class StreamService {
         full.refusal(pushed, state, source::equals).ifPresent(refusal -> {
             throw refusal;
         });
+        state.warnings(pushed).forEach(Warnings::add);
         return PushDecision.of(pushed, state);
     }
 

@@ -1,8 +1,10 @@
 package dev.lockstep.transaction;
 
 import dev.lockstep.delivery.Delivery;
+import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.step.StepResult;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -15,18 +17,21 @@ import org.jspecify.annotations.Nullable;
  * @param next what the pop of the step claimed; null if the step has none, or is refused
  * @param refused null if the step is applied
  * @param retried whether a message has failed and is delivered again
+ * @param warnings for the step's caller
  */
 @NullMarked
 public record Outcome(@Nullable UUID id, @Nullable StepResult result, @Nullable Delivery next, @Nullable StepRefusedException refused,
-        boolean retried) {
+        boolean retried, List<String> warnings) {
     Outcome(@Nullable UUID id, @Nullable StepResult result, @Nullable Delivery next, @Nullable StepRefusedException refused) {
-        this(id, result, next, refused, false);
+        this(id, result, next, refused, false, List.of());
     }
 
-    Outcome orThrow() {
+    /** Throws the refusal, or gives the warnings. So it is for the thread of the step's caller, not for that of a batch. */
+    Outcome tell() {
         if (refused != null) {
             throw refused;
         }
+        warnings.forEach(Warnings::addOrLog);
         return this;
     }
 }

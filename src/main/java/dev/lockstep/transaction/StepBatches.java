@@ -41,7 +41,7 @@ public class StepBatches {
         try {
             Optional<Outcome> outcome = call.fitsBatch() && known.holdsAllOf(call.tenant(), call.messages()) ? batches.commit(call)
                 : Optional.empty();
-            return outcome.isPresent() ? outcome.get().orThrow() : commitAlone(call);
+            return outcome.isPresent() ? outcome.get().tell() : commitAlone(call);
         } catch (StepRefusedException e) {
             if (history.isOn()) {
                 record(call, e);

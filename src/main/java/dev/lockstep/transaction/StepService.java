@@ -105,7 +105,7 @@ public class StepService {
                 call.held().get(0).isShared() ? "the lease is lost" : "the handler ended its transaction, or settled its message, by itself");
         }
         StepDecision decision = decide(call, state);
-        return write(new Pipeline(), List.of(decision), state, false).get(0);
+        return write(new Pipeline(), List.of(decision), state, false).get(0).tell();
     }
 
     /** Only takes the locks of a step. Steps that together have all its parts must follow in the same transaction. */
@@ -225,7 +225,8 @@ public class StepService {
         Map<KvKey, Long> version = keys.isEmpty() ? Map.of() : state.keys().versions();
         return decisions.stream().map(decision -> new Outcome(UuidCreator.getTimeOrderedEpochPlus1(),
             decision.result(pushed, version, timer), decision.call().pop() == null ? null : next.next(), null,
-            decision.acks() != null && decision.acks().hasRetries())).toList();
+            decision.acks() != null && decision.acks().hasRetries(),
+            decision.call().messages().isEmpty() ? List.of() : state.pushes().warnings(decision.call().messages()))).toList();
     }
 
     /** Adds the messages of the steps, and returns one result for each. */

@@ -49,7 +49,7 @@ final class MessageSamples {
         private final Map<StoredKey, Original> stored = new HashMap<>();
 
         State partition(String queue, String partition, long id, long nextOffset) {
-            partitions.put(new PartitionName(queue, partition), new LockedPartition(id, 1, nextOffset, NOW, false, false, false, null, 0));
+            partitions.put(new PartitionName(queue, partition), new LockedPartition(id, 1, nextOffset, NOW, false, false, false, null, 0, true));
             return this;
         }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.platform.input;
 
+import dev.lockstep.platform.error.FailureLog;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,6 +21,8 @@ public final class Warnings {
     static final int MAX_SENTENCES = 100;
     private static final int MAX_SHOWN_CHARACTERS = 64;
     private static final ThreadLocal<@Nullable Warnings> CURRENT = new ThreadLocal<>();
+    private static final FailureLog WITHOUT_REQUEST =
+        new FailureLog(System.getLogger(Warnings.class.getName()), "An application was warned");
 
     private final Set<String> sentences = new LinkedHashSet<>();
     private final Map<Integer, String> ofResults = new HashMap<>();
@@ -55,6 +58,14 @@ public final class Warnings {
         if (warnings != null && warnings.sentences.size() < MAX_SENTENCES) {
             warnings.sentences.add(sentence);
         }
+    }
+
+    /** The same for input that Java callers can give too. They get no response, so the log tells them, at most once a minute. */
+    public static void addOrLog(String sentence) {
+        if (CURRENT.get() == null) {
+            WITHOUT_REQUEST.add(sentence, null);
+        }
+        add(sentence);
     }
 
     /** Gives the result with this index a {@code warning}. */
