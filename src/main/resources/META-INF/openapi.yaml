@@ -1288,6 +1288,33 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/PopMaintenance'}
         '400': {$ref: '#/components/responses/BadRequest'}
+  /api/v1/system/encryption-keys:
+    get:
+      operationId: countPayloadsByKey
+      tags: [Operations]
+      summary: Counts the stored payloads that need each encryption key
+      description: Reads all messages, timers and the archive of all cells and tenants. Only the default tenant may ask.
+      responses:
+        '200':
+          description: The keys of this node, and those that payloads name
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [keys, withoutKeyId]
+                properties:
+                  keys:
+                    type: array
+                    items:
+                      type: object
+                      required: [id, use, payloads, tables]
+                      properties:
+                        id: {type: string}
+                        use: {type: string, enum: [encrypts, decrypts, missing], description: What this node does with the key}
+                        payloads: {type: integer, format: int64}
+                        tables: {type: object, additionalProperties: {type: integer, format: int64}, description: The payloads in each table}
+                  withoutKeyId: {type: integer, format: int64, description: 'Payloads of data formats 1 and 2, which may need any key'}
+              example: {keys: [{id: 72cd6e84, use: encrypts, payloads: 120, tables: {message: 120}}], withoutKeyId: 0}
   /api/v1/system/kv-timers:
     get:
       operationId: getKvTimerSwitches

@@ -26,7 +26,9 @@ record Envelope(byte[] encrypted, byte[] iv, byte[] authTag) {
     static final int TAG_BYTES = 16;
     private static final int RANDOM_BYTES = 12;
     private static final String FORMAT = "LS03";
-    private static final Pattern MARKED_IV = Pattern.compile(FORMAT + "([0-9a-f]{8}).{16}");
+    /** Its group is the id of the key. */
+    static final String IV_WITH_KEY_ID = FORMAT + "([0-9a-f]{8}).{16}";
+    private static final Pattern MARKED_IV = Pattern.compile(IV_WITH_KEY_ID);
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final ObjectMapper JSON = new ObjectMapper().setDefaultSetterInfo(JsonSetter.Value.forValueNulls(Nulls.FAIL));
 

@@ -13,6 +13,7 @@ import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +28,9 @@ import java.util.UUID;
 @ServerWide
 @ApplicationScoped
 public class PayloadCipher {
+    /** A regular expression whose group is the id of the key in a stored payload. */
+    public static final String STORED_KEY_ID = "\"iv\":\"" + Envelope.IV_WITH_KEY_ID + "\"";
+
     private static final System.Logger LOG = System.getLogger(PayloadCipher.class.getName());
     private static final String CHANGED = "It was changed in the database, or copied from another message";
 
@@ -73,6 +77,11 @@ public class PayloadCipher {
             LOG.log(System.Logger.Level.INFO, "Ids of the keys for payloads: {0} encrypts, {1} decrypt", key == null ? "none" : key.id(),
                 keys.stream().map(EncryptionKey::id).toList());
         }
+    }
+
+    /** The ids of all keys. The one that encrypts is the first. */
+    public List<String> keyIds() {
+        return keys.stream().map(EncryptionKey::id).toList();
     }
 
     /** Whether the settings name more than one key. */

@@ -72,6 +72,7 @@ class ReleasedDataIT {
         ReleasedData.load(3, database);
         server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();
 
+        StoredKeys.assertAllAreCounted(http, database);
         clientsGoOn();
         new Format3Clients(http, database).goOn();
         Format3Messaging.goOn(URI.create("http://localhost:" + server.httpPort()));

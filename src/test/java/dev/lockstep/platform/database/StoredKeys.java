@@ -1,0 +1,61 @@
+package dev.lockstep.platform.database;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.testing.Http;
+import dev.lockstep.testing.TestDatabase;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Compares what the server says of its encryption keys with a search of all tables, in the data of format 3. */
+final class StoredKeys {
+    /** That of {@link ReleasedData#KEY}. */
+    private static final String ID = "72cd6e84";
+    private static final String ROUTE = "/api/v1/system/encryption-keys";
+
+    private StoredKeys() {
+    }
+
+    static void assertAllAreCounted(Http http, TestDatabase database) {
+        // the release has archived nothing encrypted; the copies fill more than one page
+        database.execute("""
+            insert into lockstep.message_archive (tenant, queue_name, partition_name, partition_id, message_offset, consumer_group,
+                message_id, transaction_id, encrypted, payload, message_created_at)
+            select ?::uuid, 'copies', 'p', 0, i, 'g', message_id, 't', true, case i when 1 then '{"iv":"of format 2"}'
+                when 2 then replace(payload, ?, '0000aaaa') else payload end, now()
+            from lockstep.message, generate_series(1, 6000) i where encrypted""", ReleasedData.TENANT, ID);
+        database.execute("""
+            insert into lockstep.message (partition_id, message_offset, message_id, transaction_id, encrypted, payload, created_at)
+            select -id % 2, id, message_id, 't', true, payload, now() from lockstep.message_archive where message_offset > 2""");
+        Map<String, Long> found = search(database);
+        assertTrue(found.keySet().containsAll(database.texts(
+            "select table_name from information_schema.columns where table_schema = 'lockstep' and column_name = 'encrypted'")),
+            "Give each table with encrypted data a row here: " + found);
+
+        JsonNode response = http.get(ROUTE).json();
+
+        Map<String, Long> counted = new TreeMap<>();
+        response.at("/keys/0/tables").forEachEntry((table, count) -> counted.put(table, count.asLong()));
+        assertEquals(found, counted);
+        assertEquals(List.of(ID, "0000aaaa"), response.findValuesAsText("id"));
+        assertEquals(List.of("encrypts", "missing"), response.findValuesAsText("use"));
+        assertEquals(List.of(Long.toString(found.values().stream().mapToLong(Long::longValue).sum()), "1"),
+            response.findValuesAsText("payloads"));
+        assertEquals(1, response.get("withoutKeyId").asInt());
+        assertEquals(403, http.send("GET", ROUTE, null, Map.of("x-queen-tenant", ReleasedData.TENANT)).status());
+    }
+
+    /** How many rows of each table name the key in any column. */
+    private static Map<String, Long> search(TestDatabase database) {
+        Map<String, Long> found = new TreeMap<>();
+        for (String table : database.texts("select tablename from pg_tables where schemaname = 'lockstep'")) {
+            found.put(table, database.number("select count(*) from lockstep." + table + " t where t::text ~ (? || '|' || "
+                + "encode(convert_to(?, 'UTF8'), 'hex'))", "LS03" + ID, "LS03" + ID));
+        }
+        found.values().removeIf(count -> count == 0);
+        return found;
+    }
+}
