@@ -938,6 +938,25 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/PullTaken'}
         '400': {$ref: '#/components/responses/BadRequest'}
+  /api/v1/pull/join:
+    post:
+      operationId: joinGroup
+      tags: [Messages]
+      summary: Tells when a group starts, and leaves the expiry of messages to its consumers
+      requestBody: {$ref: '#/components/requestBodies/PullJoin'}
+      responses:
+        '200': {$ref: '#/components/responses/PullJoined'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '404': {$ref: '#/components/responses/NotFound'}
+  /api/v1/pull/release:
+    post:
+      operationId: releaseMessages
+      tags: [Messages]
+      summary: Undoes the delivery of leased messages
+      requestBody: {$ref: '#/components/requestBodies/PullRelease'}
+      responses:
+        '204': {description: None of the messages has this lease any more}
+        '400': {$ref: '#/components/responses/BadRequest'}
   /api/v1/pauses:
     get:
       operationId: listPauses
@@ -1514,6 +1533,30 @@ components:
               after: {type: integer, default: -1, description: The last offset that was seen of that partition}
               deliverable: {type: boolean, default: false, description: 'Only what is due and next, without payloads'}
           example: {queue: orders}
+    PullJoin:
+      required: true
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [queue, consumerGroup]
+            properties:
+              queue: {type: string}
+              consumerGroup: {type: string}
+              expiryHeader: {type: string, description: Messages with this header are delivered to the group even after they have expired}
+          example: {queue: orders, consumerGroup: billing}
+    PullRelease:
+      required: true
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [leaseId, offsets]
+            properties:
+              consumerGroup: {type: string}
+              leaseId: {type: string}
+              offsets: {type: array, items: {type: integer}, minItems: 1}
+          example: {consumerGroup: billing, leaseId: 0199c2f4-6b1e-7c3a-8000-00000000002a, offsets: [0]}
     PullTake:
       required: true
       content:
@@ -2598,6 +2641,9 @@ components:
                     expired: {type: boolean}
                     headers: {type: [object, 'null'], additionalProperties: {type: string}}
                     data: {description: Any JSON value}
+    PullJoined:
+      description: When the group starts
+      content: {application/json: {schema: {type: object, properties: {startAt: {type: string, format: date-time}}}}}
     PullTaken:
       description: One message or none
       content:

@@ -4,9 +4,11 @@ import dev.lockstep.step.Ack;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepResult;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens queues and pulls their messages. In the server, look it up by {@link #JNDI_NAME}; it works for the default tenant. Outside,
@@ -59,6 +61,34 @@ public interface Queues {
 
     /** Leases the next message. Waits for one up to 60 seconds. A group that is not registered starts with new messages. */
     Optional<Leased> pop(String queue, String group, int leaseSeconds, Duration wait);
+
+    /** The same for up to so many messages under one lease, without waiting. */
+    default List<Leased> popMany(String queue, String group, int leaseSeconds, int most) {
+        return pop(queue, group, leaseSeconds, Duration.ZERO).stream().toList();
+    }
+
+    /**
+     * Undoes the delivery of messages of one lease: they keep their place, and their {@link Leased#attempt} does not grow. Where a
+     * partition is read in order, the whole lease ends. With a server that lacks this, they are acked with {@link Ack#retry}.
+     */
+    default void release(List<Leased> messages) {
+        if (!messages.isEmpty()) {
+            Step step = new Step();
+            messages.forEach(one -> step.ack(one.ack().retry()));
+            commit(step);
+        }
+    }
+
+    /**
+     * For a library whose consumers decide which messages of a group they want. Returns when the group starts, by the database's clock;
+     * empty if it is not registered, or the server lacks this.
+     *
+     * @param expiryHeader from now on the group gets messages with this header even after they have expired, so that those which its
+     *     consumers do not want become no dead letters. Null for none
+     */
+    default Optional<Instant> join(String queue, String group, @Nullable String expiryHeader) {
+        return Optional.empty();
+    }
 
     /** A page of the messages that wait for the consumers without a group, by partition and offset. Empty at the end. */
     List<Peek.Found> peek(Peek page);

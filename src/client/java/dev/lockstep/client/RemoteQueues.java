@@ -11,10 +11,13 @@ import dev.lockstep.step.Step;
 import dev.lockstep.step.StepResult;
 import dev.lockstep.worker.spi.Message;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** {@link Queues} over HTTP. */
 @NullMarked
@@ -54,6 +57,43 @@ final class RemoteQueues implements Queues {
     public Optional<Leased> pop(String queue, String group, int leaseSeconds, Duration wait) {
         return client.pop(Subscription.to(queue, group).fromNow().leaseSeconds(leaseSeconds), 1, wait).stream().findFirst()
             .map(RemoteQueues::leased);
+    }
+
+    @Override
+    public List<Leased> popMany(String queue, String group, int leaseSeconds, int most) {
+        return client.pop(Subscription.to(queue, group).fromNow().leaseSeconds(leaseSeconds), most, Duration.ZERO).stream()
+            .map(RemoteQueues::leased).toList();
+    }
+
+    @Override
+    public void release(List<Leased> messages) {
+        if (messages.isEmpty()) {
+            return;
+        }
+        Ack first = messages.get(0).ack();
+        JsonNode body = JsonNodeFactory.instance.objectNode().put("consumerGroup", first.consumerGroup()).put("leaseId", first.leaseId())
+            .putPOJO("offsets", messages.stream().map(one -> one.head().offset()).toList());
+        if (postIfKnown("/api/v1/pull/release", body).isEmpty()) {
+            Queues.super.release(messages);
+        }
+    }
+
+    @Override
+    public Optional<Instant> join(String queue, String group, @Nullable String expiryHeader) {
+        return postIfKnown("/api/v1/pull/join", body(queue).put("consumerGroup", group).put("expiryHeader", expiryHeader))
+            .map(joined -> StepJson.instant(joined, "startAt"));
+    }
+
+    /** Empty if the server has no such route yet, or not what the body names. */
+    private Optional<JsonNode> postIfKnown(String path, JsonNode body) {
+        try {
+            return Optional.of(calls.post(path, body));
+        } catch (CallFailedException e) {
+            if (!Set.of("no_such_route", "not_found").contains(e.code())) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     @Override

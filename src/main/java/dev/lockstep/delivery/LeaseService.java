@@ -1,5 +1,6 @@
 package dev.lockstep.delivery;
 
+import dev.lockstep.delivery.cursor.LeaseId;
 import dev.lockstep.delivery.HeldMessage.LeasedBatch;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.wake.AfterCommit;
@@ -18,6 +19,8 @@ import java.util.stream.Stream;
 public class LeaseService {
     @Inject
     private HeldRepository held;
+    @Inject
+    private ReleaseRepository releases;
     @Inject
     private CandidateRepository partitions;
     @Inject
@@ -41,6 +44,11 @@ public class LeaseService {
     public void release(LeasedBatch batch, List<HeldMessage> messages, long delayMillis) {
         held.release(batch.lease(), messages.stream().map(one -> one.message().offset()).toList(), delayMillis);
         afterCommit.fire(List.of(batch.released()));
+    }
+
+    /** The same for a lease that a client names. The offsets matter only on a work queue. */
+    public void release(UUID tenant, String group, LeaseId lease, List<Long> offsets) {
+        afterCommit.fire(releases.release(tenant, group, lease, offsets));
     }
 
     /**

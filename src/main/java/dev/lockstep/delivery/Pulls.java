@@ -35,6 +35,9 @@ public class Pulls {
     private PopService service;
 
     @Inject
+    private LeaseService leases;
+
+    @Inject
     private PeekRepository peeks;
 
     @Inject
@@ -69,6 +72,22 @@ public class Pulls {
             }
         }
         return delivery.messages().stream().findFirst();
+    }
+
+    /** Leases up to so many messages, without waiting. */
+    public List<PoppedMessage> pop(Caller caller, String queue, String group, int most, long leaseSeconds) {
+        require(most >= 1, "a pop takes at least 1 message");
+        return pops.attempt(caller, PopTarget.queue(queue), request(group, leaseSeconds).withBatch(most)).messages();
+    }
+
+    /** Undoes the delivery of messages that still have this lease. */
+    public void release(Caller caller, String group, String leaseId, List<Long> offsets) {
+        require(!offsets.isEmpty() && offsets.stream().allMatch(one -> one != null && one >= 0), "offsets must be numbers from 0");
+        LeaseId lease = LeaseId.parse(leaseId).orElseThrow(() -> new Refusal(ErrorCode.BAD_REQUEST, "leaseId is none that a pop returns"));
+        transactions.retry(() -> {
+            leases.release(caller.tenant(), group.isEmpty() ? Ack.QUEUE_MODE : group, lease, offsets);
+            return true;
+        });
     }
 
     public List<Peek.Found> peek(Caller caller, Peek page) {

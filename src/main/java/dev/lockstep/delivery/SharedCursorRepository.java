@@ -7,6 +7,7 @@ import dev.lockstep.delivery.cursor.CursorKey;
 import dev.lockstep.delivery.cursor.CursorRepository;
 import dev.lockstep.delivery.cursor.Cursors;
 import dev.lockstep.delivery.cursor.OpenMessageRepository;
+import dev.lockstep.group.ExpiryRepository;
 import dev.lockstep.group.MatchRun;
 import dev.lockstep.group.SharedCursors;
 import dev.lockstep.platform.database.Columns;
@@ -80,8 +81,9 @@ public class SharedCursorRepository extends PipelineRepository {
 
     private static final String MESSAGE = """
         m.message_id is not null and coalesce(m.only_group, s.consumer_group) = s.consumer_group as is_wanted,
-        m.expires_at <= s.now as is_expired, m.encrypted, m.limit_key,
-        octet_length(m.payload) + octet_length(m.transaction_id) + coalesce(octet_length(m.headers), 0) as bytes""";
+        %s as is_expired, m.encrypted, m.limit_key,
+        octet_length(m.payload) + octet_length(m.transaction_id) + coalesce(octet_length(m.headers), 0) as bytes"""
+        .formatted(ExpiryRepository.hasExpired("s.now", "s.consumer_group"));
 
     private static final String FROM_LOG = """
         select '%s', m.message_offset, coalesce(m.priority, %d), case when s.delay > '0' or m.created_at < s.now

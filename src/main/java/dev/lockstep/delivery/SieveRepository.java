@@ -1,5 +1,6 @@
 package dev.lockstep.delivery;
 
+import dev.lockstep.group.ExpiryRepository;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -23,7 +24,7 @@ public class SieveRepository extends PipelineRepository {
             select * from lockstep.message where partition_id = w.partition_id and message_offset = a.message_offset offset 0) m on true
         left join lockstep.failed_attempt f on f.partition_id = w.partition_id and f.consumer_group = w.consumer_group
             and f.message_offset = a.message_offset
-        where m.message_id is null or m.expires_at <= statement_timestamp()""";
+        where m.message_id is null or %s""".formatted(ExpiryRepository.hasExpired("statement_timestamp()", "w.consumer_group"));
 
     private static final String FIRST_STORED = """
         select message_offset from lockstep.message where partition_id = ? and message_offset >= ? order by message_offset limit 1""";

@@ -25,6 +25,8 @@ public class ConsumerGroup {
     private Instant registeredAt;
     /** In its stored form; null if the group gets all messages. */
     private String messageFilter;
+    /** See {@link ExpiryRepository}; null if no message is delivered after its expiry. */
+    private String expiryHeader;
 
     protected ConsumerGroup() {
     }
@@ -39,6 +41,14 @@ public class ConsumerGroup {
 
     void filter(String other) {
         messageFilter = other;
+    }
+
+    void expiryHeader(String name) {
+        expiryHeader = name;
+    }
+
+    Instant startAt() {
+        return startAt;
     }
 
     /** From now on the group starts at the first message created at or after this instant. */

@@ -49,6 +49,7 @@ public class LifetimeJob implements PeriodicJob {
             ended.stream().takeWhile(any -> run.continues()).forEach(what -> close(what, run));
         }
 
+        transactions.call(lifetimes::adopt);
         reachedAt = System.nanoTime();
     }
 

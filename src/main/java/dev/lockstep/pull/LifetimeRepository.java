@@ -20,13 +20,41 @@ public class LifetimeRepository extends PipelineRepository {
     private static final String BEGIN = """
         insert into lockstep.lifetime (queue_id, name, consumer_group, seconds, ends_at)
         select q.id, a.name, nullif(a.name, ''), a.seconds, clock_timestamp() + make_interval(secs => a.seconds)
-        from (select ?::text as name, ?::int as seconds) a join lockstep.queue q on q.tenant = ? and q.name = ?""";
+        from (select ?::text as name, ?::int as seconds) a join lockstep.queue q on q.tenant = ? and q.name = ?
+        on conflict do nothing""";
+    private static final String RESERVED = "temporary[.][0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$";
+    /** The index {@code queue_temporary} has the same pattern. */
+    private static final String RESERVED_QUEUE = "^(topic[.])?" + RESERVED;
+    private static final String RESERVED_GROUP = "^" + RESERVED;
+    private static final String ADOPT = """
+        insert into lockstep.lifetime (queue_id, name, consumer_group, seconds, ends_at)
+        select a.queue_id, a.name, nullif(a.name, ''), 60, statement_timestamp() + interval '60 seconds'
+        from (%s and not exists (select from lockstep.lifetime l where l.queue_id = %s and l.name = %s offset 0)
+              for key share skip locked) a (queue_id, name)
+        on conflict do nothing""";
+    private static final String ADOPT_QUEUES =
+        ADOPT.formatted("select q.id, ''::text from lockstep.queue q where q.name ~ '" + RESERVED_QUEUE + "'", "q.id", "''");
+    private static final String ADOPT_GROUPS = ADOPT.formatted(
+        "select g.queue_id, g.name from lockstep.consumer_group g where g.name ~ '" + RESERVED_GROUP + "'", "g.queue_id", "g.name");
     private static final String ENDED = """
         select q.tenant, q.name as queue, l.name from lockstep.lifetime l join lockstep.queue q on q.id = l.queue_id
         where l.ends_at <= statement_timestamp() and l.seconds <= ? order by l.ends_at limit 1000""";
 
     /** A group on a queue, or with an empty group the queue itself. */
     public record Owned(UUID tenant, String queue, String group) {
+        /** Whether its name makes it temporary, however it was created. */
+        boolean isReserved() {
+            return group.isEmpty() ? queue.matches(RESERVED_QUEUE) : group.matches(RESERVED_GROUP);
+        }
+    }
+
+    /** Gives a lifetime to what has a reserved name and none: a push or a pop has created it again after its deletion. */
+    int adopt() {
+        Pipeline pipeline = new Pipeline();
+        Rows<Void> queues = pipeline.update(ADOPT_QUEUES);
+        Rows<Void> groups = pipeline.update(ADOPT_GROUPS);
+        run(pipeline);
+        return queues.count() + groups.count();
     }
 
     void begin(Owned what, int seconds) {

@@ -1,5 +1,6 @@
 package dev.lockstep.pull;
 
+import dev.lockstep.group.ExpiryRepository;
 import dev.lockstep.group.GroupRepository;
 import dev.lockstep.group.GroupService;
 import dev.lockstep.group.Registration;
@@ -7,6 +8,7 @@ import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.message.ConfigureRequest;
 import dev.lockstep.message.ConfigureService;
 import dev.lockstep.message.DeclaredQueue;
+import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.message.QueueRepository;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.database.Pipeline;
@@ -22,8 +24,11 @@ import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Creates queues and groups that are missing, and deletes temporary ones. */
 @NullMarked
@@ -45,6 +50,9 @@ public class OpeningService {
     private GroupRepository registrations;
 
     @Inject
+    private ExpiryRepository expiry;
+
+    @Inject
     private GroupService groups;
 
     @Inject
@@ -61,7 +69,7 @@ public class OpeningService {
         Names.requireFit(what.queue(), what.group());
         ConfigureRequest request = DeclaredQueue.request(what.queue(), options);
         boolean isKnown = lifetimeSeconds > 0 && lifetimes.renew(what, lifetimeSeconds);
-        boolean created = !isKnown && create(what, request);
+        boolean created = !isKnown && (create(what, request) || (lifetimeSeconds > 0 && what.isReserved()));
         if (lifetimeSeconds > 0 && created) {
             lifetimes.begin(what, lifetimeSeconds);
         } else if (lifetimeSeconds > 0 && !isKnown && !lifetimes.renew(what, lifetimeSeconds)) {
@@ -83,12 +91,23 @@ public class OpeningService {
         return registered.first().orElseThrow() > 0;
     }
 
+    /** As {@link Queues#join} says. */
+    public Optional<Instant> join(Owned what, @Nullable String expiryHeader) {
+        if (expiryHeader != null && !MessageHeaders.isName(expiryHeader)) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, "expiryHeader is no name of a header");
+        }
+        return expiry.leaveToConsumers(what.tenant(), what.queue(), what.group(), expiryHeader);
+    }
+
     /**
      * Deletes what is temporary, and returns whether it did.
      *
      * @param early whether its lifetime need not have ended
      */
     public boolean close(Owned what, boolean early) {
+        if (early && what.isReserved()) {
+            lifetimes.begin(what, 1);
+        }
         if (!lifetimes.end(what, early)) {
             return false;
         }

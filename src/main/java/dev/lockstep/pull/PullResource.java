@@ -5,6 +5,8 @@ import dev.lockstep.delivery.PoppedMessage;
 import dev.lockstep.delivery.Pulls;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Destructive;
 import dev.lockstep.platform.json.RequestReader;
 import dev.lockstep.platform.json.WireTime;
@@ -70,6 +72,17 @@ public class PullResource {
             @NotNull(message = "offsets must be a list of numbers") List<Long> offsets, long leaseSeconds) {
     }
 
+    public record JoinBody(@NotEmpty(message = NO_QUEUE) String queue,
+            @NotEmpty(message = "consumerGroup is required") String consumerGroup, @Nullable String expiryHeader) {
+    }
+
+    public record ReleaseBody(@Nullable String consumerGroup, @NotNull(message = "leaseId is required") String leaseId,
+            @NotNull(message = "offsets must be a list of numbers") List<Long> offsets) {
+    }
+
+    public record Joined(String startAt) {
+    }
+
     public record Closed(boolean deleted) {
     }
 
@@ -97,6 +110,22 @@ public class PullResource {
     public Closed close(byte[] body) {
         CloseBody request = requests.readKnown(body, CloseBody.class);
         return new Closed(transactions.retry(() -> opening.close(owned(request.queue(), request.consumerGroup()), true)));
+    }
+
+    @POST
+    @Path("join")
+    public Joined join(byte[] body) {
+        JoinBody request = requests.readKnown(body, JoinBody.class);
+        return transactions.retry(() -> opening.join(owned(request.queue(), request.consumerGroup()), request.expiryHeader()))
+            .map(start -> new Joined(WireTime.micros(start)))
+            .orElseThrow(() -> new Refusal(ErrorCode.NOT_FOUND, "the queue has no such group; open it first"));
+    }
+
+    @POST
+    @Path("release")
+    public void release(byte[] body) {
+        ReleaseBody request = requests.readKnown(body, ReleaseBody.class);
+        pulls.release(caller.get(), Objects.requireNonNullElse(request.consumerGroup(), ""), request.leaseId(), request.offsets());
     }
 
     @POST

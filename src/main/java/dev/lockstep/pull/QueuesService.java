@@ -30,10 +30,12 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** {@link Queues} for Java code in the same server. A singleton, because waiting pops would use up a pool of instances. */
 @NullMarked
@@ -85,6 +87,27 @@ public class QueuesService implements Queues {
     @Override
     public Optional<Leased> pop(String queue, String group, int leaseSeconds, Duration wait) {
         return call(queue, group, () -> pulls.pop(Caller.ANONYMOUS, queue, group, leaseSeconds, wait).map(QueuesService::leased));
+    }
+
+    @Override
+    public List<Leased> popMany(String queue, String group, int leaseSeconds, int most) {
+        return call(queue, group, () -> pulls.pop(Caller.ANONYMOUS, queue, group, most, leaseSeconds).stream().map(QueuesService::leased)
+            .toList());
+    }
+
+    @Override
+    public void release(List<Leased> messages) {
+        messages.stream().findFirst().ifPresent(first -> call(first.head().queue(), first.ack().consumerGroup(), () -> {
+            pulls.release(Caller.ANONYMOUS, first.ack().consumerGroup(), first.ack().leaseId(),
+                messages.stream().map(one -> one.head().offset()).toList());
+            return true;
+        }));
+    }
+
+    @Override
+    public Optional<Instant> join(String queue, String group, @Nullable String expiryHeader) {
+        return call(queue, group, () -> transactions.retry(() -> opening.join(new Owned(Caller.DEFAULT_TENANT, queue, group),
+            expiryHeader)));
     }
 
     @Override

@@ -63,6 +63,51 @@ class PullIT {
     }
 
     @Test
+    void releasesAsIfNothingHadBeenDelivered() {
+        queues.open(queue, "g", WORK, 0);
+        for (String partition : List.of("Default", "named")) {
+            push(queue, partition, 3);
+            List<Queues.Leased> batch = queues.popMany(queue, "g", 600, 10);
+            client.apply(new Step().ack(batch.get(0).ack()));
+            queues.release(batch.subList(1, 3));
+            List<Queues.Leased> again = queues.popMany(queue, "g", 600, 10);
+            assertEquals(List.of("1:1", "2:1"), again.stream().map(one -> one.head().offset() + ":" + one.attempt()).toList());
+
+            queues.release(batch);
+            assertEquals(List.of(), queues.popMany(queue, "g", 600, 10), "an earlier lease releases nothing");
+        }
+    }
+
+    @Test
+    void refusesAReleaseOrAJoinThatMakesNoSense() {
+        queues.open(queue, "g", WORK, 0);
+        push(queue, null, 1);
+        String lease = queues.popMany(queue, "g", 600, 1).get(0).ack().leaseId();
+        for (Map<String, ?> body : List.of(Map.of("leaseId", lease), Map.of("offsets", List.of(0)),
+                Map.of("leaseId", "x", "offsets", List.of(0)), Map.of("leaseId", lease, "offsets", List.of(-1)),
+                Map.of("leaseId", lease, "offsets", List.of()))) {
+            assertEquals(400, http.post("/api/v1/pull/release", body).status(), body::toString);
+        }
+        assertEquals(List.of(200, 400, 404, 400), Stream.of(Map.of("queue", queue, "consumerGroup", "g", "expiryHeader", "until"),
+            Map.of("queue", queue, "consumerGroup", "g", "expiryHeader", "Until"), Map.of("queue", queue, "consumerGroup", "other"),
+            Map.of("queue", queue)).map(body -> http.post("/api/v1/pull/join", body).status()).toList());
+    }
+
+    @Test
+    void deliversWhatHasExpiredOnlyWithTheHeaderThatTheGroupNames() {
+        queues.open(queue, "g", WORK, 0);
+        assertTrue(queues.join(queue, "g", "until").isPresent());
+        for (String partition : List.of("Default", "named")) {
+            Push expired = Push.to(queue, 1).partition(partition).ttl(Duration.ofMillis(1)).delay(Duration.ofMillis(2));
+            client.apply(new Step().push(expired).push(expired.header("not-until", "{\"until\":\"1\"}"))
+                .push(expired.header("until", "1")));
+            assertEquals(2, Awaitility.await().atMost(Duration.ofMinutes(1))
+                .until(() -> queues.pop(queue, "g", 600, Duration.ZERO), Optional::isPresent).orElseThrow().head().offset());
+        }
+        assertEquals(4, client.deadLetters(queue, 10, 0).size());
+    }
+
+    @Test
     void deletesOnlyWhatIsTemporaryOrHasNoReader() throws Exception {
         List<String> passing = List.of("retentionEnabled=true", "completedRetentionSeconds=1", "keepWithoutReaders=false");
         assertTrue(queues.open(queue, "reader", passing, 0).created());
