@@ -142,8 +142,9 @@ final class Handling {
         }
     }
 
-    private static JsonNode leaseLost(StepRefusedException refusal) {
-        LOG.log(Level.DEBUG, "a message was settled before, or its lease is lost", refusal);
+    private JsonNode leaseLost(StepRefusedException refusal) {
+        LOG.log(Level.WARNING, "The lease of message " + message.transactionId() + " of queue " + message.queue() + " is lost, so its"
+            + " step was not committed. It is delivered again, unless it was settled meanwhile: " + refusal.getMessage());
         return NO_RESPONSE;
     }
 
