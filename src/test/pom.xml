@@ -20,6 +20,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <flatten.skip>true</flatten.skip>
     <version.spring>6.2.12</version.spring>
+    <version.camel>4.14.2</version.camel>
   </properties>
 
   <dependencyManagement>
@@ -65,6 +66,23 @@
     <dependency>
       <groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><version>4.11.0</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <!-- without the JAXB and the SLF4J of Camel, which would replace those that the libraries above need -->
+    <dependency>
+      <groupId>org.apache.camel</groupId><artifactId>camel-jms</artifactId><version>${version.camel}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>jakarta.xml.bind</groupId><artifactId>*</artifactId></exclusion><exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId><artifactId>camel-core-engine</artifactId><version>${version.camel}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>jakarta.xml.bind</groupId><artifactId>*</artifactId></exclusion><exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId><artifactId>camel-core-languages</artifactId><version>${version.camel}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>jakarta.xml.bind</groupId><artifactId>*</artifactId></exclusion><exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.messaginghub</groupId><artifactId>pooled-jms</artifactId><version>3.1.8</version><scope>test</scope>
+      <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
   </dependencies>
 

@@ -53,7 +53,7 @@ public final class LockstepConnectionFactory extends JmsFactory {
         if (password == null) {
             return new JmsConnection(provider, false, clientId);
         }
-        Provider own = new Provider(client.token(() -> password)::queues, provider.allowed());
+        Provider own = provider.over(client.token(() -> password)::queues);
         // any call tells whether the token is good
         own.run(queues -> queues.exists("jms"));
         return new JmsConnection(own, false, clientId);

@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,6 +41,7 @@ public record MessageDrivenShop(Broker lockstep, Http applications, TestDatabase
         lockstep.http().post("/api/v1/configure", Map.of("queue", "shop_orders", "options", Map.of("retryLimit", 2, "leaseTime", 5)));
         undoesFailures();
         joinsTheCallersTransaction();
+        countsTheTimeToLiveFromTheSend();
         selects();
         outlastsACrash(kill9, start);
     }
@@ -63,7 +65,28 @@ public record MessageDrivenShop(Broker lockstep, Http applications, TestDatabase
         assertEquals("1.50", applications.get("/mdb/ask").text());
     }
 
+    private void countsTheTimeToLiveFromTheSend() {
+        push("shop_orders", null, "slow", "red");
+        List<String> popped = new ArrayList<>();
+        await().untilAsserted(() -> {
+            Broker.messages(lockstep.pop("shop_timed", "autoAck=true")).forEach(message -> popped.add(message.get("data").asText()));
+            assertEquals(List.of("\"of in2\"", "\"of the bean\""), deadLetters("shop_timed"));
+        });
+        assertEquals(List.of("behind", "behind"), popped);
+    }
+
+    private List<String> deadLetters(String queue) {
+        return database.texts("select d.payload from lockstep.dead_letter d join lockstep.queue q on q.id = d.queue_id"
+            + " where q.name = ? and d.consumer_group !~ '^temporary' order by 1", queue);
+    }
+
     private void selects() {
+        for (String color : List.of("blue", "red")) {
+            Map<String, Object> expired = Broker.item("topic.shop_news", null, null, color + "0");
+            expired.putAll(Map.of("headers", Map.of("color", color, "jms-expiration", "1"), "ttlMs", 1, "delayMs", 2));
+            assertEquals(201, lockstep.push(List.of(expired)).status());
+        }
+        await().untilAsserted(() -> assertEquals(List.of("\"red0\""), deadLetters("topic.shop_news")));
         for (String color : List.of("blue", "red")) {
             push("shop_colors", null, color + "1", color);
             push("shop_colors", color, color + "2", color);

@@ -1,106 +1,39 @@
 package dev.lockstep.jms;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.client.LockstepClient;
 import dev.lockstep.jms.message.Failures;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.LockstepArchive;
-import dev.lockstep.testing.TestDatabase;
-import jakarta.jms.Destination;
 import jakarta.jms.IllegalStateRuntimeException;
 import jakarta.jms.InvalidClientIDRuntimeException;
 import jakarta.jms.InvalidDestinationRuntimeException;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
-import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Message;
-import jakarta.jms.MessageListener;
 import jakarta.jms.Queue;
-import jakarta.jms.Session;
 import jakarta.jms.TextMessage;
-import jakarta.jms.Topic;
 import jakarta.jms.TransactionRolledBackRuntimeException;
-import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
-import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
-import org.jboss.shrinkwrap.api.spec.WebArchive;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.jms.core.JmsTemplate;
-import org.springframework.jms.listener.DefaultMessageListenerContainer;
 
 /** Jakarta Messaging over the client. */
 @ArquillianTest
 @RunAsClient
-class MessagingIT {
-    private static final long PATIENCE = 60_000;
-
-    private final LockstepClient client = new LockstepClient(URI.create("http://localhost:" + Integer.getInteger("test.http.port")));
-    private final LockstepConnectionFactory factory = new LockstepConnectionFactory(client);
-    private final Broker broker = Broker.ofTestServer();
-    private final String name = Broker.unique("jms");
-    private final JMSContext jms = factory.createContext();
-    private final Queue queue = jms.createQueue(name);
-    private final Topic topic = jms.createTopic(name);
-
-    @Deployment(testable = false)
-    static WebArchive war() {
-        return LockstepArchive.with();
-    }
-
-    @AfterEach
-    void close() {
-        jms.close();
-    }
-
-    private static ConditionFactory await() {
-        return Awaitility.await().atMost(Duration.ofMillis(PATIENCE));
-    }
-
-    private void send(Destination to, String... texts) {
-        Stream.of(texts).forEach(text -> jms.createProducer().setProperty("Kind", text.substring(0, 1)).send(to, text));
-    }
-
-    private static void assertGets(JMSConsumer consumer, String... texts) {
-        Stream.of(texts).forEach(text -> assertEquals(text, consumer.receiveBody(String.class, PATIENCE)));
-        assertNull(consumer.receiveNoWait());
-    }
-
-    private List<String> browse(String selector) throws JMSException {
-        List<String> texts = new ArrayList<>();
-        for (Object message : Collections.list((Enumeration<?>) jms.createBrowser(queue, selector).getEnumeration())) {
-            texts.add(((TextMessage) message).getText());
-        }
-        return texts;
-    }
-
-    private long groups() {
-        return TestDatabase.ofTestServer()
-            .number("select count(*) from lockstep.consumer_group g join lockstep.queue q on q.id = g.queue_id where q.name = ?", "topic."
-            + name);
-    }
-
+class MessagingIT extends MessagingCase {
     @Test
     void talksToOtherLanguages() throws Exception {
         jms.createProducer().setProperty("region", "north").setProperty("JMSXGroupID", "g").setJMSCorrelationID("c")
@@ -234,30 +167,6 @@ class MessagingIT {
         assertThrows(InvalidDestinationRuntimeException.class, () -> send(temporary, "b"));
         try (JMSContext next = factory.createContext()) {
             next.setClientID(name);
-        }
-    }
-
-    @Test
-    void runsSpringsTemplateAndListenerContainer() throws Exception {
-        JmsTemplate template = new JmsTemplate(factory);
-        template.setReceiveTimeout(PATIENCE);
-        DefaultMessageListenerContainer container = new DefaultMessageListenerContainer();
-        container.setConnectionFactory(factory);
-        container.setDestinationName(name);
-        container.setSessionTransacted(true);
-        container.setErrorHandler(expected -> { });
-        container.setMessageListener((MessageListener) message -> Failures.run(() -> {
-            template.convertAndSend(message.getJMSReplyTo(), Map.of("delivery", message.getIntProperty("JMSXDeliveryCount")));
-            if (!message.getJMSRedelivered()) {
-                throw new JMSException("undoes the reply");
-            }
-        }));
-        container.afterPropertiesSet();
-        container.start();
-        try {
-            assertEquals(Map.of("delivery", 2), template.sendAndReceive(name, Session::createTextMessage).getBody(Map.class));
-        } finally {
-            container.shutdown();
         }
     }
 }

@@ -41,8 +41,11 @@ record BeanHandler(MessageEndpointFactory beans, Source source, ServerTransport 
     @Override
     public HandlerResult onMessage(Message stored, HandlerContext context) throws Exception {
         Head head = new Head(stored.id(), stored.queue(), stored.partition(), stored.offset(), stored.createdAt(), stored.headers());
-        if (!source.group().isEmpty() && !source.selector().test(head)) {
+        if (source.passes(head)) {
             return HandlerResult.completed();
+        }
+        if (source.hasExpired(head, stored.transactionId())) {
+            return HandlerResult.deadLetter(Source.EXPIRED);
         }
         JmsMessage message;
         MessageEndpoint bean;

@@ -186,10 +186,11 @@ public class BeanOptions implements ActivationSpec {
     /** Opens the queue or the subscription. All nodes share a durable one. */
     Source open(Provider provider, JmsDestination destination, Class<?> bean, ExceptionListener failures) throws JMSException {
         MessageSelector selected = MessageSelector.of(selector);
-        return destination.isTopic() && (durable || shared)
+        Source source = destination.isTopic() && (durable || shared)
             ? new NamedSubscription(provider, clientId, Objects.requireNonNullElse(subscription, bean.getName()), durable)
                 .join(destination, selected, true, false, failures)
             : Source.of(provider, destination, selected, failures);
+        return source.joined(provider, false);
     }
 
     private JmsDestination destination() throws JMSException {

@@ -1,5 +1,6 @@
 package dev.lockstep.jms.adapter;
 
+import dev.lockstep.jms.broker.Sent;
 import dev.lockstep.jms.broker.Transport;
 import dev.lockstep.queues.Queues;
 import dev.lockstep.step.Ack;
@@ -11,6 +12,8 @@ import dev.lockstep.worker.spi.HandlerContext;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -32,7 +35,7 @@ final class ServerTransport implements Transport {
     private record Beans(Lockstep steps, Queues queues, long foundAt) {
     }
 
-    private record Delivering(@Nullable Object transaction, HandlerContext context) {
+    private record Delivering(@Nullable Object transaction, HandlerContext context, List<Sent> held) {
     }
 
     ServerTransport(TransactionSynchronizationRegistry transactions) {
@@ -62,9 +65,11 @@ final class ServerTransport implements Transport {
 
     /** Runs a message-driven bean. What it sends in its own transaction is written together with its ack. */
     void deliver(HandlerContext context, Runnable bean) {
-        DELIVERING.set(new Delivering(transactions.getTransactionKey(), context));
+        Delivering delivering = new Delivering(transactions.getTransactionKey(), context, new ArrayList<>());
+        DELIVERING.set(delivering);
         try {
             bean.run();
+            Sent.pushes(delivering.held()).forEach(context::push);
         } finally {
             DELIVERING.remove();
         }
@@ -80,11 +85,23 @@ final class ServerTransport implements Transport {
     }
 
     private final class Current implements Joined {
+        /** Holds a message with a delay or a time to live until it is known what is left of them. Later ones stay behind it. */
         @Override
         public void send(Push message) {
+            Sent sent = new Sent(message);
             Delivering delivering = DELIVERING.get();
             if (delivering != null && transactions.getTransactionKey().equals(delivering.transaction())) {
-                delivering.context().push(message);
+                if (sent.isTimed() || !delivering.held().isEmpty()) {
+                    delivering.held().add(sent);
+                } else {
+                    delivering.context().push(message);
+                }
+            } else if (transactions.getResource(Held.class) instanceof Held held && !held.messages.isEmpty()) {
+                held.messages.add(sent);
+            } else if (sent.isTimed() && !transactions.getRollbackOnly()) {
+                Held held = new Held(sent);
+                transactions.registerInterposedSynchronization(held);
+                transactions.putResource(Held.class, held);
             } else {
                 applyAtCommit(new Step().push(message));
             }
@@ -100,11 +117,32 @@ final class ServerTransport implements Transport {
             }
             applyAtCommit(new Step().ack(ack));
         }
+    }
 
-        private void applyAtCommit(Step step) {
-            if (!transactions.getRollbackOnly()) {
-                beans().steps().applyAtCommit(step);
-            }
+    private void applyAtCommit(Step step) {
+        if (!transactions.getRollbackOnly()) {
+            beans().steps().applyAtCommit(step);
+        }
+    }
+
+    /** The messages that a transaction holds until its commit begins. */
+    private final class Held implements Synchronization {
+        private final List<Sent> messages = new ArrayList<>();
+
+        Held(Sent first) {
+            messages.add(first);
+        }
+
+        @Override
+        public void beforeCompletion() {
+            List<Push> pushes = Sent.pushes(messages);
+            messages.clear();
+            pushes.forEach(push -> applyAtCommit(new Step().push(push)));
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            // nothing is left
         }
     }
 

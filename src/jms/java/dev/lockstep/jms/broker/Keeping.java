@@ -5,6 +5,7 @@ import dev.lockstep.jms.message.JmsDestination;
 import dev.lockstep.step.Expiry;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.KeyOperation;
+import dev.lockstep.step.KeyResult;
 import dev.lockstep.step.Step;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.InvalidClientIDException;
@@ -12,13 +13,16 @@ import jakarta.jms.JMSException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.NullMarked;
 
 /** Keeps something alive in Lockstep until its owner and all messages that still need it have let go. */
 @NullMarked
 public final class Keeping {
     private final AtomicInteger holders = new AtomicInteger(1);
+    private final AtomicBoolean hasEnded = new AtomicBoolean();
     private final Failures.Action end;
 
     Keeping(Failures.Action end) {
@@ -42,7 +46,7 @@ public final class Keeping {
         });
     }
 
-    /** To be called before a pop. After this program has stood still, the pop would create again for ever what has expired. */
+    /** To be called before a pop. After this program has stood still, the pop would silently create again what has expired. */
     static void catchUp(Provider provider, JmsDestination destination, String group) throws JMSException {
         for (String kept : List.of("", group)) {
             if (provider.isOverdue(destination, kept)) {
@@ -63,6 +67,7 @@ public final class Keeping {
 
     /** Takes a client id, which no other connection may have. */
     public static Keeping clientId(Provider provider, String id, ExceptionListener failures) throws JMSException {
+        provider.errands().catchUp();
         return key(provider, "jms.clients", id, failures)
             .orElseThrow(() -> new InvalidClientIDException("another connection has the client id " + id));
     }
@@ -71,13 +76,17 @@ public final class Keeping {
     static Optional<Keeping> key(Provider provider, String namespace, String key, ExceptionListener failures) throws JMSException {
         Expiry soon = Expiry.after(Duration.ofSeconds(Provider.LEASE_SECONDS));
         Json value = Json.checked("true");
-        if (!provider.commit(new Step().key(KeyOperation.putIfAbsent(namespace, key, value, soon))).written(0).applied()) {
+        KeyResult.Written created = provider.commit(new Step().key(KeyOperation.putIfAbsent(namespace, key, value, soon))).written(0);
+        if (!created.applied()) {
             return Optional.empty();
         }
-        Runnable stop = provider.renew(() -> provider.commit(new Step().put(namespace, key, value, soon)), failures);
+        AtomicLong version = new AtomicLong(created.version());
+        Runnable stop = provider.renew(() -> version.set(provider.commit(new Step().put(namespace, key, value, soon)).written(0).version()),
+            failures);
         return Optional.of(new Keeping(() -> {
             stop.run();
-            provider.commit(new Step().key(KeyOperation.delete(namespace, key)));
+            // after an outage, the key may be another's
+            provider.commit(new Step().key(KeyOperation.delete(namespace, key).expect(version.get())));
         }));
     }
 
@@ -89,7 +98,7 @@ public final class Keeping {
 
     /** Each holder calls this once. */
     public void release() {
-        if (holders.decrementAndGet() == 0) {
+        if (holders.decrementAndGet() == 0 && !hasEnded.getAndSet(true)) {
             Provider.attempt(end);
         }
     }

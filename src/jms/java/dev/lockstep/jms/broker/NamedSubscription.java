@@ -71,6 +71,7 @@ public final class NamedSubscription {
         if (durable && topic.isTemporary()) {
             throw new InvalidDestinationException("a temporary topic has no durable subscriptions");
         }
+        provider.errands().catchUp();
         provider.require(topic);
         JsonNode definition = JsonNodeFactory.instance.objectNode().put("queue", topic.queue()).put("selector", selector.text())
             .put("shared", shared).put("noLocal", noLocal);
@@ -143,6 +144,7 @@ public final class NamedSubscription {
 
     /** Deletes a durable subscription with its messages. */
     public void unsubscribe() throws JMSException {
+        provider.errands().catchUp();
         Stored stored = read();
         if (stored.version() == 0) {
             throw new InvalidDestinationException("there is no durable subscription " + name);

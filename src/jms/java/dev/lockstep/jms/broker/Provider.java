@@ -9,13 +9,17 @@ import dev.lockstep.step.StepResult;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -31,10 +35,12 @@ public final class Provider {
     static final int LIFETIME_SECONDS = 60;
 
     private static final int RENEWAL_SECONDS = 10;
+    private static final int PROBE_SECONDS = 3;
     private static final int MAX_REMEMBERED = 10_000;
 
     private final Transport transport;
     private final AllowedClasses allowed;
+    private final Errands errands;
     private final Set<JmsDestination> opened = ConcurrentHashMap.newKeySet();
     /** When each temporary queue and group was opened last. By the wall clock, which also runs while the machine sleeps. */
     private final Map<List<String>, Long> renewedAt = new ConcurrentHashMap<>();
@@ -46,11 +52,25 @@ public final class Provider {
     });
 
     public Provider(Transport transport, AllowedClasses allowed) {
+        this(transport, allowed, new Errands());
+    }
+
+    private Provider(Transport transport, AllowedClasses allowed, Errands errands) {
+        this.errands = errands;
         this.transport = transport;
         this.allowed = allowed;
         renewals.setRemoveOnCancelPolicy(true);
         renewals.setKeepAliveTime(2L * RENEWAL_SECONDS, TimeUnit.SECONDS);
         renewals.allowCoreThreadTimeOut(true);
+    }
+
+    /** The same with other credentials. */
+    public Provider over(Transport other) {
+        return new Provider(other, allowed, errands);
+    }
+
+    public Errands errands() {
+        return errands;
     }
 
     public Transport transport() {
@@ -63,6 +83,7 @@ public final class Provider {
 
     /** Calls Lockstep. */
     public <T> T call(Function<Queues, T> work) throws JMSException {
+        Errand.expectAnswer(Duration.ZERO);
         try {
             return work.apply(transport.queues());
         } catch (RuntimeException e) {
@@ -78,6 +99,24 @@ public final class Provider {
         });
     }
 
+    /** Throws unless the server answers soon, and takes the token. */
+    public void probe() throws JMSException {
+        FutureTask<Boolean> answer = new FutureTask<>(() -> call(queues -> queues.exists("jms")));
+        errands.start(answer::run);
+        try {
+            answer.get(PROBE_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            throw Failures.of(e.getCause() instanceof JMSException failure ? failure : e);
+        } catch (TimeoutException e) {
+            throw new JMSException("Lockstep has not answered within " + PROBE_SECONDS + " seconds", "unreachable");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Failures.of(e);
+        } finally {
+            answer.cancel(true);
+        }
+    }
+
     /** Applies a step in a transaction of its own. */
     public StepResult commit(Step step) throws JMSException {
         return call(queues -> queues.commit(step));
@@ -86,6 +125,7 @@ public final class Provider {
     /** Creates a destination at its first use. A temporary one must exist. */
     public void require(JmsDestination destination) throws JMSException {
         if (destination.isTemporary()) {
+            errands.catchUp();
             if (!call(queues -> queues.exists(destination.queue()))) {
                 throw new InvalidDestinationException("the temporary destination " + destination + " was deleted");
             }
@@ -126,23 +166,30 @@ public final class Provider {
     /** Repeats a renewal until the result is run. That waits for one that is under way, so nothing is renewed after its deletion. */
     Runnable renew(Failures.Action renewal, ExceptionListener failures) {
         AtomicBoolean ended = new AtomicBoolean();
-        Future<?> scheduled = renewals.scheduleWithFixedDelay(() -> {
-            try {
-                synchronized (ended) {
-                    if (!ended.get()) {
-                        renewal.run();
-                    }
+        Future<?> scheduled = repeat(() -> {
+            synchronized (ended) {
+                if (!ended.get()) {
+                    renewal.run();
                 }
-            } catch (JMSException | RuntimeException e) {
-                failures.onException(Failures.of(e));
             }
-        }, RENEWAL_SECONDS, RENEWAL_SECONDS, TimeUnit.SECONDS);
+        }, failures);
         return () -> {
             scheduled.cancel(false);
             synchronized (ended) {
                 ended.set(true);
             }
         };
+    }
+
+    /** The same for a renewal that does no harm after the end. */
+    Future<?> repeat(Failures.Action renewal, ExceptionListener failures) {
+        return renewals.scheduleWithFixedDelay(() -> {
+            try {
+                renewal.run();
+            } catch (JMSException | RuntimeException e) {
+                failures.onException(Failures.of(e));
+            }
+        }, RENEWAL_SECONDS, RENEWAL_SECONDS, TimeUnit.SECONDS);
     }
 
     /** For work whose failure heals by itself, because a lease or a lifetime ends. */

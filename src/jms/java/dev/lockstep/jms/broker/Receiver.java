@@ -11,7 +11,12 @@ import jakarta.jms.ExceptionListener;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageFormatException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -23,6 +28,8 @@ import org.jspecify.annotations.NullMarked;
 public final class Receiver {
     private static final long FIRST_PAUSE_MILLIS = 5;
     private static final long LONGEST_PAUSE_MILLIS = 250;
+    private static final int FIRST_BATCH = 16;
+    private static final int LARGEST_BATCH = 1000;
 
     private final Provider provider;
     private final Source source;
@@ -30,6 +37,7 @@ public final class Receiver {
     private final ExceptionListener failures;
     private final Picker picker;
     private long pauseMillis = FIRST_PAUSE_MILLIS;
+    private volatile List<Queues.Leased> last = List.of();
 
     /** @param isLocal which messages a subscription leaves out, whatever it selects */
     public Receiver(Provider provider, Source source, Predicate<Head> isLocal, ExceptionListener failures) {
@@ -37,7 +45,18 @@ public final class Receiver {
         this.source = source;
         this.isLocal = isLocal;
         this.failures = failures;
-        this.picker = new Picker(source.destination().queue(), page -> provider.transport().queues().peek(page), source.selector());
+        this.picker = new Picker(source.destination().queue(), page -> queues(Duration.ZERO).peek(page), source.selector());
+    }
+
+    /** For one of several calls in a row, or one that waits. */
+    private Queues queues(Duration wait) {
+        Errand.expectAnswer(wait);
+        return provider.transport().queues();
+    }
+
+    /** Keeps a temporary source from being deleted, because a pop would create it again. */
+    public Keeping hold() {
+        return source.ofMessages().hold();
     }
 
     /**
@@ -47,30 +66,76 @@ public final class Receiver {
      */
     public Optional<Receipt> next(Duration wait, BooleanSupplier goesOn) throws JMSException {
         Optional<Queues.Leased> leased = lease(wait);
-        while (leased.isPresent()) {
+        for (int unwanted = 1; leased.isPresent(); unwanted++) {
             Queues.Leased one = leased.get();
-            try {
-                if (source.group().isEmpty() || source.selector().test(one.head()) && !isLocal.test(one.head())) {
-                    return Optional.of(receipt(MessageMapping.message(one.head(), one.payload(), one.attempt(), provider.allowed()),
-                        one.ack()));
+            Optional<Ack> refusal = refusal(one);
+            if (refusal.isEmpty()) {
+                try {
+                    return Optional.of(receipt(one));
+                } catch (MessageFormatException unreadable) {
+                    refusal = Optional.of(one.ack().deadLetter(unreadable.getMessage()));
                 }
-                provider.commit(new Step().ack(one.ack()));
-            } catch (MessageFormatException unreadable) {
-                provider.commit(new Step().ack(one.ack().deadLetter(unreadable.getMessage())));
+            }
+            provider.commit(new Step().ack(refusal.orElseThrow()));
+            if (unwanted > 1 && !source.group().isEmpty()) {
+                passMany(goesOn);
             }
             leased = goesOn.getAsBoolean() ? lease(Duration.ZERO) : Optional.empty();
         }
         return Optional.empty();
     }
 
+    /** Undoes the delivery of the message that {@link #next} has returned last. */
+    public void release(Receipt receipt) {
+        Provider.attempt(() -> provider.run(queues -> queues.release(last)));
+        receipt.ended().accept(true);
+    }
+
+    /** How a message is settled that the application is not to get. */
+    private Optional<Ack> refusal(Queues.Leased one) {
+        if (source.passes(one.head()) || (!source.group().isEmpty() && isLocal.test(one.head()))) {
+            return Optional.of(one.ack());
+        }
+        return source.hasExpired(one.head(), one.ack().transactionId()) ? Optional.of(one.ack().deadLetter(Source.EXPIRED))
+            : Optional.empty();
+    }
+
+    /** Settles unwanted messages in growing batches, up to the next wanted one. That and what follows it in its partition are released. */
+    private void passMany(BooleanSupplier goesOn) throws JMSException {
+        for (int most = FIRST_BATCH; goesOn.getAsBoolean(); most = Math.min(8 * most, LARGEST_BATCH)) {
+            Step step = new Step();
+            List<Queues.Leased> rest = new ArrayList<>();
+            Set<String> stopped = new HashSet<>();
+            for (Queues.Leased one : leaseMany(most)) {
+                Optional<Ack> refusal = stopped.contains(one.head().partition()) ? Optional.empty() : refusal(one);
+                refusal.ifPresentOrElse(step::ack, () -> rest.add(one));
+                // where a partition is read in order, an ack also settles what lies before it
+                if (refusal.isEmpty()) {
+                    stopped.add(one.head().partition());
+                }
+            }
+            if (!step.operations().isEmpty()) {
+                provider.commit(step);
+            }
+            provider.run(queues -> queues.release(rest));
+            if (step.operations().isEmpty() || !rest.isEmpty()) {
+                return;
+            }
+        }
+    }
+
+    private List<Queues.Leased> leaseMany(int most) throws JMSException {
+        return provider.call(queues -> queues.popMany(source.destination().queue(), source.group(), Provider.LEASE_SECONDS, most));
+    }
+
     private Optional<Queues.Leased> lease(Duration wait) throws JMSException {
         String queue = source.destination().queue();
         Keeping.catchUp(provider, source.destination(), source.group());
         if (!source.leavesOthers()) {
-            return provider.call(queues -> queues.pop(queue, source.group(), Provider.LEASE_SECONDS, wait));
+            return provider.call(any -> queues(wait).pop(queue, source.group(), Provider.LEASE_SECONDS, wait));
         }
-        Optional<Queues.Leased> picked = provider.call(queues -> picker.next((partition, offsets) -> queues.take(queue, partition, offsets,
-            Provider.LEASE_SECONDS), one -> one.head().offset()));
+        Optional<Queues.Leased> picked = provider.call(any -> picker.next((partition, offsets) -> queues(Duration.ZERO).take(queue,
+            partition, offsets, Provider.LEASE_SECONDS), one -> one.head().offset()));
         if (picked.isEmpty()) {
             LockSupport.parkNanos(Math.min(wait.toNanos(), TimeUnit.MILLISECONDS.toNanos(pauseMillis)));
         }
@@ -78,11 +143,14 @@ public final class Receiver {
         return picked;
     }
 
-    private Receipt receipt(JmsMessage message, Ack ack) {
-        Keeping needed = source.ofMessages().hold();
-        Runnable stop = provider.renew(() -> provider.run(queues -> queues.extend(ack.leaseId(), Provider.LEASE_SECONDS)), failures);
+    private Receipt receipt(Queues.Leased one) throws JMSException {
+        JmsMessage message = MessageMapping.message(one.head(), one.payload(), one.attempt(), provider.allowed());
+        Ack ack = one.ack();
+        Keeping needed = hold();
+        Future<?> renewal = provider.repeat(() -> provider.run(queues -> queues.extend(ack.leaseId(), Provider.LEASE_SECONDS)), failures);
+        last = List.of(one);
         return new Receipt(message, ack, isBack -> {
-            stop.run();
+            renewal.cancel(false);
             needed.release();
             if (isBack) {
                 picker.startOver();

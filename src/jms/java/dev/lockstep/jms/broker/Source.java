@@ -1,9 +1,13 @@
 package dev.lockstep.jms.broker;
 
 import dev.lockstep.jms.message.JmsDestination;
+import dev.lockstep.jms.message.MessageMapping;
 import dev.lockstep.jms.message.MessageSelector;
+import dev.lockstep.queues.Head;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.JMSException;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,9 +17,20 @@ import org.jspecify.annotations.NullMarked;
  * @param group empty for a queue
  * @param ofConsumer released when the consumer closes
  * @param ofMessages released then too, but also held by each message until it is settled: without its group it could not be acknowledged
+ * @param since when the subscription began
+ * @param judgesExpiry whether it gets messages that have expired: Lockstep cannot tell which of them it would have wanted
  */
 @NullMarked
-public record Source(JmsDestination destination, String group, MessageSelector selector, Keeping ofConsumer, Keeping ofMessages) {
+public record Source(JmsDestination destination, String group, MessageSelector selector, Keeping ofConsumer, Keeping ofMessages,
+        Instant since, boolean judgesExpiry) {
+    /** The error of the dead letter, in Lockstep's own words. */
+    public static final String EXPIRED = "The message expired before it was delivered";
+
+    /** Before it has {@link #joined}. */
+    public Source(JmsDestination destination, String group, MessageSelector selector, Keeping ofConsumer, Keeping ofMessages) {
+        this(destination, group, selector, ofConsumer, ofMessages, Instant.EPOCH, false);
+    }
+
     /** A queue, or a new subscription of a topic for one consumer alone. */
     public static Source of(Provider provider, JmsDestination destination, MessageSelector selector, ExceptionListener failures)
             throws JMSException {
@@ -35,7 +50,45 @@ public record Source(JmsDestination destination, String group, MessageSelector s
         return new Source(destination, group, selector, ofConsumer, new Keeping(() -> {
             ofMessages.release();
             temporary.release();
-        }));
+        }), since, judgesExpiry);
+    }
+
+    /** The same, ready to be read. If that fails, it is closed. */
+    public Source joined(Provider provider, boolean noLocal) throws JMSException {
+        if (group.isEmpty()) {
+            return this;
+        }
+        boolean leavesOut = noLocal || selector.text() != null;
+        try {
+            Optional<Instant> start = provider.call(queues -> queues.join(destination.queue(), group,
+                leavesOut ? MessageMapping.EXPIRATION : null));
+            return new Source(destination, group, selector, ofConsumer, ofMessages, start.orElse(since), leavesOut);
+        } catch (JMSException e) {
+            provider.errands().await(provider.errands().start(this::close));
+            throw e;
+        }
+    }
+
+    /** Whether a subscription passes over the message without a trace. */
+    public boolean passes(Head message) {
+        return !group.isEmpty() && (wasSentBefore(message) || !selector.test(message));
+    }
+
+    /**
+     * A delayed message joins its topic when it is due. Its id begins with the millisecond for which that was planned, by the server's
+     * clock; that of any other message, a replay for example, with the one in which it was stored.
+     */
+    private boolean wasSentBefore(Head message) {
+        long delay = MessageMapping.delay(message);
+        long planned = message.id().getMostSignificantBits() >>> 16;
+        return delay > 0 && planned != message.createdAt().toEpochMilli() && planned - delay < since.toEpochMilli();
+    }
+
+    /** Whether a message that it does not pass is to become a dead letter. The replay of one is not: it has another id than at its send. */
+    public boolean hasExpired(Head message, String transactionId) {
+        long expiration = judgesExpiry ? MessageMapping.expiration(message) : 0;
+        return expiration > 0 && expiration <= System.currentTimeMillis()
+            && (transactionId.equals(message.id().toString()) || message.createdAt().toEpochMilli() < expiration);
     }
 
     /** Whether the messages that it does not select are left to other consumers. A subscription passes over them instead. */

@@ -73,9 +73,8 @@ final class SessionContext implements JMSContext {
 
     @Override
     public void close() {
-        Failures.run(session::close);
+        Failures.run(() -> connection.close(session));
         closed = true;
-        Failures.run(connection::closeIfUnused);
     }
 
     @Override

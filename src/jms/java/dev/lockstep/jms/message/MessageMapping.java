@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class MessageMapping {
     public static final String GROUP = "JMSXGroupID";
     public static final String DELIVERY_COUNT = "JMSXDeliveryCount";
+    public static final String EXPIRATION = "jms-expiration";
 
     private static final String CORRELATION_ID = "correlation-id";
     private static final String REPLY_TO = "reply-to";
@@ -34,7 +35,6 @@ public final class MessageMapping {
     private static final String BODY = "jms-body";
     private static final String TYPE = "jms-type";
     private static final String TIMESTAMP = "jms-timestamp";
-    private static final String EXPIRATION = "jms-expiration";
     private static final String DELIVERY_TIME = "jms-delivery-time";
     private static final String DELIVERY_MODE = "jms-delivery-mode";
     private static final String PRIORITY = "jms-priority";
@@ -203,6 +203,25 @@ public final class MessageMapping {
         });
         if (!head.partition().equals(Push.DEFAULT_PARTITION)) {
             properties.putIfAbsent(GROUP, head.partition());
+        }
+    }
+
+    /** Its {@code JMSExpiration}; 0 if it has none that can be read. */
+    public static long expiration(Head head) {
+        return time(head, EXPIRATION);
+    }
+
+    /** The delivery delay of its send, in milliseconds; 0 if it has none that can be read. */
+    public static long delay(Head head) {
+        long sent = time(head, TIMESTAMP);
+        return sent == 0 ? 0 : Math.max(0, time(head, DELIVERY_TIME) - sent);
+    }
+
+    private static long time(Head head, String header) {
+        try {
+            return Math.max(0, number(head.headers().get(header), 0));
+        } catch (NumberFormatException unreadable) {
+            return 0;
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.jms.session;
 
+import dev.lockstep.jms.broker.Errands;
 import dev.lockstep.jms.broker.Keeping;
 import dev.lockstep.jms.broker.Provider;
 import dev.lockstep.jms.message.Destinations;
@@ -30,6 +31,7 @@ final class ConnectionState {
     final Provider provider;
     /** Whether the server's rules apply: its work joins JTA transactions, and it has no threads. */
     final boolean managed;
+    final Errands errands;
     final DeliveryGate gate = new DeliveryGate();
     /** The destination of each open consumer. */
     final Collection<JmsDestination> consumed = new ConcurrentLinkedQueue<>();
@@ -42,6 +44,7 @@ final class ConnectionState {
 
     ConnectionState(Provider provider, boolean managed, @Nullable String clientId) {
         this.provider = provider;
+        this.errands = provider.errands().part();
         this.managed = managed;
         this.clientId = clientId;
     }
@@ -72,7 +75,7 @@ final class ConnectionState {
         if (consumed.contains(temporary)) {
             throw new IllegalStateException("the temporary destination " + temporary + " has a consumer");
         }
-        Optional.ofNullable(temporaries.remove(temporary)).ifPresent(Keeping::release);
+        Optional.ofNullable(temporaries.remove(temporary)).ifPresent(kept -> errands.await(errands.start(kept::release)));
     }
 
     /** What keeps a destination that this connection may consume. */
@@ -85,7 +88,7 @@ final class ConnectionState {
     }
 
     void deleteTemporaries() {
-        temporaries.keySet().forEach(one -> Optional.ofNullable(temporaries.remove(one)).ifPresent(Keeping::release));
+        temporaries.keySet().forEach(one -> Optional.ofNullable(temporaries.remove(one)).ifPresent(kept -> errands.start(kept::release)));
     }
 
     void requireUnmanaged(String what) throws JMSException {

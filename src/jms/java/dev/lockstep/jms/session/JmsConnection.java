@@ -17,6 +17,7 @@ import jakarta.jms.Session;
 import jakarta.jms.Topic;
 import jakarta.jms.TopicConnection;
 import jakarta.jms.TopicSession;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,7 +30,7 @@ public final class JmsConnection implements QueueConnection, TopicConnection {
     private final ConnectionState state;
     private final Set<JmsSession> sessions = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean closed = new AtomicBoolean();
-    private volatile Keeping clientId = Keeping.nothing();
+    private volatile @Nullable Keeping clientId;
     private volatile boolean used;
 
     /**
@@ -121,7 +122,7 @@ public final class JmsConnection implements QueueConnection, TopicConnection {
     @Override
     public ConnectionMetaData getMetaData() throws JMSException {
         requireOpen();
-        return new JmsMetaData();
+        return new JmsMetaData(state.provider);
     }
 
     @Override
@@ -132,7 +133,7 @@ public final class JmsConnection implements QueueConnection, TopicConnection {
 
     @Override
     public void setExceptionListener(@Nullable ExceptionListener listener) throws JMSException {
-        use();
+        requireOpen();
         state.listener = listener;
     }
 
@@ -149,6 +150,7 @@ public final class JmsConnection implements QueueConnection, TopicConnection {
             session.requireOutsideListener();
         }
         state.gate.stop();
+        state.errands.await();
     }
 
     @Override
@@ -159,12 +161,21 @@ public final class JmsConnection implements QueueConnection, TopicConnection {
         }
         state.gate.stop();
         for (JmsSession session : sessions) {
-            session.close();
+            session.leave();
         }
         if (closed.compareAndSet(false, true)) {
             state.deleteTemporaries();
-            clientId.release();
+            // last, so that the next owner of the id finds its subscriptions free
+            Optional.ofNullable(clientId).ifPresent(id -> state.errands.startAfter(id::release, state.errands));
         }
+        state.errands.await();
+    }
+
+    /** Closes one of its sessions, and itself if that was the last one. */
+    public void close(JmsSession session) throws JMSException {
+        session.leave();
+        closeIfUnused();
+        session.work.errands.await();
     }
 
     /** Closes it if its last session is closed. */

@@ -1,6 +1,6 @@
 package dev.lockstep.jms.session;
 
-import dev.lockstep.jms.broker.Keeping;
+import dev.lockstep.jms.broker.Errands;
 import dev.lockstep.jms.broker.Provider;
 import dev.lockstep.jms.broker.Receipt;
 import dev.lockstep.jms.broker.Receiver;
@@ -18,7 +18,7 @@ import jakarta.jms.QueueReceiver;
 import jakarta.jms.Topic;
 import jakarta.jms.TopicSubscriber;
 import java.time.Duration;
-import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -40,7 +40,8 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
     private final SessionWork session;
     private final DeliveryGate gate;
     private final Source source;
-    private final Receiver receiver;
+    private final Errands errands;
+    private final Intake intake;
     private final boolean noLocal;
     private final Consumer<JmsConsumer> forget;
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -55,8 +56,9 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
         this.source = source;
         this.noLocal = noLocal;
         this.forget = forget;
-        this.receiver = new Receiver(connection.provider, source, message -> noLocal && connection.isLocal(message, durable),
-            connection::report);
+        this.errands = session.errands.part();
+        this.intake = new Intake(new Receiver(connection.provider, source, message -> noLocal && connection.isLocal(message, durable),
+            connection::report), session, errands, this::mayDeliver);
         connection.consumed.add(source.destination());
     }
 
@@ -95,13 +97,13 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
             if (enter(wait.get())) {
                 try {
                     Optional<Transport.Joined> joined = session.joined();
-                    Optional<Receipt> next = receiver.next(wait.get(), () -> goesOn() && (timeout < 0 || left.getAsLong() > 0));
+                    Optional<Receipt> next = intake.next(wait.get(), () -> timeout < 0 || left.getAsLong() > 0, timeout < 0);
                     if (next.isPresent()) {
-                        session.received(next.get(), joined);
-                        return handOver(next.get().message(), body);
+                        return handOver(next.get(), joined, body);
                     }
+                    requireUninterrupted();
                 } finally {
-                    gate.leave(this);
+                    gate.leave(intake);
                 }
             }
         } while (!ending && left.getAsLong() > 0);
@@ -113,29 +115,35 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
         return receive(NO_WAIT, null);
     }
 
-    private Message handOver(JmsMessage message, @Nullable Class<?> body) throws JMSException {
-        if (body != null && (message.getClass() == JmsMessage.class || !message.isBodyAssignableTo(body))) {
-            if (session.acknowledgesItself()) {
-                session.rollBack(null);
-            }
-            throw new MessageFormatException("the body of " + message + " is no " + body.getName());
+    private Message handOver(Receipt receipt, Optional<Transport.Joined> joined, @Nullable Class<?> body) throws JMSException {
+        JmsMessage message = receipt.message();
+        boolean fits = body == null || (message.getClass() != JmsMessage.class && message.isBodyAssignableTo(body));
+        if (fits || joined.isPresent() || !session.acknowledgesItself()) {
+            session.received(receipt, joined);
+            session.handled();
+        } else {
+            errands.await(intake.release(receipt));
         }
-        if (session.acknowledgesItself()) {
-            session.commit();
+        if (!fits) {
+            throw new MessageFormatException("the body of " + message + " is no " + Objects.requireNonNull(body).getName());
         }
         return message;
     }
 
-    private boolean goesOn() {
+    private boolean mayDeliver() {
         return !ending && gate.isStarted();
     }
 
+    private static void requireUninterrupted() throws JMSException {
+        if (Thread.currentThread().isInterrupted()) {
+            throw Failures.of(new InterruptedException("the thread was interrupted"));
+        }
+    }
+
     private boolean enter(Duration wait) throws JMSException {
+        requireUninterrupted();
         try {
-            if (Thread.interrupted()) {
-                throw new InterruptedException("the thread was interrupted");
-            }
-            return gate.enter(this, () -> ending, wait);
+            return gate.enter(intake, () -> ending, wait);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Failures.of(e);
@@ -183,16 +191,13 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
     }
 
     private void takeTurn() throws JMSException {
-        // a listener may close this consumer without waiting for its turn
-        Keeping needed = source.ofMessages().hold();
         try {
-            Optional<Receipt> next = receiver.next(TURN, this::goesOn);
+            Optional<Receipt> next = intake.next(TURN, () -> true, false);
             if (next.isPresent()) {
                 deliver(next.get());
             }
         } finally {
-            needed.release();
-            gate.leave(this);
+            gate.leave(intake);
         }
     }
 
@@ -200,15 +205,13 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
         session.listening.lock();
         try {
             MessageListener current = listener;
-            if (current == null || closed.get()) {
-                Receipt.giveBack(session.connection.provider, List.of(receipt), null);
+            if (current == null || !mayDeliver()) {
+                intake.release(receipt);
                 return;
             }
             session.received(receipt, Optional.empty());
             current.onMessage(receipt.message());
-            if (session.acknowledgesItself()) {
-                session.commit();
-            }
+            session.handled();
         } catch (RuntimeException | Error e) {
             Provider.LOG.log(System.Logger.Level.WARNING, "A listener of " + source.destination() + " failed", e);
             if (session.acknowledgesItself()) {
@@ -216,22 +219,31 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
             }
         } finally {
             session.listening.unlock();
+            // the thread is the consumer's own, so an interrupt was meant for the listener
+            Thread.interrupted();
         }
     }
 
     /** Begins no further turn. */
     void end() {
         ending = true;
+        intake.wake();
     }
 
     @Override
     public void close() {
+        leave();
+        errands.await();
+    }
+
+    /** Closes it, without waiting for the server. */
+    void leave() {
         end();
         if (!session.listening.isHeldByCurrentThread()) {
-            gate.await(this::equals);
+            gate.await(intake::equals);
         }
         if (closed.compareAndSet(false, true)) {
-            source.close();
+            errands.startAfter(source::close, errands, session.settlements);
             session.connection.consumed.remove(source.destination());
             forget.accept(this);
         }

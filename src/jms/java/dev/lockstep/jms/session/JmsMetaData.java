@@ -1,7 +1,9 @@
 package dev.lockstep.jms.session;
 
+import dev.lockstep.jms.broker.Provider;
 import dev.lockstep.jms.message.MessageMapping;
 import jakarta.jms.ConnectionMetaData;
+import jakarta.jms.JMSException;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
@@ -10,6 +12,12 @@ import org.jspecify.annotations.NullMarked;
 /** What this provider says of itself. */
 @NullMarked
 final class JmsMetaData implements ConnectionMetaData {
+    private final Provider provider;
+
+    JmsMetaData(Provider provider) {
+        this.provider = provider;
+    }
+
     @Override
     public String getJMSVersion() {
         return getJMSMajorVersion() + "." + getJMSMinorVersion();
@@ -25,8 +33,10 @@ final class JmsMetaData implements ConnectionMetaData {
         return 1;
     }
 
+    /** Asks the server, because health checks read this. The versions do not: a pool that cannot read them assumes JMS 1.1 for good. */
     @Override
-    public String getJMSProviderName() {
+    public String getJMSProviderName() throws JMSException {
+        provider.probe();
         return "Lockstep";
     }
 

@@ -111,10 +111,16 @@ public final class JmsSession extends SessionMessages implements QueueSession, T
 
     @Override
     public void close() throws JMSException {
+        leave();
+        work.errands.await();
+    }
+
+    /** Closes it, without waiting for the server. */
+    void leave() throws JMSException {
         requireOutsideListener();
         work.completions.await();
         consumers.forEach(JmsConsumer::end);
-        consumers.forEach(JmsConsumer::close);
+        consumers.forEach(JmsConsumer::leave);
         work.close();
         forget.accept(this);
     }
@@ -221,8 +227,8 @@ public final class JmsSession extends SessionMessages implements QueueSession, T
         return consumer(subscription.join(own, parsed, shared, noLocal, connection::report).within(kept), noLocal, durable);
     }
 
-    private JmsConsumer consumer(Source source, boolean noLocal, boolean durable) {
-        JmsConsumer consumer = new JmsConsumer(work, source, noLocal, durable, consumers::remove);
+    private JmsConsumer consumer(Source source, boolean noLocal, boolean durable) throws JMSException {
+        JmsConsumer consumer = new JmsConsumer(work, source.joined(connection.provider, noLocal), noLocal, durable, consumers::remove);
         consumers.add(consumer);
         return consumer;
     }

@@ -1,11 +1,16 @@
 package dev.lockstep.jms.session;
 
+import dev.lockstep.jms.broker.Errand;
+import dev.lockstep.jms.broker.Errands;
 import dev.lockstep.jms.broker.Provider;
 import dev.lockstep.jms.broker.Receipt;
+import dev.lockstep.jms.broker.Sent;
 import dev.lockstep.jms.broker.Transport;
 import dev.lockstep.jms.message.Failures;
+import dev.lockstep.queues.Queues;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
+import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
@@ -14,6 +19,8 @@ import jakarta.jms.TransactionRolledBackException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -21,14 +28,19 @@ import org.jspecify.annotations.Nullable;
 /** What a session has sent and received, until that is committed as one step, or has joined a JTA transaction. */
 @NullMarked
 final class SessionWork {
+    private static final long ACK_PAUSE_MILLIS = 200;
+
     final ConnectionState connection;
     final int mode;
     final Completions completions = new Completions();
     /** Held while a listener runs: those of a session take turns. */
     final ReentrantLock listening = new ReentrantLock(true);
+    final Errands errands;
+    /** Those that acknowledge messages or give them back. */
+    final Errands settlements;
 
     private final Provider provider;
-    private final List<Push> unsent = new ArrayList<>();
+    private final List<Sent> unsent = new ArrayList<>();
     private final List<Receipt> unacknowledged = new ArrayList<>();
     private volatile boolean closed;
 
@@ -36,6 +48,8 @@ final class SessionWork {
         this.connection = connection;
         this.provider = connection.provider;
         this.mode = mode;
+        this.errands = connection.errands.part();
+        this.settlements = errands.part();
     }
 
     void requireOpen() throws JMSException {
@@ -57,22 +71,22 @@ final class SessionWork {
         return connection.managed ? provider.call(any -> provider.transport().transaction()) : Optional.empty();
     }
 
-    synchronized void send(Push push) throws JMSException {
+    void send(Push push) throws JMSException {
         requireOpen();
         Optional<Transport.Joined> joined = joined();
         if (joined.isPresent()) {
             provider.run(any -> joined.get().send(push));
         } else if (isTransacted()) {
-            unsent.add(push);
+            add(unsent, new Sent(push));
         } else {
             provider.commit(new Step().push(push));
         }
     }
 
     /** Notes a message that the application is about to get. */
-    synchronized void received(Receipt receipt, Optional<Transport.Joined> joined) throws JMSException {
+    void received(Receipt receipt, Optional<Transport.Joined> joined) throws JMSException {
         if (joined.isEmpty()) {
-            unacknowledged.add(receipt);
+            add(unacknowledged, receipt);
             receipt.message().acknowledgeBy(this::acknowledge);
             return;
         }
@@ -80,9 +94,49 @@ final class SessionWork {
             if (committed) {
                 receipt.ended().accept(false);
             } else {
-                Receipt.giveBack(provider, List.of(receipt), "the transaction that received the message was rolled back");
+                giveBack(List.of(receipt), "the transaction that received the message was rolled back");
             }
         }));
+    }
+
+    /**
+     * The application has got what was {@link #received}. A session that acknowledges by itself does so now, and in the background: a
+     * receive that waited for the ack could be interrupted, stopped or cut off after the ack has committed.
+     */
+    void handled() {
+        List<Receipt> receipts = acknowledgesItself() ? drain(unacknowledged) : List.of();
+        if (!receipts.isEmpty()) {
+            settlements.startLasting(() -> acknowledgeAtLength(receipts));
+        }
+    }
+
+    private void acknowledgeAtLength(List<Receipt> receipts) {
+        Step step = new Step();
+        receipts.forEach(receipt -> step.ack(receipt.ack()));
+        try {
+            provider.run(queues -> insist(queues, step));
+        } catch (JMSException e) {
+            connection.report(Failures.because(new JMSException("a message may be delivered again, because its ack has failed: "
+                + e.getMessage(), e.getErrorCode()), e));
+        } finally {
+            receipts.forEach(receipt -> receipt.ended().accept(false));
+        }
+    }
+
+    /** The application could not repeat these acks, so this does for as long as their leases may last. */
+    private static void insist(Queues queues, Step acks) {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(Provider.LEASE_SECONDS);
+        while (true) {
+            try {
+                queues.commit(acks);
+                return;
+            } catch (StepFailedException e) {
+                if (System.nanoTime() - end > 0) {
+                    throw e;
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(ACK_PAUSE_MILLIS));
+            }
+        }
     }
 
     void acknowledge() throws JMSException {
@@ -93,10 +147,11 @@ final class SessionWork {
     }
 
     /** Applies all acks and sends. If that fails, the session is as after a rollback. */
-    synchronized void commit() throws JMSException {
+    void commit() throws JMSException {
+        List<Receipt> receipts = drain(unacknowledged);
         Step step = new Step();
-        unacknowledged.forEach(receipt -> step.ack(receipt.ack()));
-        unsent.forEach(step::push);
+        receipts.forEach(receipt -> step.ack(receipt.ack()));
+        Sent.pushes(drain(unsent)).forEach(step::push);
         try {
             if (!step.operations().isEmpty()) {
                 provider.commit(step);
@@ -104,24 +159,42 @@ final class SessionWork {
         } catch (JMSException e) {
             boolean isInvalid = e.getCause() instanceof StepRefusedException refused
                 && refused.reason() == StepRefusedException.Reason.INVALID;
-            rollBack(isInvalid ? e.getMessage() : null);
+            giveBack(receipts, isInvalid ? e.getMessage() : null);
             throw isTransacted() && !"outcome_unknown".equals(e.getErrorCode())
                 ? Failures.because(new TransactionRolledBackException(e.getMessage(), e.getErrorCode()), e) : e;
         }
-        unacknowledged.forEach(receipt -> receipt.ended().accept(false));
-        unacknowledged.clear();
-        unsent.clear();
+        receipts.forEach(receipt -> receipt.ended().accept(false));
     }
 
-    /** @param failure what a dead letter would record; null if the attempt does not count */
-    synchronized void rollBack(@Nullable String failure) {
-        Receipt.giveBack(provider, unacknowledged, failure);
-        unacknowledged.clear();
-        unsent.clear();
+    /** @param failure what a dead letter would record */
+    void rollBack(String failure) {
+        drain(unsent);
+        giveBack(drain(unacknowledged), failure);
     }
 
-    synchronized void close() {
+    /** Does not wait for the server. */
+    void close() {
         closed = true;
-        rollBack(null);
+        drain(unsent);
+        startGivingBack(drain(unacknowledged), "the session was closed before it had acknowledged the message");
+    }
+
+    private void giveBack(List<Receipt> receipts, @Nullable String failure) {
+        startGivingBack(receipts, failure).ifPresent(settlements::await);
+    }
+
+    private Optional<Errand> startGivingBack(List<Receipt> receipts, @Nullable String failure) {
+        return receipts.isEmpty() ? Optional.empty() : Optional.of(settlements.start(() -> Receipt.giveBack(provider, receipts, failure)));
+    }
+
+    /** The lock is not held during a call, so that a close in another thread does not wait for the server. */
+    private synchronized <T> void add(List<T> list, T element) {
+        list.add(element);
+    }
+
+    private synchronized <T> List<T> drain(List<T> list) {
+        List<T> all = List.copyOf(list);
+        list.clear();
+        return all;
     }
 }

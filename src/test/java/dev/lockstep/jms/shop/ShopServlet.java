@@ -60,6 +60,7 @@ public class ShopServlet extends HttpServlet {
             session.createProducer(orders).send(session.createTextMessage(text + "-classic"));
         }
         jms.createProducer().send(orders, text + "-injected");
+        Recording.sendAndOutlive(jms, "of " + text);
         if (commits) {
             transaction.commit();
         } else {

@@ -1,0 +1,263 @@
+package dev.lockstep.jms;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.jms.message.Failures;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.JMSProducer;
+import jakarta.jms.JMSRuntimeException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageFormatRuntimeException;
+import jakarta.jms.Session;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A message is consumed only if the application got it, however a receive ends. */
+@ArquillianTest
+@RunAsClient
+class StoppingConsumersIT extends MessagingCase {
+    /** Far below the client's patience of 30 seconds, which a call to an absent server would take. */
+    private static final long SOON_SECONDS = 10;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stop", "close the consumer", "close the session", "close the connection"})
+    void givesBackWhatAPopBringsAfterTheEnd(String end) throws Exception {
+        Relay relay = kept(new Relay());
+        Connection connection = started(relay.factory());
+        Session session = connection.createSession();
+        MessageConsumer consumer = session.createConsumer(queue);
+        send(queue, "a", "b");
+        relay.hold("leaseId");
+        CompletableFuture<Optional<Message>> received = aside(() -> Optional.ofNullable(consumer.receive()));
+        relay.awaitHeld();
+        Thread ending = new Thread(() -> Failures.run(switch (end) {
+            case "stop" -> connection::stop;
+            case "close the consumer" -> consumer::close;
+            case "close the session" -> session::close;
+            default -> connection::close;
+        }));
+        ending.start();
+        await().until(() -> Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING, Thread.State.TERMINATED).contains(ending.getState()));
+        relay.letGo();
+        ending.join();
+        connection.close();
+
+        assertEquals(Optional.empty(), result(received));
+        await().until(() -> leased() == 0);
+        assertCounted(jms.createConsumer(queue), "a:1", "b:1");
+    }
+
+    @Test
+    void givesBackWhatAPopBringsAfterAnInterrupt() throws Exception {
+        Relay relay = kept(new Relay());
+        MessageConsumer consumer = started(relay.factory()).createSession().createConsumer(queue);
+        send(queue, "a");
+        relay.hold("leaseId");
+        ExecutorService thread = Executors.newSingleThreadExecutor();
+        Future<Boolean> staysInterrupted = thread.submit(() -> {
+            assertThrows(JMSException.class, consumer::receive);
+            return Thread.interrupted();
+        });
+        relay.awaitHeld();
+        thread.shutdownNow();
+        assertTrue(result(staysInterrupted));
+        relay.letGo();
+        assertCounted(jms.createConsumer(queue), "a:1");
+    }
+
+    @Test
+    void returnsAMessageWhoseAckGetsNoAnswer() throws Exception {
+        Relay relay = kept(new Relay());
+        MessageConsumer consumer = started(relay.factory()).createSession().createConsumer(queue);
+        send(queue, "a");
+        relay.hold("/transaction");
+        assertEquals("a", text(aside(consumer::receive).get(SOON_SECONDS, TimeUnit.SECONDS)));
+        relay.awaitHeld();
+        relay.letGo();
+        assertEquals(0, leased());
+        assertEquals(List.of(), browse(null));
+    }
+
+    @Test
+    void repeatsAnAckBeyondThePatienceOfItsClient() throws Exception {
+        Relay relay = kept(new Relay());
+        send(queue, "a");
+        started(new LockstepConnectionFactory(relay.client().patience(Duration.ZERO))).createSession().createConsumer(queue)
+            .setMessageListener(message -> relay.set(Relay.Mode.REFUSE));
+        await().until(() -> relay.calls("/transaction") > 1);
+        relay.set(Relay.Mode.FORWARD);
+        await().atMost(Duration.ofSeconds(SOON_SECONDS)).until(() -> leased() == 0);
+        assertEquals(List.of(), browse(null));
+    }
+
+    @Test
+    void losesNothingToInterrupts() throws Exception {
+        List<String> sent = fill(300);
+        List<String> got = new CopyOnWriteArrayList<>();
+        Random random = new Random(1);
+        for (int round = 0; round < 30; round++) {
+            Semaphore messages = new Semaphore(0);
+            ExecutorService thread = Executors.newSingleThreadExecutor();
+            thread.execute(() -> assertThrows(JMSRuntimeException.class, () -> {
+                try (JMSContext context = factory.createContext()) {
+                    for (JMSConsumer consumer = context.createConsumer(queue);; messages.release()) {
+                        got.add(consumer.receiveBody(String.class));
+                    }
+                }
+            }));
+            assertTrue(messages.tryAcquire(1 + round % 3, PATIENCE, TimeUnit.MILLISECONDS));
+            // only chooses the moment
+            LockSupport.parkNanos(random.nextInt(8_000_000));
+            thread.shutdownNow();
+            assertTrue(thread.awaitTermination(PATIENCE, TimeUnit.MILLISECONDS));
+        }
+        await().atMost(Duration.ofSeconds(SOON_SECONDS)).until(() -> leased() == 0);
+        assertEquals(sent, Stream.concat(got.stream(), browse(null).stream()).sorted(Comparator.comparing(Integer::valueOf)).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {Session.SESSION_TRANSACTED, Session.CLIENT_ACKNOWLEDGE})
+    void countsADeliveryWhoseSessionIsClosed(int mode) throws Exception {
+        send(queue, "a", "b");
+        for (int delivery = 1; delivery <= 10; delivery++) {
+            try (JMSContext session = factory.createContext(mode)) {
+                assertCounted(session.createConsumer(queue), "a:" + delivery);
+            }
+            await().until(() -> leased() == 0);
+        }
+        assertEquals(List.of("a"), deadLetters(name));
+        assertCounted(jms.createConsumer(queue), "b:1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({",", "group,", ",Kind = 'a'", "group,Kind = 'a'"})
+    void countsNoDeliveryOfABodyOfAnotherType(String group, String selector) throws Exception {
+        JMSProducer producer = jms.createProducer().setProperty("Kind", "a");
+        (group == null ? producer : producer.setProperty("JMSXGroupID", group)).send(queue, "a").send(queue, "b");
+        JMSConsumer consumer = jms.createConsumer(queue, selector);
+        for (int i = 0; i < 12; i++) {
+            assertThrows(MessageFormatRuntimeException.class, () -> consumer.receiveBody(Map.class, PATIENCE));
+        }
+        assertCounted(consumer, "a:1", "b:1");
+    }
+
+    @Test
+    void keepsThePlaceOfAMessageThatWasNotHandedOver() throws Exception {
+        send(queue, "a", "b", "c");
+        try (JMSContext session = factory.createContext(Session.SESSION_TRANSACTED)) {
+            assertGets(session.createConsumer(queue), "a", "b", "c");
+        }
+        await().until(() -> leased() == 0);
+        JMSConsumer consumer = jms.createConsumer(queue);
+        assertThrows(MessageFormatRuntimeException.class, () -> consumer.receiveBody(Map.class, PATIENCE));
+        assertCounted(consumer, "a:2", "b:2", "c:2");
+    }
+
+    @Test
+    void freesEverythingOnAnInterruptedThread() throws Exception {
+        Connection connection = kept(factory.createConnection());
+        connection.setClientID(name);
+        connection.start();
+        Session session = connection.createSession(Session.CLIENT_ACKNOWLEDGE);
+        String temporary = session.createTemporaryQueue().getQueueName();
+        session.createConsumer(topic);
+        session.createDurableConsumer(topic, name);
+        send(queue, "a");
+        assertNotNull(session.createConsumer(queue).receive(PATIENCE));
+
+        Thread.currentThread().interrupt();
+        connection.close();
+        assertTrue(Thread.interrupted());
+
+        try (Connection next = factory.createConnection()) {
+            next.setClientID(name);
+            next.createSession().unsubscribe(name);
+        }
+        assertEquals(List.of(0L, 0L, false), List.of(groups(), leased(), client.queues().exists(temporary)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"REFUSE", "FREEZE"})
+    void neitherWaitsForAnAbsentServerNorForgetsWhatItHolds(Relay.Mode away) throws Exception {
+        Relay relay = kept(new Relay());
+        Connection connection = kept(relay.factory().createConnection());
+        connection.setClientID(name);
+        connection.start();
+        Session session = connection.createSession(Session.CLIENT_ACKNOWLEDGE);
+        MessageConsumer consumer = session.createConsumer(queue);
+        for (int i = 0; i < 12; i++) {
+            connection.createSession().createConsumer(topic).setMessageListener(message -> { });
+        }
+        session.createTemporaryQueue();
+        send(queue, "a");
+        assertNotNull(consumer.receive(PATIENCE));
+
+        relay.set(away);
+        aside(() -> {
+            assertNull(consumer.receive(100));
+            assertNull(consumer.receiveNoWait());
+            connection.close();
+            return true;
+        }).get(SOON_SECONDS, TimeUnit.SECONDS);
+
+        relay.set(Relay.Mode.FORWARD);
+        await().atMost(Duration.ofSeconds(20)).until(() -> groups() == 0 && leased() == 0 && client.key("jms.clients", name).isEmpty());
+    }
+
+    @Test
+    void goesOnAfterAnOutageAndTellsOfALongOne() throws Exception {
+        Relay relay = kept(new Relay());
+        Connection connection = started(new LockstepConnectionFactory(relay.client().patience(Duration.ofMillis(100))));
+        CompletableFuture<JMSException> told = new CompletableFuture<>();
+        CompletableFuture<Message> heard = new CompletableFuture<>();
+        connection.setExceptionListener(told::complete);
+        connection.createSession().createConsumer(topic).setMessageListener(heard::complete);
+        MessageConsumer consumer = connection.createSession().createConsumer(queue);
+
+        relay.set(Relay.Mode.REFUSE);
+        assertEquals("http_503", assertThrows(JMSException.class, consumer::receive).getErrorCode());
+        assertEquals("http_503", result(told).getErrorCode());
+        send(topic, "a");
+        send(queue, "b");
+        relay.set(Relay.Mode.FORWARD);
+        assertEquals(List.of("a:1", "b:1"), List.of(counted(result(heard)), counted(consumer.receive(PATIENCE))));
+    }
+
+    @Test
+    void worksWithAServerOfTheReleaseBefore() throws Exception {
+        Relay relay = kept(new Relay());
+        relay.without("/api/v1/pull/join", "/api/v1/pull/release");
+        JMSConsumer consumer = kept(relay.factory().createContext()).createConsumer(topic, "Kind = 'a'");
+        send(topic, "b", "b", "b", "b", "a1", "b", "a2");
+        assertThrows(MessageFormatRuntimeException.class, () -> consumer.receiveBody(Map.class, PATIENCE));
+        assertEquals(Set.of("a1", "a2"), Set.of(text(consumer.receive(PATIENCE)), text(consumer.receive(PATIENCE))));
+    }
+}
