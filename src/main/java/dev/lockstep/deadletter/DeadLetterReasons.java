@@ -26,12 +26,14 @@ public record DeadLetterReasons(long total, int sample, List<Reason> reasons) {
     /**
      * Dead letters with the same reason.
      *
-     * @param reason the error without the ids, dates and numbers that differ from one message to the next
+     * @param reason the error without the ids, dates, e-mail addresses and numbers that differ from one message to the next
      * @param queues where they are, the most frequent first
      * @param example the newest error as it was written
      * @param days the days (UTC) on which they were written, in order; days without any are left out
+     * @param label the reason for people: it has the words back that all its errors share
      */
-    public record Reason(String reason, long count, String firstAt, String lastAt, List<Place> queues, String example, List<Day> days) {
+    public record Reason(String reason, long count, String firstAt, String lastAt, List<Place> queues, String example, List<Day> days,
+                         String label) {
         private static Reason of(String reason, List<Failure> newestFirst) {
             Map<Place, Long> places = tally(newestFirst, failure -> new Place(failure.queue(), failure.group(), 0));
             return new Reason(reason, newestFirst.size(), WireTime.millis(newestFirst.get(newestFirst.size() - 1).failedAt()),
@@ -40,7 +42,8 @@ public record DeadLetterReasons(long total, int sample, List<Reason> reasons) {
                     .sorted(Comparator.comparingLong(Place::count).reversed().thenComparing(Place::queue).thenComparing(Place::consumerGroup))
                     .toList(),
                 newestFirst.get(0).error(),
-                new TreeMap<>(tally(newestFirst, Failure::day)).entrySet().stream().map(day -> new Day(day.getKey(), day.getValue())).toList());
+                new TreeMap<>(tally(newestFirst, Failure::day)).entrySet().stream().map(day -> new Day(day.getKey(), day.getValue())).toList(),
+                ReasonLabel.of(reason, newestFirst.stream().map(Failure::error).toList()));
         }
     }
 

@@ -56,7 +56,7 @@ public class DeadLetterRepository extends PipelineRepository {
               from (
                   select d.id, q.name as queue, p.name as partition, d.partition_id, d.message_created_at, d.consumer_group,
                          d.message_offset, d.message_id, d.transaction_id, d.payload, d.headers, d.error, d.skip_reason, d.retry_count,
-                         d.failed_at
+                         d.failed_at, d.priority
         """ + ASKED + """
             %s
                   order by d.failed_at desc, d.id desc
@@ -196,7 +196,7 @@ public class DeadLetterRepository extends PipelineRepository {
             row.getString("partition_id"), WireTime.micros(Columns.instant(row, "message_created_at")), row.getString("consumer_group"),
             row.getLong("message_offset"), Columns.uuid(row, "message_id"), row.getString("transaction_id"), row.getString("payload"),
             row.getString("error"), row.getString("skip_reason"), row.getLong("retry_count"),
-            WireTime.micros(Columns.instant(row, "failed_at")), row.getString("headers"));
+            WireTime.micros(Columns.instant(row, "failed_at")), row.getString("headers"), row.getObject("priority", Integer.class));
     }
 
     public long count(UUID tenant, String queue) {
@@ -251,11 +251,12 @@ public class DeadLetterRepository extends PipelineRepository {
 
     /** Looks for codes only in the rows that the limit of the query leaves. */
     private static String withCodes(String newestFirst) {
-        return "select d.*, " + ReasonCode.SQL + " as code from (" + newestFirst + ") d order by d.failed_at desc";
+        return "select d.*, " + ReasonCode.SQL + " as code, " + ReasonAddresses.SQL + " as general from (" + newestFirst
+            + ") d order by d.failed_at desc";
     }
 
     private static String reason(ResultSet row) throws SQLException {
-        return ReasonCode.put(row.getString("reason"), row.getString("code"));
+        return ReasonCode.put(row.getString("general"), row.getString("code"));
     }
 
     /** How many dead letters the filter has. */

@@ -33,7 +33,8 @@ public final class DeadLetterViews {
     public record DeadLetterView(UUID id, String queue, @Nullable String partition, String partitionId, String createdAt,
             String consumerGroup, long offset, UUID messageId, String transactionId, @JsonRawValue String data,
             @Nullable String errorMessage, @Nullable String skipReason, long retryCount, String failedAt,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @JsonRawValue @Nullable String headers) {
+            @JsonInclude(JsonInclude.Include.NON_NULL) @JsonRawValue @Nullable String headers,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer priority) {
         @JsonProperty
         @JsonRawValue
         public String payload() {

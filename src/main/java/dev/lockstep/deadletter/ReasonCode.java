@@ -13,14 +13,17 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class ReasonCode {
     /** For both Java and PostgreSQL. */
-    private static final String BEFORE = "(?:http(?:/[0-9.<n>]+| ?error)?|status|(?:status|error|exit|response)[ _]?code|sqlstate|errno)"
-        + "[ :=\"(]+";
+    private static final String BEFORE = "(?:http(?:/[0-9.<n>]+| ?error)?|status|(?:status|error|exit|response)[ _]?code|sqlstate|errno"
+        + "|smtp)[ :=\"(]+";
     private static final String NUMBER = "<n>";
     private static final Pattern PLACE = Pattern.compile("(?i)(" + BEFORE + ")" + NUMBER);
     private static final Pattern CODE = Pattern.compile("(?i)(" + BEFORE + ")([0-9]+)\\b");
 
     /** The code of the dead letter {@code d}, or null. */
     static final String SQL = "substring(left(d.error, 1000) from '(?i)" + BEFORE + "([0-9]+)\\y')";
+
+    /** A reason with its e-mail address still selects that one. */
+    private static final String IS = "(d.reason = ? or " + ReasonAddresses.SQL + " = ?)";
 
     private ReasonCode() {
     }
@@ -35,10 +38,10 @@ final class ReasonCode {
         Matcher code = CODE.matcher(reason);
         if (code.find()) {
             String stored = reason.substring(0, code.start(2)) + NUMBER + reason.substring(code.end(2));
-            conditions.and("(d.reason = ? or d.reason = ? and strpos(d.error, ?) > 0 and " + SQL + " = ?)", reason, stored, code.group(2),
-                code.group(2));
+            conditions.and("(" + IS + " or " + IS + " and strpos(d.error, ?) > 0 and " + SQL + " = ?)", reason, reason, stored, stored,
+                code.group(2), code.group(2));
         } else {
-            conditions.and("d.reason = ?", reason);
+            conditions.and(IS, reason, reason);
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.lockstep.deadletter.DeadLetterReasons.Failure;
 import dev.lockstep.deadletter.DeadLetterReasons.Place;
 import dev.lockstep.deadletter.DeadLetterReasons.Reason;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +26,15 @@ class DeadLetterReasonsTest {
 
         assertEquals(new Reason("no customer <n>", 3, "2026-12-16T07:00:00.000Z", "2026-12-17T08:00:00.000Z",
             List.of(new Place("orders", "billing", 2), new Place("receipts", "billing", 1)), "no customer 815",
-            List.of(new Day("2026-12-16", 2), new Day("2026-12-17", 1))), first);
+            List.of(new Day("2026-12-16", 2), new Day("2026-12-17", 1)), "no customer <n>"), first);
+    }
+
+    @Test
+    void labelsAReasonWithTheNumbersThatAllItsErrorsHave() {
+        assertEquals("550 5.1.1 no mailbox <n>",
+            ReasonLabel.of("<n> <n>.<n>.<n> no mailbox <n>", List.of("550 5.1.1 no mailbox 7", " 550  5.1.1 no mailbox 8")));
+        assertEquals("at <date> code <n>", ReasonLabel.of("at <date> code <n>", List.of("at 2026-01-02 03:04 code 5")));
+        assertEquals("(no message)", ReasonLabel.of("(no message)", Arrays.asList(null, "")));
     }
 
     @Test
