@@ -705,6 +705,7 @@ paths:
       description: >-
         By default 200, at most 1000, of the last hour. `offset` is at most 10,000: narrow the list by its instants.
       parameters:
+        - {name: states, in: query, description: Adds the field of this name, schema: {type: boolean, default: false}, example: true}
         - {name: from, in: query, description: Created at or after; an hour ago by default, schema: {type: string, format: date-time}}
         - {name: to, in: query, description: Created before; the end of this minute by default, schema: {type: string, format: date-time}}
         - {name: status, in: query, description: These only,
@@ -841,6 +842,26 @@ paths:
       parameters:
         - {name: messageId, in: path, required: true, description: As the push returned it, schema: {type: string}, example: 0199a7c2-9b40-7d21-a3f7-5c1e8d2b6a90}
       responses: {}
+  /api/v1/resources/queues/{queue}/states:
+    get:
+      operationId: getQueueStates
+      tags: [Queues]
+      summary: Counts the messages of each group by their state
+      responses:
+        '404': {$ref: '#/components/responses/NotFound'}
+  /api/v1/resources/queues/{queue}/unsettled:
+    get:
+      operationId: listUnsettledMessages
+      tags: [Messages]
+      summary: Lists the messages of a group that are waiting, running or retrying
+      description: By default 50, at most 200, partition by partition. A page that is not full may still have a `next`.
+      parameters:
+        - {name: group, in: query, description: The consumers without a group if it is absent, schema: {type: string}, example: billing}
+        - {name: state, in: query, description: Which messages, schema: {type: string, enum: [waiting, running, retrying], default: waiting}, example: running}
+        - {name: after, in: query, description: The `next` of the page before, schema: {type: string}}
+      responses:
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '404': {$ref: '#/components/responses/NotFound'}
   /api/v1/resources/queues/{queue}/sizes:
     get:
       operationId: getQueueSizes
@@ -864,6 +885,8 @@ paths:
       operationId: getPartition
       tags: [Queues]
       summary: Shows what each group does with a partition and what blocks it
+      parameters:
+        - {name: excluded, in: query, description: Adds the field of this name, schema: {type: boolean, default: false}, example: true}
       responses:
         '200': {$ref: '#/components/responses/PartitionView'}
         '404': {$ref: '#/components/responses/NotFound'}
@@ -1066,7 +1089,9 @@ paths:
     get:
       operationId: listWorkers
       tags: [Operations]
-      summary: Lists the handlers of all nodes and what they do
+      summary: Lists the handlers of all nodes and what they do, and the pops that wait
+      parameters:
+        - {name: queue, in: query, description: Only those of this queue, schema: {type: string}}
       responses:
         '200': {$ref: '#/components/responses/Workers'}
   /api/v1/audit:
@@ -1494,7 +1519,9 @@ components:
         application/json:
           schema:
             type: object
-            properties: {consumerGroup: {type: string, description: The consumers without a group if it is absent}}
+            properties:
+              consumerGroup: {type: string, description: The consumers without a group if it is absent}
+              offset: {type: integer, minimum: 0, description: The message that is meant. On a work queue only that one changes}
           example: {consumerGroup: billing}
     PullOpen:
       required: true
@@ -2507,6 +2534,7 @@ components:
                     errorMessage: {type: string}
                     skipReason: {$ref: '#/components/schemas/SkipReason'}
                     headers: {$ref: '#/components/schemas/Headers'}
+                    priority: {type: integer, description: Absent for the usual one}
                     retryCount: {type: integer}
                     failedAt: {$ref: '#/components/schemas/Instant'}
               total: {type: integer, description: Of all pages}
@@ -2583,6 +2611,10 @@ components:
             properties:
               messages: {type: array, items: {$ref: '#/components/schemas/BrowsedMessage'}}
               total: {type: integer, description: Of this page}
+              states:
+                type: array
+                description: Of each message over all groups, with their filters. Absent if the page times the groups is more than 5000
+                items: {$ref: '#/components/schemas/MessageState'}
               pagination: {$ref: '#/components/schemas/Pagination'}
               mode: {$ref: '#/components/schemas/ReadersMode'}
     Conflict:
@@ -2720,6 +2752,19 @@ components:
             type: object
             required: [workers]
             properties:
+              waitingPops:
+                type: array
+                items:
+                  type: object
+                  required: [node, consumerGroup, pops]
+                  properties:
+                    node: {type: string}
+                    queue: {type: [string, 'null'], description: Null for pops of a namespace or a task}
+                    partition: {type: [string, 'null']}
+                    namespace: {type: string}
+                    task: {type: string}
+                    consumerGroup: {type: string}
+                    pops: {type: integer}
               workers:
                 type: array
                 items:
@@ -3730,6 +3775,33 @@ components:
         nextOffset: {type: integer, description: Of the next push}
         lastPushedAt: {$ref: '#/components/schemas/InstantOrNull'}
         groups: {type: array, items: {$ref: '#/components/schemas/GroupOnPartition'}}
+        excluded:
+          type: object
+          description: By filtered group, the offsets within 60 of the slowest position that it does not get
+          additionalProperties: {type: array, items: {type: integer}}
+    MessageState: {type: string, enum: [dead, running, retrying, waiting, settled, earlier, excluded]}
+    Standing:
+      type: object
+      description: What a group does with a message
+      required: [consumerGroup, state, partitionId, partition, offset, transactionId, createdAt, priority, deliveries]
+      properties:
+        consumerGroup: {type: string}
+        state: {$ref: '#/components/schemas/MessageState'}
+        partitionId: {type: string}
+        partition: {type: string}
+        offset: {type: integer}
+        transactionId: {type: string}
+        createdAt: {$ref: '#/components/schemas/Instant'}
+        priority: {type: integer}
+        deliveries: {type: integer, description: How often the group has received it; 0 once it is settled}
+        leaseExpiresAt: {$ref: '#/components/schemas/InstantOrNull'}
+        nextAttemptAt: {$ref: '#/components/schemas/InstantOrNull'}
+        lastError: {$ref: '#/components/schemas/LastError'}
+        expired: {type: boolean, description: Whether its time to live has ended}
+        inOrder: {type: boolean, description: Whether the group reads the partition in order}
+        next: {type: boolean, description: Whether it is the first unsettled message of such a partition}
+        conflation: {type: boolean}
+        where: {type: [string, 'null'], description: The present filter of the group}
     GroupOnPartition:
       type: object
       required: [consumerGroup, state, position, waiting, attempt, attempts]
@@ -3738,6 +3810,9 @@ components:
         state: {type: string, enum: [idle, ready, leased, retrying, delayed, limited, paused]}
         position: {type: integer, description: The next offset that the group reads}
         waiting: {type: integer, description: 'Messages that it has not settled, the leased ones included'}
+        leased: {type: integer, description: Those of them that are leased}
+        retrying: {type: integer, description: Those of them that wait for another attempt}
+        where: {type: string, description: Its filter}
         deadLetters: {type: integer}
         deadLetterOffsets: {type: array, items: {type: integer}, description: 'Where they were, the newest first; at most 200'}
         lease:
@@ -3843,6 +3918,7 @@ components:
         retryCount: {type: integer}
         queueConfig: {$ref: '#/components/schemas/QueueOptions'}
         mode: {$ref: '#/components/schemas/ReadersMode'}
+        standings: {type: array, description: What each group of the queue does with it, items: {$ref: '#/components/schemas/Standing'}}
         consumerGroups:
           type: array
           items:

@@ -47,7 +47,7 @@ public class BacklogRepository extends PipelineRepository {
     /** Follows {@link Backlog}: the largest backlog of a group on each partition. */
     static final String SLOWEST_OF_PARTITION = """
         , slowest as (
-            select distinct on (partition_id) partition_id, next_read, unsettled, leased
+            select distinct on (partition_id) partition_id, next_read, unsettled, leased, retrying
             from backlog
             order by partition_id, consumer_group = '__QUEUE_MODE__', unsettled desc
         )""";
@@ -77,13 +77,13 @@ public class BacklogRepository extends PipelineRepository {
     private static final String LARGEST = SLOWEST_OF_PARTITION + """
         , largest as (
             select p.id, p.queue_id, p.name, coalesce(s.next_read, p.log_start) as next_read, p.next_offset,
-                   coalesce(s.unsettled, p.stored) as unsettled, coalesce(s.leased, 0) as leased
+                   coalesce(s.unsettled, p.stored) as unsettled, coalesce(s.leased, 0) as leased, s.retrying
             from part p
             left join slowest s on s.partition_id = p.id
             order by unsettled desc, p.id
             limit ?
         )
-        select l.id, q.name as queue, l.name as partition, l.unsettled, l.leased,
+        select l.id, q.name as queue, l.name as partition, l.unsettled, l.leased, l.retrying,
                round(extract(epoch from clock_timestamp() - m.created_at))::bigint as lag
         from largest l
         join lockstep.queue q on q.id = l.queue_id
@@ -185,7 +185,8 @@ public class BacklogRepository extends PipelineRepository {
         Conditions named = new Conditions().and("p.name = ?", partition).and("p.name ~ ?", NameSearch.pattern(search));
         return list(Backlog.of(partitions(asked) + named.sql()) + LARGEST, row -> new PartitionBacklog(row.getString("queue"),
             row.getString("partition"), row.getString("id"), row.getLong("unsettled") - row.getLong("leased"), row.getLong("leased"),
-            Columns.longOrNull(row, "lag")), asked.between(List.of(tenant), named.between(List.of(), limit)));
+            Columns.longOrNull(row, "lag"), row.getLong("retrying")),
+            asked.between(List.of(tenant), named.between(List.of(), limit)));
     }
 
     /** How far the tenant's queues are behind, over those that are. */

@@ -212,7 +212,7 @@ public class MessageBrowseRepository extends PipelineRepository {
             row -> Readers.of(row.getBoolean("queue_mode"), row.getInt("groups")), asked.between(List.of(tenant)));
         run(pipeline);
         List<Row> rows = found.read(this, Pipeline::ofSearches);
-        return new MessageList(rows.stream().map(Row::view).toList(), rows.size(), page, readers.first().orElseThrow());
+        return new MessageList(rows.stream().map(Row::view).toList(), rows.size(), page, readers.first().orElseThrow(), null);
     }
 
     /** SQL for a {@code page} of messages of any status, with the parameters of {@link #PARTITIONS} and {@link #MERGED}. */

@@ -76,6 +76,9 @@ public class MessageDetailRepository extends PipelineRepository {
     @Inject
     private MessageRowRepository messages;
 
+    @Inject
+    private StandingRepository standings;
+
     /** Empty if the message does not exist. Without an offset it is the newest message with the transactionId */
     Optional<MessageDetail> detail(UUID tenant, long partitionId, String transactionId, @Nullable Long offset) {
         Pipeline pipeline = Pipeline.ofSearches();
@@ -105,6 +108,7 @@ public class MessageDetailRepository extends PipelineRepository {
         return new MessageDetail(message.view(), failure.first().map(Failure::error).orElse(null),
             failure.first().map(Failure::detail).orElse(null),
             failure.first().map(Failure::retries).orElse(0L), queue == null ? null : queue.options(),
-            Readers.of(message.progress().queueMode(), message.progress().groups()), groups.list(), copies.list());
+            Readers.of(message.progress().queueMode(), message.progress().groups()), groups.list(), copies.list(),
+            standings.ofMessage(partitionId, offset));
     }
 }

@@ -51,6 +51,9 @@ public class MessageResource {
     @Inject
     private MessageDetailRepository details;
     @Inject
+    private StandingRepository standings;
+
+    @Inject
     private ReplayService replays;
     @Inject
     private ReplayResponses replayResponses;
@@ -70,13 +73,18 @@ public class MessageResource {
     public MessageList list(@QueryParam("queue") String queue, @QueryParam("partition") String partition,
                             @QueryParam("namespace") String namespace, @QueryParam("task") String task,
                             @QueryParam("status") String status, @QueryParam("from") String from, @QueryParam("to") String to,
-                            @QueryParam("limit") String limit, @QueryParam("offset") String offset) {
+                            @QueryParam("limit") String limit, @QueryParam("offset") String offset,
+                            @QueryParam("states") String states) {
+        boolean withStates = Flags.isSet("states", states);
         Filter filter = Filter.of(queue, partition, namespace, task, status, from, to);
         Page page = Page.of(limit, offset, LIMIT, MAX_LIMIT);
         if (page.offset() > MAX_OFFSET) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "offset must be at most " + MAX_OFFSET + ": narrow the list by from and to");
         }
-        return transactions.call(() -> messages.list(caller.get().tenant(), filter, page));
+        return transactions.call(() -> {
+            MessageList list = messages.list(caller.get().tenant(), filter, page);
+            return withStates ? list.with(standings.states(list.messages())) : list;
+        });
     }
 
     /** A message; without an offset, the newest one with the transactionId. */

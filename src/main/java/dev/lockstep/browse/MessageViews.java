@@ -23,8 +23,13 @@ public final class MessageViews {
      *
      * @param total of this page
      * @param mode of the partitions that were looked at
+     * @param states of each message over all groups, filters considered; absent unless they were asked for
      */
-    public record MessageList(List<MessageView> messages, int total, Page pagination, Readers mode) {
+    public record MessageList(List<MessageView> messages, int total, Page pagination, Readers mode,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Standing.State> states) {
+        MessageList with(@Nullable List<Standing.State> ofMessages) {
+            return new MessageList(messages, total, pagination, mode, ofMessages);
+        }
     }
 
     /**
@@ -80,9 +85,11 @@ public final class MessageViews {
      * @param errorDetail the first frames of the exception that made it a dead letter, null without one
      * @param retryCount of its newest dead letter, 0 without one
      * @param copies the other messages of the partition with its transactionId, in their order; at most 100
+     * @param standings of all groups of the queue, also of those without a position on the partition
      */
     public record MessageDetail(@JsonUnwrapped MessageView message, @Nullable String errorMessage, @Nullable String errorDetail,
-            long retryCount, @Nullable QueueOptions queueConfig, Readers mode, List<GroupProgress> consumerGroups, List<Copy> copies) {
+            long retryCount, @Nullable QueueOptions queueConfig, Readers mode, List<GroupProgress> consumerGroups, List<Copy> copies,
+        List<Standing> standings) {
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.lockstep.browse.PartitionViews.OpenView;
 import dev.lockstep.browse.PartitionViews.PartitionView;
 import dev.lockstep.browse.PartitionViews.State;
 import dev.lockstep.browse.PartitionViews.Work;
+import dev.lockstep.filter.WhereParser;
 import dev.lockstep.group.Backlog;
 import dev.lockstep.message.PartitionName;
 import dev.lockstep.platform.database.Columns;
@@ -34,13 +35,19 @@ public class PartitionBrowseRepository extends PipelineRepository {
         from lockstep.partition p join lockstep.queue q on q.id = p.queue_id
         where p.id = ? and q.tenant = ?""";
 
+    /** Until when the queue {@code q} holds back the message {@code m} of the partition {@code p}; null if it holds none back. */
+    static final String HELD_UNTIL = """
+        greatest(case when q.delayed_processing > 0 then m.created_at + make_interval(secs => least(q.delayed_processing, 3155760000)) end,
+          case when q.window_buffer > 0 then p.last_created_at + make_interval(secs => least(q.window_buffer, 3155760000)) end)""";
+
     /** The delay of a failed message, delayed processing and the window buffer all hold back the next message. */
     private static final String GROUPS = Backlog.of("p.id = ?") + """
         select b.consumer_group, b.next_read, b.unsettled, b.lease_id, greatest(c.lease_start, b.next_read) as lease_from, c.lease_end,
                c.lease_acquired_at, c.lease_until, coalesce(c.retries_used, 0) as retries_used, q.retry_limit + 1 as attempts,
                case when c.attempt_offset = b.next_read then c.attempt_count else 0 end as deliveries,
                case when c.attempt_offset = b.next_read and c.expired_offset = b.next_read then c.expired_count else 0 end as expired,
-               q.max_deliveries, b.last_consumed_at, b.leased, w.retrying, w.retry_at,
+               q.max_deliveries, b.last_consumed_at, b.leased, b.retrying, w.retry_at,
+          (select g.message_filter from lockstep.consumer_group g where g.queue_id = q.id and g.name = b.consumer_group) as message_filter,
                b.is_shared or not q.ordered and p.name = 'Default' and b.lease_id is null and f.partition_id is null and not exists (
                    select from lockstep.consumer_group g where g.queue_id = q.id and g.name = b.consumer_group and g.conflation) as is_work,
                case when h.until > clock_timestamp() then h.until end as next_attempt_at,
@@ -64,15 +71,12 @@ public class PartitionBrowseRepository extends PipelineRepository {
         left join lockstep.failed_attempt f on f.partition_id = b.partition_id and f.consumer_group = b.consumer_group
             and (f.message_offset = b.next_read or f.message_offset > b.next_read and c.retries_used > 0)
         cross join lateral (
-            select count(*) as retrying, min(o.due_at) filter (where o.due_at > clock_timestamp()) as retry_at
+            select min(o.due_at) as retry_at
             from lockstep.open_message o
             where o.partition_id = b.partition_id and o.consumer_group = b.consumer_group and o.message_offset >= p.log_start
-              and o.attempts > 0 and (o.lease_id is null or o.due_at <= clock_timestamp())) w
+              and o.attempts > 0 and o.lease_id is null and o.due_at > clock_timestamp()) w
         cross join lateral (
-            select greatest(c.not_before,
-                case when q.delayed_processing > 0 then m.created_at + make_interval(secs => least(q.delayed_processing, 3155760000)) end,
-                case when q.window_buffer > 0 then p.last_created_at + make_interval(secs => least(q.window_buffer, 3155760000)) end)
-                as until) h
+            select greatest(c.not_before, :heldUntil) as until) h
         left join lateral (
             select d.full_at,
                 (select sum(case when (select g.conflation from lockstep.consumer_group g
@@ -96,7 +100,7 @@ public class PartitionBrowseRepository extends PipelineRepository {
                   when 'prefix' then coalesce(substring(p.name from '^[^/]*/'), p.name) else '=' || coalesce(m.limit_key::text, '') end) l
             on q.max_leased + q.rate_limit > 0
         order by b.unsettled desc, b.consumer_group
-        limit 1000""";
+        limit 1000""".replace(":heldUntil", HELD_UNTIL);
 
     private static final String OPEN = """
         select o.*
@@ -121,7 +125,7 @@ public class PartitionBrowseRepository extends PipelineRepository {
         Rows<GroupView> groups = pipeline.query(GROUPS, row -> row.getBoolean("is_work") ? workers(row, open) : group(row), partitionId);
         Rows<PartitionView> partition = pipeline.query(PARTITION, row -> new PartitionView(row.getString("id"), row.getString("queue"),
             row.getString("partition"), row.getLong("log_start"), row.getLong("next_offset"),
-            WireTime.micros(Columns.instant(row, "pushed_at")), groups.list()), partitionId, tenant);
+            WireTime.micros(Columns.instant(row, "pushed_at")), groups.list(), null), partitionId, tenant);
         run(pipeline);
         return partition.first();
     }
@@ -145,7 +149,8 @@ public class PartitionBrowseRepository extends PipelineRepository {
         return new GroupView(row.getString("consumer_group"), state.wireName(), row.getLong("next_read"), waiting,
             row.getLong("dead_letters"), Columns.longs(row, "dead_letter_offsets"), lease, row.getLong("deliveries"),
             waiting == 0 ? 0 : row.getLong("retries_used") + (leased ? 1 : 0), row.getLong("attempts"), row.getLong("expired"),
-            row.getLong("max_deliveries"), WireTime.micros(nextAttemptAt), micros(row, "last_consumed_at"), next, lastError(row), null);
+            row.getLong("max_deliveries"), WireTime.micros(nextAttemptAt), micros(row, "last_consumed_at"), next, lastError(row), null,
+            row.getLong("leased"), row.getLong("retrying"), where(row));
     }
 
     /** A group on a work queue. No message is the next one, so none blocks. */
@@ -158,7 +163,14 @@ public class PartitionBrowseRepository extends PipelineRepository {
             row.getBoolean("is_limited"));
         return new GroupView(group, state.wireName(), row.getLong("next_read"), waiting, row.getLong("dead_letters"),
             Columns.longs(row, "dead_letter_offsets"), null, 0, 0, row.getLong("attempts"), 0, row.getLong("max_deliveries"),
-            delayed == null ? micros(row, "retry_at") : WireTime.micros(delayed), micros(row, "last_consumed_at"), null, null, work);
+            delayed == null ? micros(row, "retry_at") : WireTime.micros(delayed), micros(row, "last_consumed_at"), null, null, work,
+            work.leased(), work.retrying(), where(row));
+    }
+
+    /** The filter of a row's group as clients write it; null without one. */
+    static String where(ResultSet row) throws SQLException {
+        String stored = row.getString("message_filter");
+        return stored == null ? null : WhereParser.ofStored(stored).text();
     }
 
     private static OpenView open(ResultSet row) throws SQLException {

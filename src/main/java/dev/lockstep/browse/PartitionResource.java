@@ -17,6 +17,7 @@ import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.step.Ack;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -41,6 +42,9 @@ public class PartitionResource {
     @Inject
     private PartitionBrowseRepository partitions;
     @Inject
+    private StandingRepository standings;
+
+    @Inject
     private PartitionControlService controls;
     @Inject
     private RequestReader requests;
@@ -53,8 +57,11 @@ public class PartitionResource {
     public record Partitions(List<PartitionBacklog> partitions) {
     }
 
-    /** @param consumerGroup null for queue mode */
-    record ControlRequest(String consumerGroup) {
+    /**
+     * @param consumerGroup null for queue mode
+     * @param offset of the message that is meant; null for all
+     */
+    record ControlRequest(String consumerGroup, @Min(value = 0, message = "offset must be 0 or more") Long offset) {
     }
 
     /** @param consumerGroup null for queue mode */
@@ -85,9 +92,11 @@ public class PartitionResource {
 
     @GET
     @Path("{partitionId}")
-    public PartitionView detail(@PathParam("partitionId") String partitionId) {
+    public PartitionView detail(@PathParam("partitionId") String partitionId, @QueryParam("excluded") String excluded) {
         long id = id(partitionId);
-        return transactions.call(() -> partitions.find(caller.get().tenant(), id)).orElseThrow(PartitionResource::notFound);
+        boolean withExcluded = Flags.isSet("excluded", excluded);
+        return transactions.call(() -> partitions.find(caller.get().tenant(), id)
+            .map(found -> withExcluded ? found.with(standings.excluded(found)) : found)).orElseThrow(PartitionResource::notFound);
     }
 
     /** Ends the lease of a group, so that its messages are delivered again. */
@@ -98,9 +107,10 @@ public class PartitionResource {
     @RequiredLevel(AccessLevel.READ_WRITE)
     public Released release(@PathParam("partitionId") String partitionId, byte[] body) {
         long id = id(partitionId);
-        String group = group(requests.read(body, ControlRequest.class).consumerGroup());
+        ControlRequest request = requests.read(body, ControlRequest.class);
+        String group = group(request.consumerGroup());
         PartitionName name = name(id);
-        long released = transactions.retry(() -> controls.release(caller.get(), id, group));
+        long released = transactions.retry(() -> controls.release(caller.get(), id, group, request.offset()));
         return new Released(true, name.queue(), name.partition(), partitionId, group, released);
     }
 
@@ -112,9 +122,10 @@ public class PartitionResource {
     @RequiredLevel(AccessLevel.READ_WRITE)
     public Retried retry(@PathParam("partitionId") String partitionId, byte[] body) {
         long id = id(partitionId);
-        String group = group(requests.read(body, ControlRequest.class).consumerGroup());
+        ControlRequest request = requests.read(body, ControlRequest.class);
+        String group = group(request.consumerGroup());
         PartitionName name = name(id);
-        boolean wasDelayed = transactions.retry(() -> controls.retry(caller.get(), id, group));
+        boolean wasDelayed = transactions.retry(() -> controls.retry(caller.get(), id, group, request.offset()));
         return new Retried(true, name.queue(), name.partition(), partitionId, group, wasDelayed);
     }
 

@@ -1,7 +1,9 @@
 package dev.lockstep.browse;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +19,11 @@ public final class PartitionViews {
      *
      * @param pending neither settled nor leased
      * @param processing leased
+     * @param retrying those of the pending ones that wait for another attempt
      * @param lagSeconds age of the first unsettled message, null when all are settled
      */
     public record PartitionBacklog(String queue, String partition, String partitionId, long pending, long processing,
-            @Nullable Long lagSeconds) {
+            @Nullable Long lagSeconds, long retrying) {
     }
 
     /**
@@ -28,9 +31,14 @@ public final class PartitionViews {
      *
      * @param logStart the first offset that retention has left
      * @param lastPushedAt null before the first push
+     * @param excluded by filtered group, the offsets near the slowest position that it does not get; absent unless it was asked for
      */
     public record PartitionView(String partitionId, String queue, String partition, long logStart, long nextOffset,
-            @Nullable String lastPushedAt, List<GroupView> groups) {
+            @Nullable String lastPushedAt, List<GroupView> groups,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, List<Long>> excluded) {
+        PartitionView with(Map<String, List<Long>> offsets) {
+            return new PartitionView(partitionId, queue, partition, logStart, nextOffset, lastPushedAt, groups, offsets);
+        }
     }
 
     /** What a group does with its next message. */
@@ -70,12 +78,15 @@ public final class PartitionViews {
      * @param settledAt when it settled a message last, null if never
      * @param blockedBy the next message, null if there is none or the group reads in no order
      * @param work null if the group reads in order
+     * @param leased those of the waiting messages that are leased
+     * @param retrying those that wait for another attempt
+     * @param where its filter; absent without one
      */
     public record GroupView(String consumerGroup, String state, long position, long waiting, long deadLetters,
             List<Long> deadLetterOffsets, @Nullable LeaseView lease, long deliveries, long attempt, long attempts, long expired,
             long maxDeliveries, @Nullable String nextAttemptAt, @Nullable String settledAt, @Nullable BlockingMessage blockedBy,
             @Nullable LastError lastError,
-            @Nullable Work work) {
+            @Nullable Work work, long leased, long retrying, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String where) {
     }
 
     /**

@@ -7,6 +7,10 @@ import dev.lockstep.browse.QueueViews.Lane;
 import dev.lockstep.browse.QueueViews.QueueDetail;
 import dev.lockstep.browse.QueueViews.Sizes;
 import dev.lockstep.browse.QueueViews.Usage;
+import dev.lockstep.browse.StateCountRepository.QueueStates;
+import dev.lockstep.browse.UnsettledRepository.Kind;
+import dev.lockstep.browse.UnsettledRepository.Start;
+import dev.lockstep.browse.UnsettledRepository.UnsettledList;
 import dev.lockstep.group.MatchCountJob;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.audit.Audited;
@@ -20,6 +24,7 @@ import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.retention.QueueDeletionService;
+import dev.lockstep.step.Ack;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DELETE;
@@ -31,6 +36,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
@@ -42,11 +48,19 @@ import java.util.function.Function;
 @RequiredLevel(AccessLevel.READ_ONLY)
 public class QueueResource {
     private static final String LANES = "lanes";
+    private static final int UNSETTLED = 50;
+    private static final int MAX_UNSETTLED = 200;
 
     @Inject
     private QueueBrowseRepository queues;
     @Inject
     private BacklogRepository backlogs;
+    @Inject
+    private StateCountRepository counts;
+
+    @Inject
+    private UnsettledRepository unsettled;
+
     @Inject
     private QueueDeletionService deletions;
     @Inject
@@ -95,6 +109,26 @@ public class QueueResource {
         String ofGroup = Parameters.name(group);
         matches.catchUp(caller.get().tenant(), Names.ofSegment(queue));
         return ofQueue(queue, name -> queues.find(caller.get().tenant(), name).map(found -> backlogs.depth(found, ofGroup)));
+    }
+
+    @GET
+    @Path("{queue}/states")
+    public QueueStates states(@Encoded @PathParam("queue") String queue) {
+        boolean exact = matches.catchUp(caller.get().tenant(), Names.ofSegment(queue));
+        return ofQueue(queue, name -> queues.find(caller.get().tenant(), name).map(found -> counts.count(found, exact)));
+    }
+
+    @GET
+    @Path("{queue}/unsettled")
+    public UnsettledList unsettled(@Encoded @PathParam("queue") String queue, @QueryParam("group") String group,
+                                   @QueryParam("state") String state, @QueryParam("limit") String limit,
+                                   @QueryParam("after") String after) {
+        String ofGroup = Objects.requireNonNullElse(Parameters.name(group), Ack.QUEUE_MODE);
+        Kind kind = Parameters.choice("state", state, Kind.WAITING);
+        int most = (int) Parameters.limit(limit, UNSETTLED, MAX_UNSETTLED);
+        Start start = Start.of(after);
+        return ofQueue(queue,
+            name -> queues.find(caller.get().tenant(), name).map(found -> unsettled.list(found, ofGroup, kind, start, most)));
     }
 
     @GET

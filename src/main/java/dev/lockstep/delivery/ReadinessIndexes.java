@@ -121,6 +121,17 @@ public class ReadinessIndexes implements PeriodicJob {
     public record WaitingCount(String queue, String group, String partition, int pops) {
     }
 
+    /** Pops of a tenant's group that wait on this node for the same target. */
+    public record Waiting(UUID tenant, String queue, String partition, String namespace, String task, String group, int pops) {
+    }
+
+    /** All pops that wait on this node. The queue is null for those that name a namespace or a task. */
+    public List<Waiting> allWaiting() {
+        return indexes.entrySet().stream().flatMap(ofQueue -> ofQueue.getValue().values().stream().map(index -> new Waiting(
+            ofQueue.getKey().tenant(), index.target().queue(), index.target().partition(), index.target().namespace(),
+            index.target().task(), index.group(), index.waiting()))).filter(some -> some.pops() > 0).toList();
+    }
+
     /** The pops of a tenant that wait on this node, by what they wait for. */
     public List<WaitingCount> waiting(UUID tenant) {
         return of(tenant, null).stream().filter(index -> !index.target().isDiscovery())

@@ -14,7 +14,8 @@ import dev.lockstep.message.StoredMessages;
  * <p>Columns of {@code backlog}: {@code queue_id}, {@code partition_id}, {@code partition} (its name), {@code consumer_group};
  * {@code next_read}, the first offset that is not settled; {@code unsettled}, the number of messages from there on, and {@code leased},
  * how many of them a live lease covers; {@code taken}, whether a consumer has received the first of them; and from the cursor, null without
- * one, {@code committed}, {@code lease_id} (live), {@code total_consumed} and {@code last_consumed_at}; and {@code is_shared}.
+ * one, {@code committed}, {@code lease_id} (live), {@code total_consumed} and {@code last_consumed_at}; {@code is_shared};
+ * {@code retrying}, how many of the unsettled ones are {@link Retries}; and the cursor's {@code not_before}.
  */
 public final class Backlog {
     /** Conditions on partition {@code p}, each with one parameter. */
@@ -32,7 +33,7 @@ public final class Backlog {
              order by m.message_offset limit 1) end""";
 
     /** The first offset of partition {@code p} that lies before a group with the cursor {@code c} and the registration {@code g}. */
-    static final String NEXT_READ = """
+    public static final String NEXT_READ = """
         greatest(p.log_start, coalesce(c.committed + 1,
           case when g.mode is null or g.mode = 'all' or p.created_at >= g.start_at then p.log_start
                when p.last_created_at < g.start_at then p.next_offset
@@ -82,7 +83,8 @@ public final class Backlog {
                         else coalesce(s.open[2], 0) end as leased,
                    coalesce(c.attempt_offset = n.next_read or c.lease_until > clock_timestamp() or s.open[4] > 0, false) as taken,
                    c.committed, case when c.lease_until > clock_timestamp() then c.lease_id end as lease_id,
-                   c.total_consumed - coalesce(s.open[1], 0) as total_consumed, c.last_consumed_at, c.scanned is not null as is_shared
+                   c.total_consumed - coalesce(s.open[1], 0) as total_consumed, c.last_consumed_at, c.scanned is not null as is_shared,
+                   coalesce(s.open[5], %s::int) as retrying, c.not_before
             from queue_group r
             join part p on p.queue_id = r.queue_id
             left join lockstep.consumer_group g on g.queue_id = r.queue_id and g.name = r.name
@@ -91,11 +93,13 @@ public final class Backlog {
                 select %s as next_read) n
             cross join lateral (
                 select case when c.scanned is not null then (
-                    select array[count(*), count(o.lease_id) filter (where o.due_at > clock_timestamp()), min(o.message_offset), max(o.attempts)]
+                    select array[count(*), count(o.lease_id) filter (where o.due_at > clock_timestamp()), min(o.message_offset), max(o.attempts),
+                                 count(*) filter (where %s)]
                     from lockstep.open_message o
                     where o.partition_id = p.id and o.consumer_group = r.name and o.message_offset >= p.log_start) end as open,
                     case when g.message_filter is not null then (%s) end as matches offset 0) s
-        )""".formatted(StoredMessages.count("p", "n.next_read"), LEASED_MATCHES, NEXT_READ, MATCHES);
+        )""".formatted(StoredMessages.count("p", "n.next_read"), LEASED_MATCHES, Retries.OF_NEXT_MESSAGE, NEXT_READ,
+            Retries.OF_OPEN_MESSAGE, MATCHES);
 
     private Backlog() {
     }

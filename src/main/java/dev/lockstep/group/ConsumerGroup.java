@@ -21,6 +21,9 @@ public class ConsumerGroup {
     private Instant startAt;
     @Column(nullable = false)
     private boolean conflation;
+    /** For people; null without one. */
+    private String description;
+
     @Column(name = "registered_at", nullable = false)
     private Instant registeredAt;
     /** In its stored form; null if the group gets all messages. */

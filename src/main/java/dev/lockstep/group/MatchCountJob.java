@@ -59,8 +59,12 @@ public class MatchCountJob implements PeriodicJob {
         }
     }
 
-    /** Judges what is new, for about a second at most. Null stands for all. Must not be called inside a transaction. */
-    public void catchUp(@Nullable UUID tenant, @Nullable String queue) {
+    /**
+     * Judges what is new, for about a second at most. Null stands for all. Must not be called inside a transaction.
+     *
+     * @return false if the time was not enough
+     */
+    public boolean catchUp(@Nullable UUID tenant, @Nullable String queue) {
         Deque<FilteredPartition> outdated = new ArrayDeque<>(transactions.call(() -> counts.outdated(tenant, queue)));
         long start = System.nanoTime();
         int returns = 0;
@@ -74,5 +78,6 @@ public class MatchCountJob implements PeriodicJob {
                 outdated.add(next);
             }
         }
+        return outdated.isEmpty();
     }
 }

@@ -97,6 +97,15 @@ public class MatchRepository extends PipelineRepository {
          * @param maxCost at this {@link #cost} it stops, if it has come forward at all
          */
         public MatchRun next(long first, long end, long wanted, long maxCost) {
+            return find(first, end, wanted, maxCost, true);
+        }
+
+        /** Like {@link #next}, but it records nothing and waits for nobody. */
+        public MatchRun peek(long first, long end, long wanted, long maxCost) {
+            return find(first, end, wanted, maxCost, false);
+        }
+
+        private MatchRun find(long first, long end, long wanted, long maxCost, boolean mayRecord) {
             List<Long> found = new ArrayList<>();
             boolean hasTurn = false;
             boolean records = false;
@@ -104,7 +113,7 @@ public class MatchRepository extends PipelineRepository {
             while (at < end && found.size() < wanted && (at == first || cost < maxCost)) {
                 MatchRun run = verdicts.read(place, at, end, wanted - found.size(), at == first ? FEW_ROWS : MANY_ROWS);
                 cost += COST_OF_RECORDED * (run.end() - at);
-                if (run.end() == at && !hasTurn) {
+                if (run.end() == at && mayRecord && !hasTurn) {
                     // whoever had the turn may have judged these messages meanwhile
                     records = verdicts.awaitTurn(place);
                     hasTurn = true;

@@ -38,7 +38,7 @@ final class Attention {
     enum State {
         /** The first message waits for longer than {@link #LATE}, and nothing is settled. */
         STUCK,
-        /** A message has failed more than once and is tried again; those behind it in its partition wait. */
+        /** A message has failed more than once and is tried again, or nothing can be delivered before a back-off ends. */
         RETRYING,
         /** The first message waits for longer than {@link #LATE}, but others are settled. */
         BEHIND,
@@ -112,7 +112,7 @@ final class Attention {
         if (stuckAt(queue.row(), row, now) != null) {
             return State.STUCK;
         }
-        if (row.failing() != null) {
+        if (row.failing() != null || row.retrying() > 0 && row.due().at().isAfter(now)) {
             return State.RETRYING;
         }
         boolean isQuiet = quietSince(queue.row(), row).plus(QUIET.multipliedBy(row.leased() > 0 ? 2 : 1)).isBefore(now);

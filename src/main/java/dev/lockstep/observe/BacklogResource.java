@@ -68,13 +68,15 @@ public class BacklogResource {
      *     {@code stalled}, {@code ok} or {@code idle}
      * @param waiting messages that are neither settled nor leased
      * @param leased messages that a consumer has now
+     * @param retrying those of the waiting ones that wait for another attempt
+     * @param delayed messages that wait for the end of their delay, which no other number includes; counted up to 100,000
      * @param oldestAt when the first unsettled message was created; null without one
      * @param pushedPerMinute over the last five minutes, like {@code settledPerMinute}, the average of its groups
      * @param pushed messages in each of the last {@value #MINUTES} minutes; the last one is the current minute
      */
     public record QueueBacklog(String queue, String namespace, String task, String state, long waiting, long leased, String oldestAt,
                                long deadLetters, double pushedPerMinute, double settledPerMinute, int[] pushed, int[] settled,
-                               List<GroupBacklog> groups, boolean ordered) {
+                               List<GroupBacklog> groups, boolean ordered, long retrying, long delayed, boolean keepWithoutReaders) {
         private static QueueBacklog of(Queue queue, Instant now) {
             GroupRow slowest = slowest(queue);
             return new QueueBacklog(queue.row().name(), queue.row().namespace(), queue.row().task(), Attention.state(queue, now).wireName(),
@@ -82,18 +84,19 @@ public class BacklogResource {
                 WireTime.millis(oldest(queue)), queue.deadLetters() == null ? 0 : queue.deadLetters().kept(), queue.pushed().perMinute(now),
                 queue.settled().perMinute(now), queue.pushed().last(MINUTES, now), queue.settled().last(MINUTES, now),
                 queue.groups().stream().filter(group -> group.row().group() != null).map(group -> GroupBacklog.of(queue, group, now))
-                    .toList(), queue.row().ordered());
+                    .toList(), queue.row().ordered(), slowest == null ? 0 : slowest.retrying(), queue.row().delayed(),
+                queue.row().keepWithoutReaders());
         }
     }
 
     /** A group on a queue; its fields mean the same as those of the queue. {@code where} is its filter, if it has one. */
     public record GroupBacklog(String consumerGroup, String state, long waiting, long leased, String oldestAt,
-                               @JsonInclude(JsonInclude.Include.NON_NULL) String where) {
+                               @JsonInclude(JsonInclude.Include.NON_NULL) String where, long retrying) {
         private static GroupBacklog of(Queue queue, Group group, Instant now) {
             GroupRow row = group.row();
             return new GroupBacklog(row.group(), Attention.state(queue, group, now).wireName(), row.unsettled() - row.leased(), row.leased(),
                 row.first() == null ? null : WireTime.millis(row.first().at()),
-                row.filter() == null ? null : WhereParser.ofStored(row.filter()).text());
+                row.filter() == null ? null : WhereParser.ofStored(row.filter()).text(), row.retrying());
         }
     }
 

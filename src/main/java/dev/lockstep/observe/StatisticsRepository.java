@@ -41,7 +41,7 @@ public class StatisticsRepository extends PipelineRepository {
 
     private static final String QUEUES = """
         select q.id, q.tenant, q.name, q.namespace, q.task, q.lease_time, q.delayed_processing + q.window_buffer as delay,
-               coalesce(p.pushed, 0) as pushed, q.ordered, case when p.has_delayed then %s else 0 end as delayed
+               coalesce(p.pushed, 0) as pushed, q.ordered, q.keep_without_readers, case when p.has_delayed then %s else 0 end as delayed
         from lockstep.queue q
         left join (select queue_id, sum(next_offset)::bigint as pushed, bool_or(has_delayed) as has_delayed
           from lockstep.partition group by queue_id) p on p.queue_id = q.id""".formatted(DelayedBrowseRepository.COUNT);
@@ -55,6 +55,7 @@ public class StatisticsRepository extends PipelineRepository {
      *
      * <p>In a work queue no message holds another back. {@code due} is like {@code first}, but there a message that was delivered counts
      * from the end of its back-off, or from the last pop while it is leased.
+     * On other partitions it counts from the end of the back-off too.
      */
     private static final String GROUPS = Backlog.of("true") + """
         , paused as materialized (
@@ -89,7 +90,7 @@ public class StatisticsRepository extends PipelineRepository {
                            )) * 1000000)::bigint
                        from lockstep.open_message o
                        where o.partition_id = b.partition_id and o.consumer_group = b.consumer_group and o.message_offset >= b.next_read)
-                   end as due
+                   else (extract(epoch from b.not_before) * 1000000)::bigint end as due
             from backlog b
             left join paused k on k.partition_id = b.partition_id and k.consumer_group = b.consumer_group
             left join failed f on f.partition_id = b.partition_id and f.consumer_group = b.consumer_group
@@ -102,12 +103,12 @@ public class StatisticsRepository extends PipelineRepository {
                    min(array[case when a.behind > 0 then 0 else 1 end, -a.attempt, greatest(a.oldest, a.settled_at), a.partition_id, a.behind])
                        filter (where a.waits and a.attempt > 1) as failing,
                    min(a.paused_at) filter (where a.unsettled > 0) as paused_at,
-                   min(array[coalesce(a.due, a.oldest), a.partition_id]) filter (where a.waits) as due
+                   min(array[greatest(a.due, a.oldest), a.partition_id]) filter (where a.waits) as due, sum(a.retrying)::bigint as retrying
             from aged a
             group by a.queue_id, a.consumer_group
             union all
             select u.queue_id, null, sum(u.unsettled)::bigint, 0, 0, null, min(array[u.oldest, u.id]) filter (where u.unsettled > 0), null,
-                   null, null, null
+                   null, null, null, 0
             from (select p.queue_id, p.id, p.stored as unsettled, (extract(epoch from (
                              select m.created_at from lockstep.message m where m.partition_id = p.id and m.message_offset = p.log_start
                          )) * 1000000)::bigint as oldest
@@ -116,6 +117,7 @@ public class StatisticsRepository extends PipelineRepository {
             group by u.queue_id
         )
         select s.queue_id, s.consumer_group, s.unsettled, s.leased, coalesce(s.settled, 0) as settled, s.settled_at, r.message_filter,
+          s.retrying,
                s.first[1] as first_at, s.first[2] as first_id, f.name as first_name,
                s.due[1] as due_at, s.due[2] as due_id, w.name as due_name,
                s.held[1] as held_at, s.held[2] as held_id, h.name as held_name, e.error as held_error,
@@ -212,7 +214,7 @@ public class StatisticsRepository extends PipelineRepository {
      * @param delayed messages; at most {@value DelayedBrowseRepository#MAX_COUNTED} are counted
      */
     record QueueRow(long id, UUID tenant, String name, String namespace, String task, long leaseSeconds, long delaySeconds, long pushed,
-            boolean ordered, long delayed) {
+            boolean ordered, long delayed, boolean keepWithoutReaders) {
     }
 
     /**
@@ -229,9 +231,10 @@ public class StatisticsRepository extends PipelineRepository {
      * @param behind how many messages wait behind it in its partition
      * @param pausedAt since when nothing is delivered to the group because an operator has paused it; null if it is not paused
      * @param due the message that has waited longest for a consumer, and since when; null if that is {@code first}
+     * @param retrying unsettled messages that wait for another attempt
      */
     record GroupRow(long queueId, String group, long unsettled, long leased, long settled, Instant settledAt, Place first, Place held,
-                    Place failing, long attempts, long behind, Instant pausedAt, Place due, String filter) {
+                    Place failing, long attempts, long behind, Instant pausedAt, Place due, String filter, long retrying) {
         GroupRow {
             due = due == null ? first : due;
         }
@@ -241,7 +244,7 @@ public class StatisticsRepository extends PipelineRepository {
                 row.getLong("settled"), Columns.instant(row, "settled_at"), Place.of(row, "first", null),
                 Place.of(row, "held", row.getString("held_error")), Place.of(row, "failing", row.getString("failing_error")),
                 row.getLong("attempts"), row.getLong("behind"), Columns.instant(row, "paused_at"), Place.of(row, "due", null),
-                row.getString("message_filter"));
+                row.getString("message_filter"), row.getLong("retrying"));
         }
     }
 
@@ -303,7 +306,7 @@ public class StatisticsRepository extends PipelineRepository {
         Pipeline pipeline = Pipeline.ofSearches();
         Rows<QueueRow> queues = pipeline.query(QUEUES, row -> new QueueRow(row.getLong("id"), Columns.uuid(row, "tenant"),
             row.getString("name"), row.getString("namespace"), row.getString("task"), row.getLong("lease_time"), row.getLong("delay"),
-            row.getLong("pushed"), row.getBoolean("ordered"), row.getLong("delayed")));
+            row.getLong("pushed"), row.getBoolean("ordered"), row.getLong("delayed"), row.getBoolean("keep_without_readers")));
         Rows<GroupRow> groups = pipeline.query(GROUPS, GroupRow::of, MAX_ERROR, MAX_ERROR);
         run(pipeline);
         return new Backlogs(queues.list(), groups.list());

@@ -30,6 +30,10 @@ public class WorkerNode {
         return handlers;
     }
 
+    String waitingPops() {
+        return waitingPops;
+    }
+
     Instant reportedAt() {
         return reportedAt;
     }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.lockstep.delivery.ReadinessIndexes;
+import dev.lockstep.delivery.ReadinessIndexes.Waiting;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.job.PeriodicJob;
 import dev.lockstep.worker.HandlerActivity.Report;
@@ -20,8 +22,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Tells the other nodes what the handlers of this one do: every two seconds while they work, otherwise every ten. A node without handlers
- * writes nothing.
+ * Tells the other nodes what the handlers of this one do, and which pops wait here: every two seconds while that changes, otherwise every
+ * ten. A node with neither writes nothing.
  */
 @ApplicationScoped
 public class WorkerReports implements PeriodicJob {
@@ -29,21 +31,28 @@ public class WorkerReports implements PeriodicJob {
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final long IDLE_NANOS = Duration.ofSeconds(10).toNanos();
     private static final TypeReference<List<Report>> REPORTS = new TypeReference<>() { };
+    private static final TypeReference<List<Waiting>> POPS = new TypeReference<>() { };
+    /** Of so many targets a node reports the waiting pops. */
+    private static final int MAX_TARGETS = 1000;
     /** During an update of the cluster, nodes may have other fields. */
     private static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
-    /** The handlers of a node, as they were at an instant of the database's clock. */
-    record NodeReport(String node, Instant at, List<Report> handlers) {
+    /** The handlers and the waiting pops of a node, as they were at an instant of the database's clock. */
+    record NodeReport(String node, Instant at, List<Report> handlers, List<Waiting> pops) {
     }
 
     @Inject
     private WorkerRuntime runtime;
+    @Inject
+    private ReadinessIndexes readiness;
+
     @Inject
     private WorkerNodeRepository nodes;
     @Inject
     private Transactions transactions;
     private final String self = hostName() + "-" + UUID.randomUUID().toString().substring(0, 8);
     private volatile List<Report> last = List.of();
+    private volatile List<Waiting> lastPops = List.of();
     private long reportedAt;
 
     private static String hostName() {
@@ -67,24 +76,35 @@ public class WorkerReports implements PeriodicJob {
     @Override
     public void run(Run run) {
         List<Report> reports = runtime.reports();
-        if (reports.isEmpty() ? last.isEmpty() : isOld(reports)) {
+        List<Waiting> pops = pops();
+        boolean isEmpty = reports.isEmpty() && pops.isEmpty();
+        if (isEmpty ? !isListed() : isOld(reports) && pops.equals(lastPops)) {
             return;
         }
         transactions.call(() -> {
-            if (reports.isEmpty()) {
+            if (isEmpty) {
                 nodes.remove(self);
             } else {
-                nodes.report(self, write(reports));
+                nodes.report(self, write(reports), write(pops));
             }
             return null;
         });
         last = reports;
+        lastPops = pops;
         reportedAt = System.nanoTime();
+    }
+
+    private List<Waiting> pops() {
+        return readiness.allWaiting().stream().limit(MAX_TARGETS).toList();
+    }
+
+    private boolean isListed() {
+        return !last.isEmpty() || !lastPops.isEmpty();
     }
 
     /** A node that stops has no handlers; one that was killed stays listed for a while. */
     void stop(@Observes @BeforeDestroyed(ApplicationScoped.class) Object stopping) {
-        if (!last.isEmpty()) {
+        if (isListed()) {
             try {
                 transactions.call(() -> {
                     nodes.remove(self);
@@ -105,7 +125,7 @@ public class WorkerReports implements PeriodicJob {
         return same;
     }
 
-    private static String write(List<Report> reports) {
+    private static String write(List<?> reports) {
         try {
             return JSON.writeValueAsString(reports);
         } catch (JsonProcessingException e) {
@@ -113,22 +133,21 @@ public class WorkerReports implements PeriodicJob {
         }
     }
 
-    /** What the handlers of all nodes do: on this one now, on the others when they last reported. */
+    /** What all nodes do: first this one, now; then the others, when they last reported. */
     List<NodeReport> all() {
         List<Report> own = runtime.reports();
         return transactions.call(() -> {
             List<NodeReport> all = new ArrayList<>();
-            if (!own.isEmpty()) {
-                all.add(new NodeReport(self, nodes.now(), own));
-            }
-            nodes.others(self).forEach(node -> all.add(new NodeReport(node.node(), node.reportedAt(), read(node.handlers()))));
+            all.add(new NodeReport(self, nodes.now(), own, pops()));
+            nodes.others(self).forEach(node -> all.add(new NodeReport(node.node(), node.reportedAt(), read(node.handlers(), REPORTS),
+                read(node.waitingPops(), POPS))));
             return all;
         });
     }
 
-    private static List<Report> read(String handlers) {
+    private static <T> List<T> read(String json, TypeReference<List<T>> type) {
         try {
-            return JSON.readValue(handlers, REPORTS);
+            return json == null ? List.of() : JSON.readValue(json, type);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(e);
         }

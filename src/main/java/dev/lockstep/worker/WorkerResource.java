@@ -1,6 +1,7 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.CurrentCaller;
@@ -13,22 +14,38 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 
-/** {@code GET /api/v1/workers}: the handlers of all nodes. They work for the default tenant, so the others see none. */
+/** {@code GET /api/v1/workers}: the handlers and the waiting pops of all nodes. Handlers work for the default tenant, so the others see none. */
 @Path("/api/v1/workers")
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
 @RequiredLevel(AccessLevel.READ_ONLY)
 public class WorkerResource {
+    /** The pops of a node that has been silent for so long have ended with it. */
+    private static final Duration SILENT = Duration.ofSeconds(30);
+
     @Inject
     private WorkerReports reports;
     @Inject
     private CurrentCaller caller;
 
-    public record Workers(List<WorkerView> workers) {
+    public record Workers(List<WorkerView> workers, List<NodePops> waitingPops) {
+    }
+
+    /**
+     * Pops of a group that wait on a node.
+     *
+     * @param node without the name of its host, except for the default tenant
+     * @param queue null if they wait for the queues of a namespace, a task or both. What they do not name is empty
+     * @param partition null if they wait for any
+     */
+    public record NodePops(String node, String queue, String partition, String namespace, String task, String consumerGroup, int pops) {
     }
 
     /**
@@ -69,8 +86,18 @@ public class WorkerResource {
     }
 
     @GET
-    public Workers list() {
-        return new Workers(!caller.get().tenant().equals(Caller.DEFAULT_TENANT) ? List.of() : reports.all().stream()
-            .flatMap(node -> node.handlers().stream().map(handler -> WorkerView.of(node, handler))).toList());
+    public Workers list(@QueryParam("queue") String queue) {
+        String asked = Parameters.name(queue);
+        UUID tenant = caller.get().tenant();
+        boolean isDefault = tenant.equals(Caller.DEFAULT_TENANT);
+        List<NodeReport> nodes = reports.all();
+        Instant heardSince = nodes.get(0).at().minus(SILENT);
+        return new Workers(
+            nodes.stream().flatMap(node -> node.handlers().stream().map(handler -> WorkerView.of(node, handler)))
+                .filter(handler -> isDefault && (asked == null || asked.equals(handler.queue()))).toList(),
+            nodes.stream().filter(node -> node.at().isAfter(heardSince)).flatMap(node -> node.pops().stream()
+                .filter(some -> some.tenant().equals(tenant) && (asked == null || some.queue() == null || asked.equals(some.queue())))
+                .map(some -> new NodePops(isDefault ? node.node() : node.node().substring(node.node().lastIndexOf('-') + 1), some.queue(),
+                    some.partition(), some.namespace(), some.task(), some.group(), some.pops()))).toList());
     }
 }

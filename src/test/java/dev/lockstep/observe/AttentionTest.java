@@ -34,12 +34,12 @@ class AttentionTest {
     /** A group whose first message is so old, and that has settled one so many seconds ago; -1 for never. */
     private static Group group(String name, int firstAge, int settledAge) {
         return new Group(new GroupRow(1, name, 14, 0, 1, settledAge < 0 ? null : ago(settledAge), place(firstAge), null, null, 0,
-            0, null, null, null), Series.NONE);
+            0, null, null, null, 0), Series.NONE);
     }
 
     private static Group holding(int firstAge, int settledAge, int heldAge) {
         return new Group(new GroupRow(1, "billing", 14, 0, 1, ago(settledAge), place(firstAge),
-            new Place(ago(heldAge), 7, "order-7", "no such customer"), null, 0, 0, null, null, null), Series.NONE);
+            new Place(ago(heldAge), 7, "order-7", "no such customer"), null, 0, 0, null, null, null, 0), Series.NONE);
     }
 
     private static Place place(int age) {
@@ -51,7 +51,7 @@ class AttentionTest {
     }
 
     private static Queue queue(long leaseSeconds, long delaySeconds, DeadLetterRow letters, Group... groups) {
-        return new Queue(new QueueRow(1, UUID.randomUUID(), "orders", "", "", leaseSeconds, delaySeconds, 9, true, 0), List.of(groups),
+        return new Queue(new QueueRow(1, UUID.randomUUID(), "orders", "", "", leaseSeconds, delaySeconds, 9, true, 0, true), List.of(groups),
                 letters,
             Series.NONE, Series.NONE);
     }
@@ -102,7 +102,7 @@ class AttentionTest {
 
     private static Group failing(int age, int behind) {
         Place order = new Place(ago(age), 7, "order-7", "no such customer");
-        return new Group(new GroupRow(1, "billing", 14, 0, 1, ago(10), place(20), null, order, 3, behind, null, null, null), Series.NONE);
+        return new Group(new GroupRow(1, "billing", 14, 0, 1, ago(10), place(20), null, order, 3, behind, null, null, null, 0), Series.NONE);
     }
 
     @Test
@@ -116,7 +116,7 @@ class AttentionTest {
     @Test
     void aPausedGroupIsNotStuck() {
         Group paused = new Group(new GroupRow(1, "billing", 14, 0, 1, ago(9000), place(9000), place(9000), null, 0, 0,
-                ago(600), null, null),
+                ago(600), null, null, 0),
                 Series.NONE);
         Item item = items(queue(60, 0, paused)).get(0);
 
@@ -156,7 +156,7 @@ class AttentionTest {
 
     @Test
     void aQueueWithoutMessagesIsIdle() {
-        Group settled = new Group(new GroupRow(1, "billing", 0, 0, 9, ago(9000), null, null, null, 0, 0, null, null, null), Series.NONE);
+        Group settled = new Group(new GroupRow(1, "billing", 0, 0, 9, ago(9000), null, null, null, 0, 0, null, null, null, 0), Series.NONE);
 
         assertEquals(State.IDLE, state(queue(60, 0)));
         assertEquals(State.IDLE, state(queue(60, 0, settled)));
@@ -215,7 +215,7 @@ class AttentionTest {
     }
 
     private static Queue leasedFor(int age) {
-        return queue(300, 0, new Group(new GroupRow(1, "billing", 14, 1, 1, null, place(age), null, null, 0, 0, null, null, null),
+        return queue(300, 0, new Group(new GroupRow(1, "billing", 14, 1, 1, null, place(age), null, null, 0, 0, null, null, null, 0),
             Series.NONE));
     }
 }

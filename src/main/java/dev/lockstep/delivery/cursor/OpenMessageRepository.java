@@ -113,7 +113,8 @@ public final class OpenMessageRepository {
 
     private static final String END_LEASES = """
         update lockstep.open_message set lease_id = null, due_at = statement_timestamp()
-        where partition_id = ? and consumer_group = ? and due_at > statement_timestamp() and (lease_id is not null) = ? and attempts > 0""";
+        where partition_id = ? and consumer_group = ? and due_at > statement_timestamp() and (lease_id is not null) = ? and attempts > 0
+          and message_offset between ? and ?""";
 
     /** Skips messages that are being settled. */
     private static final String END_EXPIRED = """
@@ -211,10 +212,15 @@ public final class OpenMessageRepository {
             tenant, lease.token());
     }
 
-    /** Adds the statements that make the leased messages of a locked cursor due now, or those that wait for a retry, and count them. */
-    static Rows<Void> makeDue(Pipeline pipeline, CursorKey cursor, boolean leased) {
+    /**
+     * Adds the statements that make the leased messages of a locked cursor due now, or those that wait for a retry, and count them.
+     *
+     * @param offset of the only message; null for all
+     */
+    static Rows<Void> makeDue(Pipeline pipeline, CursorKey cursor, boolean leased, @Nullable Long offset) {
         pipeline.update(EXPECT, cursor.partitionId(), cursor.group(), 0L);
-        return pipeline.update(END_LEASES, cursor.partitionId(), cursor.group(), leased);
+        return pipeline.update(END_LEASES, cursor.partitionId(), cursor.group(), leased,
+            offset == null ? 0L : offset, offset == null ? Long.MAX_VALUE : offset);
     }
 
     /** Adds the statement that ends and counts the expired leases of a locked cursor. Their messages wait by their priority again. */

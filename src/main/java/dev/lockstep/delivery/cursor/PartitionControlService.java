@@ -45,20 +45,24 @@ public class PartitionControlService {
     /**
      * Ends the lease of a group. Its messages are delivered again, and acks under the lease are refused.
      *
+     * @param offset of a message that must be leased, and on a work queue is the only one released; null for any
      * @return how many messages were leased and not settled
      */
-    public long release(Caller caller, long partitionId, String group) {
+    public long release(Caller caller, long partitionId, String group, Long offset) {
         Locked locked = lock(caller, Ack.of("", partitionId, group, null));
-        long ofSharedCursor = makeDue(locked, true);
+        long ofSharedCursor = makeDue(locked, true, offset);
         if (ofSharedCursor > 0) {
             return ofSharedCursor;
+        }
+        Lease lease = locked.cursor().lease();
+        if (offset != null && !(isLeased(locked) && offset > locked.cursor().committed() && offset <= lease.end())) {
+            throw conflict("this message is not leased any more");
         }
         if (!isLeased(locked)) {
             throw conflict("the group has leased no message of the partition");
         }
-        Lease lease = locked.cursor().lease();
         long released = LongStream.rangeClosed(Math.max(lease.start(), locked.cursor().committed() + 1), lease.end())
-            .filter(offset -> !lease.isGap(offset)).count();
+            .filter(one -> !lease.isGap(one)).count();
         locked.changes().put(locked.key(), locked.cursor().released(locked.cursor().committed(), locked.cursor().retriesUsed()));
         write(locked, List.of());
         return released;
@@ -67,14 +71,18 @@ public class PartitionControlService {
     /**
      * Lets the next attempt begin now.
      *
+     * @param offset of the only message to retry; null for all
      * @return whether it was delayed
      */
-    public boolean retry(Caller caller, long partitionId, String group) {
+    public boolean retry(Caller caller, long partitionId, String group, Long offset) {
         Locked locked = lock(caller, Ack.of("", partitionId, group, null));
         if (isLeased(locked)) {
             throw conflict("the next message is leased; release the lease first");
         }
-        boolean wasDelayed = cursors.endDelay(locked.key()) || makeDue(locked, false) > 0;
+        if (offset != null && !locked.cursor().isShared() && offset != locked.cursor().committed() + 1) {
+            throw conflict("this is not the next message of the group any more");
+        }
+        boolean wasDelayed = cursors.endDelay(locked.key()) || makeDue(locked, false, offset) > 0;
         notifier.notifyAfterCommit(locked.key(), locked.state().partitions());
         return wasDelayed;
     }
@@ -136,12 +144,12 @@ public class PartitionControlService {
     }
 
     /** Ends all leases of a shared cursor, or all delays, and returns how many messages had one. */
-    private long makeDue(Locked locked, boolean leased) {
+    private long makeDue(Locked locked, boolean leased, Long offset) {
         if (!locked.cursor().isShared()) {
             return 0;
         }
         Pipeline write = new Pipeline();
-        Rows<Void> messages = OpenMessageRepository.makeDue(write, locked.key(), leased);
+        Rows<Void> messages = OpenMessageRepository.makeDue(write, locked.key(), leased, offset);
         cursors.run(write);
         notifier.notifyAfterCommit(locked.key(), locked.state().partitions());
         return messages.count();

@@ -29,7 +29,7 @@ interface TenantLists {
         "search?q=" + MARK, "search?q=" + MARK + "dead", "search?q=" + MARK + "later");
     List<String> DETAILS = List.of("resources/queues/" + MARK, "resources/queues/" + MARK + "/depth", "status/queues/" + MARK,
         "resources/queues/" + MARK + "/sizes", "consumer-groups/" + MARK, "schedules/" + MARK,
-        "resources/queues/" + MARK + "/delayed");
+        "resources/queues/" + MARK + "/delayed", "resources/queues/" + MARK + "/states", "resources/queues/" + MARK + "/unsettled");
 
     ServerProcess server();
 

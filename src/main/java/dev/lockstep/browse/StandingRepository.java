@@ -1,0 +1,190 @@
+package dev.lockstep.browse;
+
+import dev.lockstep.browse.MessageViews.MessageView;
+import dev.lockstep.browse.PartitionViews.GroupView;
+import dev.lockstep.browse.PartitionViews.PartitionView;
+import dev.lockstep.browse.Standing.State;
+import dev.lockstep.group.Backlog;
+import dev.lockstep.group.FilteredPartition;
+import dev.lockstep.group.MatchRepository;
+import dev.lockstep.group.Retries;
+import dev.lockstep.group.SharedCursors;
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.step.Push;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Says what groups do with messages, by the conditions and the judge of filters that deliveries use. Nothing is locked. */
+@NullMarked
+@ApplicationScoped
+public class StandingRepository extends PipelineRepository {
+    /** How far from the slowest position {@link #excluded} looks, to both sides. */
+    private static final int AROUND = 60;
+    /** The most pairs of a message and a group that {@link #states} looks at. */
+    private static final int MAX_PAIRS = 5000;
+
+    private static final String GROUPS = """
+        select p.id, array(
+          select c.consumer_group from lockstep.cursor c where c.partition_id = p.id
+          union
+          select g.name from lockstep.consumer_group g where g.queue_id = p.queue_id
+          order by 1 limit 1000) as groups
+        from unnest(?) as a (id) cross join lateral %s p""".formatted(Newest.of("lockstep.partition", "id", "a.id"));
+
+    private static final String STANDINGS = """
+        select q.tenant, q.id as queue_id, q.name as queue, a.partition_id, p.name as partition, a.consumer_group, g.message_filter,
+          g.conflation, m.message_offset as failed_offset, m.transaction_id, m.created_at, coalesce(m.priority, %d) as priority,
+          m.expires_at <= clock_timestamp() as is_expired, m.only_group <> a.consumer_group as is_for_another,
+          c.scanned is null and (q.ordered or p.name <> 'Default' or g.conflation is true or c.lease_id is not null or x.is_retry)
+            as is_in_order,
+          x.is_past, x.is_next, x.is_retry, x.leased_until, o.partition_id is not null as is_open,
+          g.mode <> 'all' and m.created_at < least(g.start_at, g.registered_at) as is_earlier,
+          exists (select from lockstep.dead_letter d where d.partition_id = p.id and d.message_offset = m.message_offset
+            and d.message_offset >= 0 and d.consumer_group = a.consumer_group offset 0) as is_dead,
+          coalesce(o.attempts, case when x.is_next and c.attempt_offset = m.message_offset then c.attempt_count
+            when x.leased_until is not null then 1 end, 0) as deliveries,
+          (select h.until from (select greatest(o.due_at, case when x.is_next then c.not_before end, %s) as until) h
+            where h.until > clock_timestamp()) as next_attempt_at,
+          coalesce(o.error, f.error) as error, coalesce(o.failures, f.attempt) as failed_attempt,
+          coalesce(o.failed_at, f.failed_at) as failed_at, null as detail
+        from unnest(?, ?, ?) with ordinality as a (partition_id, consumer_group, message_offset, place)
+        cross join lateral %s p
+        cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
+        cross join lateral (select * from lockstep.message
+          where partition_id = p.id and message_offset = a.message_offset and message_offset >= p.log_start offset 0) m
+        left join lateral (select * from lockstep.consumer_group where queue_id = q.id and name = a.consumer_group offset 0) g on true
+        left join lateral %s c on true
+        left join lateral (select * from lockstep.open_message
+          where partition_id = p.id and consumer_group = a.consumer_group and message_offset = m.message_offset offset 0) o on true
+        left join lateral (select * from lockstep.failed_attempt where partition_id = p.id and consumer_group = a.consumer_group
+          and message_offset = m.message_offset and message_offset > c.committed offset 0) f on true
+        cross join lateral (select %s as next_read offset 0) n
+        cross join lateral (
+          select coalesce(%s, m.message_offset < n.next_read) as is_past, %s as leased_until,
+            c.scanned is null and m.message_offset = n.next_read as is_next,
+            coalesce(%s, false) or m.message_offset = n.next_read and %s as is_retry offset 0) x
+        order by a.place""".formatted(Push.DEFAULT_PRIORITY, PartitionBrowseRepository.HELD_UNTIL,
+            Newest.of("lockstep.partition", "id", "a.partition_id"),
+            Newest.of("lockstep.cursor", "partition_id, consumer_group", "p.id, a.consumer_group"), Backlog.NEXT_READ,
+            SharedCursors.hasSettled("c", "m"), SharedCursors.leasedUntil("c", "m", "clock_timestamp()"), Retries.OF_OPEN_MESSAGE,
+            Retries.OF_NEXT_MESSAGE);
+
+    @Inject
+    private MatchRepository matches;
+
+    /** A message and a group. */
+    record Pair(long partitionId, String group, long offset) {
+    }
+
+    /** A standing if all messages matched, and the filter that has still to judge it. */
+    private record Row(Standing standing, @Nullable FilteredPartition filtered) {
+    }
+
+    /** In the order of the pairs, without messages that do not exist. The caller has checked the tenant. */
+    List<Standing> of(List<Pair> pairs) {
+        Pipeline pipeline = new Pipeline();
+        Rows<Row> rows = pipeline.query(STANDINGS, StandingRepository::row, SqlArray.bigints(pairs, Pair::partitionId),
+            SqlArray.texts(pairs, Pair::group), SqlArray.bigints(pairs, Pair::offset));
+        run(pipeline);
+        Map<FilteredPartition, Set<Long>> excluded = new HashMap<>();
+        for (Row row : rows.list()) {
+            if (row.filtered() != null) {
+                excluded.computeIfAbsent(row.filtered(), any -> new HashSet<>()).add(row.standing().offset());
+            }
+        }
+        excluded.forEach((place, offsets) -> matches.judge(place).matching(offsets).forEach(offsets::remove));
+        return rows.list().stream().map(row -> excluded.getOrDefault(row.filtered(), Set.of()).contains(row.standing().offset())
+            ? row.standing().excluded() : row.standing()).toList();
+    }
+
+    /** For each group that reads the partition or is registered on its queue. */
+    List<Standing> ofMessage(long partitionId, long offset) {
+        return of(groups(Set.of(partitionId)).getOrDefault(partitionId, List.of()).stream()
+            .map(group -> new Pair(partitionId, group, offset)).toList());
+    }
+
+    /** The state of each message over all groups. Null if there are too many groups. */
+    @Nullable List<State> states(List<MessageView> messages) {
+        Map<Long, List<String>> groups = groups(messages.stream().map(StandingRepository::partitionId).collect(Collectors.toSet()));
+        List<Pair> pairs = messages.stream().flatMap(message -> groups.getOrDefault(partitionId(message), List.of()).stream()
+            .map(group -> new Pair(partitionId(message), group, message.offset()))).limit(MAX_PAIRS + 1L).toList();
+        if (pairs.size() > MAX_PAIRS) {
+            return null;
+        }
+        Map<String, State> first = of(pairs).stream().collect(Collectors.toMap(one -> one.partitionId() + "/" + one.offset(),
+            Standing::state, BinaryOperator.minBy(Comparator.<State>naturalOrder())));
+        return messages.stream().map(message -> first.getOrDefault(message.partitionId() + "/" + message.offset(), State.WAITING)).toList();
+    }
+
+    /** By filtered group that reads in order, the offsets near the slowest position that it does not get. */
+    Map<String, List<Long>> excluded(PartitionView partition) {
+        long id = Long.parseLong(partition.partitionId());
+        long slowest = partition.groups().stream().mapToLong(GroupView::position).min().orElse(0);
+        return of(partition.groups().stream().filter(group -> group.where() != null && group.work() == null)
+            .flatMap(group -> LongStream.range(slowest - AROUND, slowest + AROUND).mapToObj(at -> new Pair(id, group.consumerGroup(), at)))
+            .toList()).stream().filter(one -> one.state() == State.EXCLUDED)
+            .collect(Collectors.groupingBy(Standing::consumerGroup, Collectors.mapping(Standing::offset, Collectors.toList())));
+    }
+
+    private static long partitionId(MessageView message) {
+        return Long.parseLong(message.partitionId());
+    }
+
+    private Map<Long, List<String>> groups(Set<Long> partitionIds) {
+        Map<Long, List<String>> groups = new HashMap<>();
+        Pipeline pipeline = new Pipeline();
+        pipeline.query(GROUPS, row -> groups.put(row.getLong("id"), Columns.texts(row, "groups")), SqlArray.bigints(partitionIds));
+        run(pipeline);
+        return groups;
+    }
+
+    private static Row row(ResultSet row) throws SQLException {
+        State state = state(row);
+        boolean isUnsettled = !row.getBoolean("is_past");
+        String group = row.getString("consumer_group");
+        Standing standing = new Standing(group, state, row.getString("partition_id"), row.getString("partition"),
+            row.getLong("failed_offset"), row.getString("transaction_id"), micros(row, "created_at"), row.getInt("priority"),
+            row.getLong("deliveries"), state == State.RUNNING ? micros(row, "leased_until") : null,
+            isUnsettled && state != State.RUNNING ? micros(row, "next_attempt_at") : null, PartitionBrowseRepository.lastError(row),
+            row.getBoolean("is_expired"), row.getBoolean("is_in_order"), row.getBoolean("is_in_order") && row.getBoolean("is_next"),
+            row.getBoolean("conflation"), PartitionBrowseRepository.where(row));
+        if (state != State.DEAD && row.getBoolean("is_for_another")) {
+            return new Row(standing.excluded(), null);
+        }
+        String filter = row.getString("message_filter");
+        // a delivery does not judge again what it has handed out
+        return new Row(standing, filter == null || state == State.DEAD || row.getBoolean("is_open") ? null
+            : new FilteredPartition(Columns.uuid(row, "tenant"), row.getLong("queue_id"), row.getString("queue"),
+                row.getLong("partition_id"), row.getString("partition"), group, filter));
+    }
+
+    private static State state(ResultSet row) throws SQLException {
+        if (row.getBoolean("is_past")) {
+            return row.getBoolean("is_dead") ? State.DEAD : row.getBoolean("is_earlier") ? State.EARLIER : State.SETTLED;
+        }
+        return row.getObject("leased_until") != null ? State.RUNNING : row.getBoolean("is_retry") ? State.RETRYING : State.WAITING;
+    }
+
+    private static String micros(ResultSet row, String column) throws SQLException {
+        return WireTime.micros(Columns.instant(row, column));
+    }
+}
