@@ -16,6 +16,7 @@ let asked = null
  * @param action.typed a name to type before anything is deleted
  * @param action.count counts what will change, from the inputs; may call the server
  * @param action.button what the button says, and action.danger whether it is red; both may be computed from the inputs
+ * @param action.dismiss what the other button says, if not Cancel
  * @param action.request the call: inputs => [method, path, body]
  * @param action.told the server's answer in words
  */
@@ -146,7 +147,7 @@ function draw() {
     ${remarks()}
     <details><summary>Show as curl</summary>${example()}</details>
     <footer>${done ? html`<p role="status">${done}</p>` : nothing}
-      <button type="button" @click=${() => dialog.close()}>${done ? 'Close' : 'Cancel'}</button>
+      <button type="button" @click=${() => dialog.close()}>${done ? 'Close' : asked.dismiss ?? 'Cancel'}</button>
       <button class=${danger ? 'danger' : 'primary'} ?disabled=${busy || !confirmed}>${busy ? 'Working…' : button}</button></footer>
   </form>`, dialog)
 }

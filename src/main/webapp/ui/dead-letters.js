@@ -2,7 +2,7 @@
 import { ask } from './actions.js'
 import { call, encode, now, path } from './api.js'
 import { count, date, group, json, number } from './format.js'
-import { parsed } from './queue.js'
+import { parsed } from './push.js'
 import { filter, to } from './route.js'
 import { badge, empty, heading, hidden, html, icon, named, nothing, pages, payload, redraw, refresh, repeat, svg, tell, when } from './ui.js'
 
@@ -26,7 +26,7 @@ let run = null
 const ticked = new Set()
 
 /** A reason stands for many errors, whose numbers differ. */
-const shown = reason => `${(reason ?? '').replaceAll('<n>', '#')}${reason?.length === REASON_LENGTH ? '…' : ''}`
+const shown = (reason, label = reason) => `${(label ?? '').replaceAll('<n>', '#').replaceAll('<<email>>', '<email>')}${reason?.length === REASON_LENGTH ? '…' : ''}`
 
 const chosen = query => Object.fromEntries(Object.keys(FILTERS).filter(name => query[name]).map(name => [name, query[name]]))
 
@@ -131,7 +131,7 @@ function days(entries) {
 }
 
 const reasons = (entries, query) => html`<ul class="reasons" aria-label="Reasons">${entries.map(one => html`<li data-row><a href=${to(['dead-letters'], { ...query, reason: one.reason === query.reason ? null : one.reason, offset: null })} aria-current=${one.reason === query.reason ? 'true' : nothing}>
-    <b>${shown(one.reason) || 'no reason given'}</b>${days(one.days)}<span class="number">${number(one.count)}</span>
+    <b>${shown(one.reason, one.label) || 'no reason given'}</b>${days(one.days)}<span class="number">${number(one.count)}</span>
     <small>${one.queues.slice(0, 3).map(where => `${where.queue} → ${group(where.consumerGroup)}`).join(', ')}${one.queues.length > 3 ? ` and ${one.queues.length - 3} more` : ''} · last ${when(one.lastAt)}</small></a></li>`)}</ul>`
 
 function tick(id, on) {
@@ -159,7 +159,7 @@ export function view({ reasons: found, letters }, { query, me }) {
   const busy = run?.state === 'running'
   return html`${heading('Dead letters')}
     ${run ? progress(run) : nothing}
-    ${Object.keys(filters).length ? html`<div class="filters">${Object.entries(filters).map(([name, value]) => html`<button class="chip" aria-label="Remove the filter ${FILTERS[name]}: ${value}" @click=${() => filter({ [name]: null, offset: null })}>${FILTERS[name]}: <b>${name === 'reason' ? shown(value) : value}</b>${icon('close')}</button>`)}</div>` : nothing}
+    ${Object.keys(filters).length ? html`<div class="filters">${Object.entries(filters).map(([name, value]) => html`<button class="chip" aria-label="Remove the filter ${FILTERS[name]}: ${value}" @click=${() => filter({ [name]: null, offset: null })}>${FILTERS[name]}: <b>${name === 'reason' ? shown(value, found.find(one => one.reason === value)?.label) : value}</b>${icon('close')}</button>`)}</div>` : nothing}
     ${!letters.messages.length && !found.length && !Object.keys(filters).length ? empty('No dead letters', html`A message comes here when its last retry has failed, or when a worker acks it with the status <code>dlq</code>. You can then replay or delete it.`)
       : html`<div class=${found.length ? 'split' : ''}>${found.length ? html`<div><div class="bar"><h2>Reasons</h2></div>${reasons(found, query)}</div>` : nothing}<div>
         <div class="bar"><h2>${count(total, 'dead letter')}</h2><span class="actions">

@@ -1,15 +1,14 @@
 // One message and its way: pushed, delivered, settled or dead.
-import { ask } from './actions.js'
 import { encode, path } from './api.js'
 import { replay } from './dead-letters.js'
-import { count, group, json, number, outOf, relative } from './format.js'
+import { count, group, number, relative } from './format.js'
 import { blocks, maySkip, skip } from './partition.js'
-import { parsed } from './queue.js'
+import { pushAgain } from './push.js'
 import { to } from './route.js'
 import { made, of, recorder, some } from './steps.js'
 import { traced } from './traces.js'
 import { badge, facts, heading, hidden, html, icon, mark, named, nothing, payload, section, when } from './ui.js'
-import { skipOpen, workStanding } from './work.js'
+import { skipOpen } from './work.js'
 
 export async function load({ get, path: [, partition, transaction], query }) {
   const { hash } = location
@@ -20,14 +19,6 @@ export async function load({ get, path: [, partition, transaction], query }) {
   if (query.offset === undefined && location.hash === hash) history.replaceState(null, '', to(['messages', partition, transaction], { ...query, offset: message.offset }))
   return { message, groups, traces, recorded, steps }
 }
-
-const again = message => ask({
-  title: 'Push it again?', button: 'Push',
-  text: 'A new message with this payload goes to the end of the partition. Every group gets it, also those that have settled the first one.',
-  fields: [{ name: 'partition', label: 'Partition', value: message.partition }, { name: 'payload', label: 'Payload', rows: 10, value: json(message.data) }],
-  request: ({ partition, payload: text }) => ['POST', 'api/v1/push', { items: [{ queue: message.queue, partition, payload: parsed(text), headers: message.headers, priority: message.priority }] }],
-  told: ([item]) => item.status === 'queued' ? `Pushed at offset ${item.offset}.` : `The server says ${item.status}${item.error ? `: ${item.error}` : ''}.`
-})
 
 /** Links to other messages with the same transactionId, of which there may be many. */
 const LINKS = 5
@@ -62,29 +53,49 @@ const gaveUp = ({ error, skipReason, retryCount }) => html`${skipReason == null 
 
 const progressOf = (one, message) => message.consumerGroups.find(known => known.name === one.consumerGroup)
 
-/** What a group does with the message now. */
-function standing(one, message) {
-  const { offset, partitionId, onlyGroup } = message
-  const { lease, blockedBy, lastError } = one
-  const progress = progressOf(one, message)
-  const dead = progress?.deadLetter
-  const isPast = offset < one.position || progress?.consumed
-  const replay = message.copies.find(copy => copy.offset > offset && copy.onlyGroup === one.consumerGroup)
-  const [state, text] = dead && isPast ? ['dead_letter', gaveUp(dead)]
-    : onlyGroup && onlyGroup !== one.consumerGroup ? ['idle', `does not get it: it was replayed for ${group(onlyGroup)} alone`]
-    : isPast ? replay ? ['replayed', html`did not settle it, and got it again as ${place(message, replay)}`] : ['completed', 'has settled it']
-    : one.work ? workStanding(one, progress)
-    : lease && offset <= lease.to ? ['processing', `works on it; the lease ends ${relative(lease.until)}`]
-    : blockedBy?.offset !== offset ? ['pending', html`gets it after <a class="code" href=${to(['messages', partitionId, blockedBy?.transactionId], { offset: blockedBy?.offset })}>${named(blockedBy?.transactionId)}</a>${offset - one.position > 1 ? ` and ${count(offset - one.position - 1, 'more', 'more')}` : nothing}`]
-    : lastError ? ['failed', html`cannot settle it: attempt ${outOf(lastError.attempt, one.attempts)} failed ${relative(lastError.at)} with <q>${lastError.error}</q>`]
-    : ['pending', one.state === 'paused' ? 'is paused, and gets it next' : 'gets it next']
-  return { state, title: group(one.consumerGroup), text, at: dead?.at }
+const failure = ({ lastError }) => lastError ? html` The last error, ${relative(lastError.at)}: <q>${lastError.error}</q>` : nothing
+
+/** Why a group that will get the message has not got it yet. @param one the group on the partition */
+function turn(now, one, { partitionId }) {
+  const { blockedBy } = one ?? {}
+  const paused = one?.state === 'paused' ? 'is paused, and ' : ''
+  if (now.expired) return 'does not get it any more: it has expired'
+  if (now.conflation) return `${paused}gets it only if it is the newest message of the partition then`
+  if (now.inOrder && blockedBy && blockedBy.offset !== now.offset) {
+    const between = now.offset - blockedBy.offset - 1
+    return html`${paused}gets it after <a class="code" href=${to(['messages', partitionId, blockedBy.transactionId], { offset: blockedBy.offset })}>${named(blockedBy.transactionId)}</a>${between > 0 ? ` and ${now.where ? 'up to ' : ''}${number(between)} more` : nothing}`
+  }
+  if (now.nextAttemptAt) return `${paused}gets it ${now.state === 'retrying' ? 'again ' : ''}${relative(now.nextAttemptAt)}`
+  return `${paused}${now.state === 'retrying' ? 'gets it again with one of the next pops' : now.inOrder ? 'gets it next' : 'has not received it yet'}`
 }
+
+/** What a group does with the message now. @param now as the server says */
+function standing(now, one, message) {
+  const dead = message.consumerGroups.find(known => known.name === now.consumerGroup)?.deadLetter
+  const replay = message.copies.find(copy => copy.offset > now.offset && copy.onlyGroup === now.consumerGroup)
+  const past = otherwise => replay ? ['replayed', html`did not settle it, and got it again as ${place(message, replay)}`] : otherwise
+  const [state, text] = {
+    dead: () => ['dead', dead ? gaveUp(dead) : 'gave up on it'],
+    excluded: () => ['excluded', message.onlyGroup ? `does not get it: it was replayed for ${group(message.onlyGroup)} alone` : 'does not get it: its filter leaves it out'],
+    earlier: () => past(['earlier', 'began after it was pushed, and is past it']),
+    // without dead letters, an expired message leaves no trace
+    settled: () => past(now.expired && !message.queueConfig?.deadLetterQueue ? ['earlier', 'has settled it, or dropped it when it expired'] : ['settled', 'has settled it']),
+    running: () => ['running', html`works on it${now.deliveries > 1 ? ` in attempt ${number(now.deliveries)}` : ''}; the lease ends ${relative(now.leaseExpiresAt)}.${failure(now)}`],
+    retrying: () => ['retrying', html`has received it ${count(Math.max(1, now.deliveries), 'time')}, and ${turn(now, one, message)}.${failure(now)}`],
+    waiting: () => ['waiting', turn(now, one, message)]
+  }[now.state]()
+  return { state, title: group(now.consumerGroup), text, at: dead?.at }
+}
+
+/** The first of these that a group has is the state of the message. */
+const STATES = ['dead', 'running', 'retrying', 'waiting', 'settled', 'earlier', 'excluded']
+const stateOf = ({ standings }) => STATES.find(state => standings.some(one => one.state === state)) ?? 'waiting'
 
 /** What happened to the message, in the order of time. */
 function events({ message, groups, traces, steps }) {
   const way = recordedWay(message, groups, steps)
-  const settled = groups.filter(one => !way.settledBy.has(one.consumerGroup)).map(one => standing(one, message))
+  const settled = message.standings.filter(now => !way.settledBy.has(now.consumerGroup))
+    .map(now => standing(now, groups.find(one => one.consumerGroup === now.consumerGroup), message))
   return [
     message.onlyGroup ? { state: 'replayed', title: 'Replayed', at: message.createdAt, text: html`for ${group(message.onlyGroup)}${message.copies[0]?.offset < message.offset ? html`, first pushed as ${place(message, message.copies[0])}` : nothing}` }
       : { state: 'completed', title: 'Pushed', at: message.createdAt, text: way.origin ?? (message.producerSub ? `by ${message.producerSub}` : `as offset ${number(message.offset)}`) },
@@ -106,8 +117,8 @@ export function view(data, { me }) {
   const readable = message.payloadAvailable === false ? undefined : message.data
   const isReplayed = message.status === 'completed' && message.copies.some(copy => copy.onlyGroup && copy.offset > message.offset)
   return html`${heading(html`<span class="code">${named(message.transactionId)}</span>`, {
-    above: html`<a href=${to(['queues', message.queue])}>${named(message.queue)}</a><a href=${to(['partitions', message.partitionId])}>${named(message.partition)}</a>`, beside: blocked.length ? badge('failed', `blocks ${blocked.map(one => group(one.consumerGroup)).join(', ')}`) : badge(isReplayed ? 'replayed' : message.status),
-    actions: html`${!blocked.length && data.groups.some(one => !one.work && one.position <= message.offset) ? html`<a class="button" href=${to(['partitions', message.partitionId])}>See what blocks${icon('right')}</a>` : nothing}${!me.mayOperate ? nothing : html`${skippable.map(one => html`<button @click=${() => (one.work ? skipOpen : skip)(message.partitionId, one, message)}>${skippable.length > 1 ? `Skip for ${group(one.consumerGroup)}…` : 'Skip the message…'}</button>`)}${letters.map(one => html`<button @click=${() => replay(`api/v1/dlq/${one.deadLetter.id}/replay`, readable)}>${letters.length > 1 ? `Replay for ${group(one.name)}…` : 'Replay…'}</button>`)}${message.errorMessage && !letters.length ? html`<button @click=${() => replay(`api/v1/messages/${encode(message.partitionId)}/${encode(message.transactionId)}/retry`, readable)}>Replay…</button>` : nothing}<button @click=${() => again(message)}>Push again…</button>`}`
+    above: html`<a href=${to(['queues', message.queue])}>${named(message.queue)}</a><a href=${to(['partitions', message.partitionId])}>${named(message.partition)}</a>`, beside: blocked.length ? badge('failed', `blocks ${blocked.map(one => group(one.consumerGroup)).join(', ')}`) : badge(isReplayed ? 'replayed' : message.status === 'dead_letter' ? 'dead' : stateOf(message)),
+    actions: html`${!blocked.length && message.standings.some(one => one.inOrder && one.state === 'waiting') ? html`<a class="button" href=${to(['partitions', message.partitionId])}>See what blocks${icon('right')}</a>` : nothing}${!me.mayOperate ? nothing : html`${skippable.map(one => html`<button @click=${() => (one.work ? skipOpen : skip)(message.partitionId, one, message)}>${skippable.length > 1 ? `Skip for ${group(one.consumerGroup)}…` : 'Skip the message…'}</button>`)}${letters.map(one => html`<button @click=${() => replay(`api/v1/dlq/${one.deadLetter.id}/replay`, readable)}>${letters.length > 1 ? `Replay for ${group(one.name)}…` : 'Replay…'}</button>`)}${message.errorMessage && !letters.length ? html`<button @click=${() => replay(`api/v1/messages/${encode(message.partitionId)}/${encode(message.transactionId)}/retry`, readable)}>Replay…</button>` : nothing}<button @click=${() => pushAgain(message)}>Push again…</button>`}`
   })}
     <div class="two"><div>${section('Payload', message.payloadAvailable === false ? hidden(me) : payload(message.data))}${message.headers ? section('Headers', payload(message.headers)) : nothing}</div>
     <div>${section('What happened', html`<ol class="events">${events(data).map(one => html`<li>${mark(one.state)}<div><b>${one.title}</b> ${one.text}${one.at ? html`<small>${when(one.at)}</small>` : nothing}</div></li>`)}</ol>

@@ -1,6 +1,6 @@
 // Does anything need me?
 import { curl } from './api.js'
-import { age, compact, count, duration, number, relative } from './format.js'
+import { age, compact, count, duration, group, number, relative } from './format.js'
 import { loadHistory, rangedChart } from './history.js'
 import { retain } from './queue-actions.js'
 import { to } from './route.js'
@@ -27,7 +27,7 @@ function remedy(item) {
     case 'stuck': case 'retrying': return item.partitionId ? [item.severity === 'urgent' ? 'See what blocks' : 'See what fails', to(['partitions', item.partitionId], { group: item.consumerGroup })] : ['Open the queue', to(queue)]
     case 'dead_letters': return ['See the reasons', to(['dead-letters'], { queue: item.queue })]
     case 'storage_full': case 'storage_low': case 'keeps_settled': return ['Open storage', to(['storage'])]
-    case 'stalled': return ['Open workers', to(['workers'])]
+    case 'stalled': return ['See its consumers', to(queue, { group: item.consumerGroup })]
     case 'timers_overdue': return ['Open timers', to(['timers'])]
     case 'unreadable_payload': case 'unread': case 'behind': case 'paused': return item.queue === undefined || item.queue === null ? ['Open system', to(['system'])] : ['Open the queue', to(queue)]
     default: return ['Open system', to(['system'])]
@@ -45,7 +45,7 @@ function about(item) {
     case 'stuck': return html`${item.message}.`
     case 'retrying': return html`The same message on ${where} fails again and again${item.severity === 'urgent' ? ' and blocks those behind it' : ''}.`
     case 'behind': return item.secondsToCatchUp ? 'The group catches up.' : 'Messages are settled, but late.'
-    case 'stalled': return 'Messages wait, and none is settled. The consumers may be gone.'
+    case 'stalled': return 'Messages wait, and none is settled. The consumers may be gone, or a limit holds them back.'
     case 'unread': return 'Messages wait, and nobody has ever read this queue.'
     case 'paused': return 'An operator has paused the deliveries.'
     case 'dead_letters': return 'Messages have failed for good.'
@@ -56,9 +56,9 @@ function about(item) {
 function card(item, capturedAt, me) {
   const [words, link] = remedy(item)
   return html`<li data-row class=${item.severity}>${mark(item.severity)}
-    <div><h2>${WORDS[item.kind] ?? item.kind}${item.queue !== undefined && item.queue !== null ? html`<span> ${named(item.queue)}${item.consumerGroup ? html` <span aria-label="to">→</span> ${item.consumerGroup}` : nothing}</span>` : nothing}</h2>
+    <div><h2>${WORDS[item.kind] ?? item.kind}${item.queue !== undefined && item.queue !== null ? html`<span> ${named(item.queue)}${item.consumerGroup ? html` <span aria-label="to">→</span> ${group(item.consumerGroup)}` : nothing}</span>` : nothing}</h2>
       <p>${about(item)}${item.error ? html` <q>${item.error}</q>` : nothing}</p></div>
-    <dl>${item.waiting ? html`<div><dt>${item.kind !== 'dead_letters' ? 'waiting' : item.waiting === 1 ? 'dead letter' : 'dead letters'}</dt><dd>${compact(item.waiting)}</dd></div>` : nothing}
+    <dl>${item.waiting ? html`<div><dt>${item.kind !== 'dead_letters' ? item.kind === 'timers_overdue' ? 'overdue' : 'unsettled' : item.waiting === 1 ? 'dead letter' : 'dead letters'}</dt><dd>${compact(item.waiting)}</dd></div>` : nothing}
       ${item.since ? html`<div><dt>${item.kind === 'dead_letters' ? 'since the first' : 'ago'}</dt><dd>${age(item.since, capturedAt)}</dd></div>` : nothing}
       ${item.secondsToCatchUp ? html`<div><dt>to go</dt><dd>${duration(item.secondsToCatchUp)}</dd></div>` : nothing}</dl>
     ${item.kind === 'keeps_settled' && me.mayOperate
@@ -93,7 +93,7 @@ export function view({ attention: verdict, activity, backlogs, all, history }, {
     <div class="glance">${rangedChart(history ?? { label: 'Messages pushed and settled in the last hour', unit: 'messages a minute, last hour',
       times: activity.pushed.map((_, i) => start + i * 60_000), series: [{ name: 'Pushed', values: activity.pushed }, { name: 'Settled', values: activity.settled }] }, '1 hour')}
       <div class="tiles">
-        ${tile('Waiting', compact(activity.waiting), activity.waiting ? html`oldest ${age(activity.oldestAt, activity.capturedAt)}` : 'all settled', to(['queues'], { sort: 'waiting' }))}
+        ${tile('Unsettled', compact(activity.waiting), activity.waiting ? html`oldest ${age(activity.oldestAt, activity.capturedAt)}` : 'all settled', to(['queues'], { sort: 'waiting' }))}
         ${tile('Settled', number(rate), 'a minute', to(['queues']))}
         ${tile('Dead letters', compact(activity.deadLetters), activity.deadLetters ? 'by reason' : 'none', to(['dead-letters']))}
         ${tile('Timers', compact(activity.timers?.pending), activity.timers?.overdue ? `${number(activity.timers.overdue)} late` : activity.timers?.nextAt ? `next ${relative(activity.timers.nextAt)}` : 'nothing scheduled', to(['timers']))}

@@ -3,10 +3,10 @@ import { ask } from './actions.js'
 import { encode, now, path } from './api.js'
 import { age, count, group, number, outOf, relative } from './format.js'
 import { pause, paused, resume } from './pauses.js'
-import { messages, seek } from './queue.js'
+import { listed, messages, seek } from './queue.js'
 import { to } from './route.js'
 import { badge, empty, heading, html, mark, named, nothing, section, svg, when } from './ui.js'
-import { openMessages, workActions, workMark, workStory } from './work.js'
+import { kindOf, openMessages, workActions, workStory } from './work.js'
 
 /** How many messages the strip has, and how many of them are before the first that waits. */
 const strip = () => matchMedia('(max-width: 48rem)').matches ? [20, 4] : [60, 8]
@@ -17,11 +17,11 @@ const AROUND = 50
 const NOBODY = 60_000
 
 export async function load({ get, path: [, id] }) {
-  const partition = await get(`api/v1/resources/partitions/${encode(id)}`)
-  const [known, { messages: around }] = await Promise.all([get('api/v1/pauses'),
-    get(path('api/v1/messages', { queue: partition.queue, partition: partition.partition, from: '2000-01-01T00:00:00Z', limit: AROUND }))])
+  const partition = await get(`api/v1/resources/partitions/${encode(id)}?excluded=true`)
+  const [known, { queues: [figures] }, around] = await Promise.all([get('api/v1/pauses'), get(path('api/v1/resources/backlogs', { queue: partition.queue })),
+    listed(get, { queue: partition.queue, partition: partition.partition, from: '2000-01-01T00:00:00Z', limit: AROUND })])
   const pauses = known.pauses.filter(one => one.queue === partition.queue && (one.partition === null || one.partition === undefined || one.partition === partition.partition))
-  return { partition, pauses, around }
+  return { partition, pauses, around, figures }
 }
 
 /** Whether the group's next message is the one that failed last. */
@@ -78,7 +78,7 @@ function story(one, id, queue) {
 const body = one => ({ consumerGroup: one.consumerGroup })
 const release = (id, one) => ask({
   title: html`Release the lease of ${group(one.consumerGroup)}?`, button: 'Release',
-  text: html`${count(one.lease.to - one.lease.from + 1, 'message')} can be delivered to another worker at once. If the present worker is still alive, its ack is refused and the work may be done twice.`,
+  text: html`${count(one.leased, 'message')} can be delivered to another worker at once. If the present worker is still alive, its ack is refused and the work may be done twice.`,
   request: () => ['POST', `api/v1/resources/partitions/${encode(id)}/release`, body(one)],
   told: answer => `Released ${count(answer.released, 'message')}.`
 })
@@ -104,17 +104,22 @@ function lane(one, partition, from, to, around) {
   const blocked = blocks(one) ? one.blockedBy.offset : undefined
   const dead = new Set(one.deadLetterOffsets)
   const replayed = offset => known.has(offset) && around.some(copy => copy.onlyGroup === one.consumerGroup && copy.offset > offset && copy.transactionId === known.get(offset).transactionId)
-  const kind = offset => offset === blocked ? 'blocked' : offset < one.position ? (dead.has(offset) ? 'dead' : replayed(offset) ? 'replayed' : 'settled') : one.lease && offset <= one.lease.to ? 'leased' : 'waiting'
-  const words = { blocked: 'blocks', settled: 'settled', leased: 'leased', waiting: 'waits', dead: 'dead letter', replayed: 'replayed' }
+  const excluded = new Set(Object.hasOwn(partition.excluded, one.consumerGroup) ? partition.excluded[one.consumerGroup] : [])
+  const kind = offset => offset === blocked ? 'blocked' : excluded.has(offset) ? 'excluded' : offset < one.position ? (dead.has(offset) ? 'dead' : replayed(offset) ? 'replayed' : 'settled') : one.lease && offset <= one.lease.to ? 'leased' : 'waiting'
+  const words = { blocked: 'blocks', settled: 'settled', leased: 'running', waiting: 'waits', excluded: 'not for this group', dead: 'dead letter', replayed: 'replayed' }
   return html`<svg class="lane" viewBox="0 0 ${cells.length * 10} 22" width=${cells.length * CELL} role="img" aria-label="${group(one.consumerGroup)}: at offset ${one.position}, ${one.waiting} wait, ${count(one.deadLetters, 'dead letter')}">
     ${cells.map((offset, i) => svg`<g class=${kind(offset)}><title>${offset}: ${words[kind(offset)]}${known.has(offset) ? `, ${known.get(offset).transactionId}` : ''}</title>
       <rect x=${i * 10 + 1} y="3" width="8" height="16" rx="2"></rect>${offset === blocked ? svg`<path d=${`M${i * 10 + 3},9l4,4M${i * 10 + 7},9l-4,4`}></path>` : nothing}</g>`)}</svg>`
 }
 
+/** In the words of the queue's page. */
+const unsettled = ({ waiting, leased, retrying }) => [[waiting - leased - retrying, 'waiting'], [leased, 'running'], [retrying, 'retrying']]
+  .filter(([messages]) => messages > 0).map(([messages, word]) => `${number(messages)} ${word}`).join(' · ')
+
 function position(one, data, window, me, id) {
   const { partition, around, pauses } = data
   const held = pauses.find(known => known.consumerGroup === one.consumerGroup)
-  return html`<li class=${one.state}><div class="bar">${badge(state(one))}<h2>${group(one.consumerGroup)}</h2><span class="soft">${one.waiting ? `${number(one.waiting)} waiting` : ''}${one.deadLetters ? html`${one.waiting ? ' · ' : ''}<a href=${to(['dead-letters'], { queue: partition.queue, consumerGroup: one.consumerGroup, partition: partition.partition })}>${count(one.deadLetters, 'dead letter')}</a>` : nothing}</span>
+  return html`<li class=${one.state}><div class="bar">${badge(state(one))}<h2>${group(one.consumerGroup)}</h2><span class="soft">${unsettled(one)}${one.deadLetters ? html`${one.waiting ? ' · ' : ''}<a href=${to(['dead-letters'], { queue: partition.queue, consumerGroup: one.consumerGroup, partition: partition.partition })}>${count(one.deadLetters, 'dead letter')}</a>` : nothing}</span>
       <span class="actions">${!me.mayOperate ? nothing : html`
         ${blocks(one) ? html`<button class="primary" @click=${() => skip(id, one)}>Skip the message…</button>` : nothing}
         ${isLong(one) && !blocks(one) ? html`<button @click=${() => release(id, one)}>Release the lease…</button>` : nothing}
@@ -124,6 +129,7 @@ function position(one, data, window, me, id) {
         <button class="plain" @click=${() => seek(partition.queue, one.consumerGroup, partition.partition, one.waiting)}>Change position…</button>
         ${held ? html`<button class="plain" @click=${() => resume(held)}>Resume ${group(one.consumerGroup)}…</button>`
           : html`<button class="plain" @click=${() => pause({ queue: partition.queue, consumerGroup: one.consumerGroup, partition: partition.partition }, one.waiting)}>Pause ${group(one.consumerGroup)} here…</button>`}`}</span></div>
+    ${one.where ? html`<p class="soft code where">where ${one.where}</p>` : nothing}
     ${one.work ? openMessages(id, one, me) : lane(one, partition, ...window, around)}
     ${one.blockedBy ? html`<p class="blocking">${mark(blocks(one) ? 'failed' : one.lease ? 'leased' : 'pending')}<span>${blocks(one) ? 'Blocked by' : one.lease ? 'Works on' : 'Next'} ${nextOf(id, one)}, offset ${number(one.blockedBy.offset)}, pushed ${when(one.blockedBy.createdAt)}</span></p>` : nothing}
     ${one.expired ? html`<p class="soft">${count(one.expired, 'delivery', 'deliveries')} of ${number(one.maxDeliveries)} ended without an ack. The worker may have crashed.</p>` : nothing}
@@ -138,11 +144,11 @@ export function view(data, { path: [, id], me, query }) {
   // the window starts before the group that is furthest behind
   const first = Math.max(partition.logStart, Math.min(last - cells, Math.min(...groups.map(one => one.position), last) - before))
   const window = [first, Math.min(last, first + cells)]
-  return html`${heading(named(partition.partition), { above: html`<a href=${to(['queues'])}>Queues</a><a href=${to(['queues', partition.queue])}>${named(partition.queue)}</a>`, beside: html`<span class="soft">partition ${id}</span>${groups.some(one => one.work) ? workMark : nothing}` })}
+  return html`${heading(named(partition.partition), { above: html`<a href=${to(['queues'])}>Queues</a><a href=${to(['queues', partition.queue])}>${named(partition.queue)}</a>`, beside: html`<span class="soft">partition ${id}</span>${groups.some(one => one.work) ? kindOf({ ...data.figures, ordered: false }) : nothing}` })}
     ${paused(pauses, me)}
     ${groups.length ? html`<p class="story">${story(groups[0], id, partition.queue)}</p>` : empty('Nobody has read this partition', `${count(last - partition.logStart, 'message waits', 'messages wait')} for the first pop.`)}
     ${groups.length ? html`<ul class="positions">${groups.map(one => position(one, data, window, me, id))}</ul>` : nothing}
     ${groups.some(one => !one.work) ? html`<div class="axis soft"><span>Offsets ${number(window[0])} to ${number(window[1] - 1)}${window[0] > partition.logStart ? `, ${number(window[0] - partition.logStart)} before them` : ''}${window[1] < last ? `, ${number(last - window[1])} after them` : ''}</span>
-        <span class="legend lanes"><span class="settled">settled</span><span class="leased">leased</span><span class="blocked">blocks</span><span class="waiting">waits</span><span class="dead">dead letter</span>${around.some(one => one.onlyGroup) ? html`<span class="replayed">replayed</span>` : nothing}</span></div>` : nothing}
+        <span class="legend lanes"><span class="settled">settled</span><span class="leased">running</span><span class="blocked">blocks</span><span class="waiting">waits</span><span class="dead">dead letter</span>${groups.some(one => one.where) ? html`<span class="excluded">not for the group</span>` : nothing}${around.some(one => one.onlyGroup) ? html`<span class="replayed">replayed</span>` : nothing}</span></div>` : nothing}
     ${section('Messages', around.length ? messages(around, false, groups.filter(blocks).map(one => one.blockedBy?.offset)) : empty('No messages', partition.lastPushedAt ? html`Everything is settled and deleted. The last push was ${when(partition.lastPushedAt)}.` : nothing), around.length === AROUND ? html`<span class="soft">the newest ${AROUND}</span>` : nothing)}`
 }

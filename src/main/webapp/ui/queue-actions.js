@@ -1,10 +1,11 @@
-// Creating a queue, emptying it, and letting it delete what is settled.
+// Creating a queue, emptying or deleting it, and letting it delete what is settled.
 import { ask } from './actions.js'
-import { encode } from './api.js'
+import { call, encode } from './api.js'
 import { durationField, durationOf, durationText } from './durations.js'
-import { count, number } from './format.js'
+import { count } from './format.js'
 import { to } from './route.js'
-import { html, named, nothing } from './ui.js'
+import { chosenGroup, countOf, statesOf } from './states.js'
+import { html, named } from './ui.js'
 
 const WEEK = 604_800
 
@@ -18,12 +19,29 @@ export const create = () => ask({
   then: ({ queue }) => { location.hash = to(['queues', queue], { tab: 'options' }) }
 })
 
-export const purge = (name, figures) => ask({
+/** What goes with the messages of a queue, as its slowest group sees them. */
+async function losses(name, withDead) {
+  const counts = await statesOf(where => call('GET', where), name)
+  const slowest = chosenGroup(counts)
+  const parts = ['delayed', 'waiting', 'running', 'retrying'].map(state => `${countOf(counts, slowest, state)} ${state}`)
+  return `Among them now: ${parts.join(', ')}${withDead ? `, ${countOf(counts, counts, 'dead')} dead` : ''}.`
+}
+
+export const purge = name => ask({
   title: html`Purge ${named(name)}?`, danger: true, typed: name, button: 'Delete all messages',
-  text: html`This deletes all its messages${figures?.waiting ? html`, also the <b>${number(figures.waiting)}</b> that wait` : nothing}.
-    Leases end. Its options, groups, dead letters and timers stay. Nobody can undo this.`,
+  text: 'This deletes all its messages, also the delayed ones. Leases end. Its options, groups, dead letters and timers stay. '
+    + 'Nobody can undo this.',
+  count: () => losses(name, false),
   request: () => ['DELETE', `api/v1/resources/queues/${encode(name)}/messages`],
   told: ({ purged }) => `Deleted ${count(purged, 'message')}.`
+})
+
+export const remove = name => ask({
+  title: html`Delete ${named(name)}?`, danger: true, typed: name, button: 'Delete the queue',
+  text: 'This deletes its groups and all its messages, also the delayed ones and the dead letters. Its timers stay. Nobody can undo this.',
+  count: () => losses(name, true),
+  request: () => ['DELETE', `api/v1/resources/queues/${encode(name)}`], told: () => `${name} is deleted.`,
+  then: () => { location.hash = to(['queues']) }
 })
 
 export const retain = name => ask({

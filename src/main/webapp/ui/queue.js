@@ -1,15 +1,18 @@
-// One queue: who reads it, where it waits, what is in it, how it is set up.
+// One queue: its messages by state, who reads it, where it waits, what is in it, how it is set up.
 import { ask } from './actions.js'
-import { encode, now, parse, path } from './api.js'
+import { encode, now, path } from './api.js'
+import { consumers } from './consumers.js'
 import { age, byName, compact, count, duration, group, moment, number } from './format.js'
 import { loadHistory, rangedChart } from './history.js'
 import { attention } from './overview.js'
 import { pause, paused, resume } from './pauses.js'
-import { purge } from './queue-actions.js'
+import { push } from './push.js'
+import { purge, remove } from './queue-actions.js'
 import { optionsOf } from './queue-options.js'
 import { filter, to } from './route.js'
+import { about, byState, chosenGroup, countOf, linkTo, loadStates, STATES } from './states.js'
 import { badge, cell, empty, facts, heading, html, icon, mark, named, nothing, pages, preview, refresh, repeat, section, when } from './ui.js'
-import { workMark } from './work.js'
+import { kindOf } from './work.js'
 
 const LIMIT = 25
 /** What this page does not say in another way. */
@@ -32,18 +35,25 @@ async function find(get, name, query) {
   if (!before.searched) requestAnimationFrame(() => document.querySelector('.tabs')?.scrollIntoView())
 }
 
+/** Messages, each with the state that it has if the filters of the groups are considered. */
+export async function listed(get, asked) {
+  const { messages: rows, states } = await get(path('api/v1/messages', { ...asked, states: true }))
+  return rows.map((one, i) => ({ ...one, state: states?.[i] }))
+}
+
 export async function load({ get, me, path: [, name], query }) {
-  const [backlogs, verdict, known] = await Promise.all([get(path('api/v1/resources/backlogs', { queue: name })), get(path('api/v1/attention', { queue: name })), get('api/v1/pauses')])
+  const [states, workers, backlogs, verdict, known] = await Promise.all([loadStates({ get, query }, name), get(path('api/v1/workers', { queue: name })),
+    get(path('api/v1/resources/backlogs', { queue: name })), get(path('api/v1/attention', { queue: name })), get('api/v1/pauses')])
   const pauses = known.pauses.filter(one => one.queue === name)
   const figures = backlogs.queues.find(one => one.queue === name)
-  // a new queue has no figures yet, and one that does not exist never gets any
-  if (!figures) await get(`api/v1/resources/queues/${encode(name)}`)
-  const data = { verdict, figures, capturedAt: backlogs.capturedAt, pauses, history: await loadHistory({ get, query }, name) }
+  // a new queue has no figures yet
+  const kind = figures ?? (await get(`api/v1/resources/queues/${encode(name)}`)).options
+  const data = { states, workers, kind, verdict, figures, capturedAt: backlogs.capturedAt, pauses, history: await loadHistory({ get, query }, name) }
   if (query.tab === 'messages' && query.text && me.mayReadPayloads) {
     await find(get, name, query)
     data.messages = search.messages
   } else if (query.tab === 'messages') {
-    data.messages = (await get(path('api/v1/messages', { queue: name, status: query.status, from: query.all ? '2000-01-01T00:00:00Z' : null, limit: LIMIT, offset: query.offset }))).messages
+    data.messages = await listed(get, { queue: name, status: query.status, from: query.all ? '2000-01-01T00:00:00Z' : null, limit: LIMIT, offset: query.offset })
   } else if (query.tab === 'options') {
     data.queue = await get(`api/v1/resources/queues/${encode(name)}`)
   } else {
@@ -52,28 +62,11 @@ export async function load({ get, me, path: [, name], query }) {
   return data
 }
 
-export const push = name => ask({
-  title: html`Push a message to ${named(name)}`, text: 'Every group of the queue gets it, like any other message.', button: 'Push',
-  fields: [{ name: 'partition', label: 'Partition', value: 'Default' }, { name: 'payload', label: 'Payload', rows: 7, value: '{\n  "test": true\n}', required: true }],
-  request: ({ partition, payload }) => ['POST', 'api/v1/push', { items: [{ queue: name, partition, payload: parsed(payload) }] }],
-  told: ([item]) => item.status === 'queued' ? `Pushed at offset ${item.offset}.` : `The server says ${item.status}${item.error ? `: ${item.error}` : ''}.`
-})
-/** @throws an error that says what is wrong with the JSON */
-export function parsed(text) {
-  try { return parse(text) } catch (e) { throw new Error(`The payload is not JSON: ${e.message}`) }
-}
-
-export const remove = (name, figures) => ask({
-  title: html`Delete ${named(name)}?`, danger: true, typed: name, button: 'Delete the queue',
-  text: html`This deletes its messages${figures?.waiting ? html`, also the <b>${number(figures.waiting)}</b> that wait` : nothing}, its ${count(figures?.deadLetters ?? 0, 'dead letter')} and its groups. Its timers stay. Nobody can undo this.`,
-  request: () => ['DELETE', `api/v1/resources/queues/${encode(name)}`], told: () => `${name} is deleted.`, then: () => { location.hash = to(['queues']) }
-})
-
 /** What a new position does to the messages. */
 const ABOUT_POSITION = {
   '': () => 'Nothing is chosen yet.',
   time: () => 'The group gets all messages since then, also those that it has settled. It never gets earlier ones that still wait, and they do not become dead letters.',
-  end: waiting => `${count(waiting, 'waiting message')} will be skipped. The group never gets ${waiting === 1 ? 'it, and it does' : 'them, and they do'} not become ${waiting === 1 ? 'a dead letter' : 'dead letters'}.`
+  end: waiting => `${count(waiting, 'unsettled message')} will be skipped. The group never gets ${waiting === 1 ? 'it, and it does' : 'them, and they do'} not become ${waiting === 1 ? 'a dead letter' : 'dead letters'}.`
 }
 /** Changes the position of a group, on one partition or on all. @param waiting how many messages it has not settled */
 export const seek = (queue, consumerGroup, partition, waiting) => ask({
@@ -96,24 +89,35 @@ function pauseOrResume(queue, { consumerGroup, waiting }, pauses) {
   return known ? html`<button class="plain" @click=${() => resume(known)}>Resume ${group(consumerGroup)}…</button>`
     : html`<button class="plain" @click=${() => pause({ queue, consumerGroup }, waiting)}>Pause ${group(consumerGroup)}…</button>`
 }
-const filterOf = ({ where }) => where ? html`<small class="code" title=${where}>where ${where}</small>` : nothing
-const groups = (name, { figures, capturedAt, pauses }, me) => html`<table class="rows"><thead><tr><th scope="col">Group</th><th scope="col">State</th><th scope="col" class="n">Waiting</th><th scope="col" class="n">Leased</th><th scope="col" class="n">Oldest</th><th scope="col"><span class="hidden">Actions</span></th></tr></thead>
-  <tbody>${repeat(figures.groups, one => one.consumerGroup, one => html`<tr><th scope="row">${group(one.consumerGroup)}${filterOf(one)}</th>${cell('State', badge(one.state), 'w')}
-    ${cell('Waiting', compact(one.waiting))}${cell('Leased', number(one.leased))}${cell('Oldest', age(one.oldestAt, capturedAt))}
-    <td class="do">${me.mayOperate ? html`<button class="plain" @click=${() => seek(name, one.consumerGroup, undefined, one.waiting + one.leased)}>Change position…</button>${pauseOrResume(name, one, pauses)}` : nothing}</td></tr>`)}</tbody></table>`
+const COUNTED = ['waiting', 'running', 'retrying', 'dead']
+
+function groupRow(name, one, { states: { counts }, figures, capturedAt, pauses }, me) {
+  // the state and the age come with the next figures
+  const known = figures?.groups.find(other => other.consumerGroup === one.consumerGroup)
+  const unsettled = one.waiting + one.running + one.retrying
+  return html`<tr><th scope="row">${group(one.consumerGroup)}${about(one) ? html`<small class="code" title=${about(one)}>${about(one)}</small>` : nothing}</th>${cell('State', known ? badge(known.state) : '–', 'w')}
+    ${COUNTED.map(state => cell(STATES[state][0], one[state] ? html`<a href=${linkTo(name, state, one)} @click=${() => scrollTo(0, 0)}>${countOf(counts, one, state)}</a>` : 0, one[state] ? 'n' : 'n soft'))}${cell('Oldest', age(known?.oldestAt, capturedAt))}
+    <td class="do">${me.mayOperate ? html`<button class="plain" @click=${() => seek(name, one.consumerGroup, undefined, unsettled)}>Change position…</button>${pauseOrResume(name, one, pauses)}` : nothing}</td></tr>`
+}
+
+const groups = (name, data, me) => html`<table class="rows groups"><thead><tr><th scope="col">Group</th><th scope="col">State</th>${COUNTED.map(state => html`<th scope="col" class="n">${STATES[state][0]}</th>`)}<th scope="col" class="n">Oldest</th><th scope="col"><span class="hidden">Actions</span></th></tr></thead>
+  <tbody>${repeat(data.states.counts.groups, one => one.consumerGroup, one => groupRow(name, one, data, me))}</tbody></table>`
+
+const unread = (name, kind) => empty('Nobody reads this queue', `${kind.keepWithoutReaders === false ? 'Retention deletes the messages that no group will get.' : 'Its messages wait for the first pop.'} A group starts with its first pop:`,
+  ['GET', path(`api/v1/pop/queue/${encode(name)}`, { consumerGroup: 'billing', subscriptionMode: 'all' })])
 
 const byBacklog = (a, b) => b.pending + b.processing - a.pending - a.processing || byName(a.partition, b.partition)
 const partitions = (rows, query) => html`${rows.length === LIMIT || query.partition ? html`<div class="filters"><label class="search">${icon('search')}<input type="search" aria-label="Part of the name of a partition" placeholder="Partition" spellcheck="false" .value=${query.partition ?? ''} @input=${event => filter({ partition: event.target.value }, true)}></label>
     ${rows.length === LIMIT ? html`<span>The ${LIMIT} with the most waiting messages</span>` : nothing}</div>` : nothing}
-  ${rows.length ? html`<table class="rows"><thead><tr><th scope="col">Partition</th><th scope="col" class="n">Waiting</th><th scope="col" class="n">Leased</th><th scope="col" class="n">Oldest waits</th></tr></thead>
+  ${rows.length ? html`<table class="rows"><thead><tr><th scope="col">Partition</th><th scope="col" class="n">Waiting</th><th scope="col" class="n">Running</th><th scope="col" class="n">Retrying</th><th scope="col" class="n">Oldest waits</th></tr></thead>
   <tbody>${repeat([...rows].sort(byBacklog), one => one.partitionId, one => html`<tr data-row><th scope="row"><a href=${to(['partitions', one.partitionId])}>${named(one.partition)}</a></th>
-    ${cell('Waiting', compact(one.pending), one.pending ? 'n' : 'n soft')}${cell('Leased', number(one.processing), one.processing ? 'n' : 'n soft')}${cell('Oldest waits', one.lagSeconds === null ? '–' : duration(one.lagSeconds), one.lagSeconds === null ? 'n soft' : 'n')}</tr>`)}</tbody></table>`
+    ${[['Waiting', one.pending - one.retrying], ['Running', one.processing], ['Retrying', one.retrying]].map(([label, value]) => cell(label, compact(value), value ? 'n' : 'n soft'))}${cell('Oldest waits', one.lagSeconds === null ? '–' : duration(one.lagSeconds), one.lagSeconds === null ? 'n soft' : 'n')}</tr>`)}</tbody></table>`
   : query.partition ? empty('No partition with this name', html`None has “${query.partition}” in its name. <button @click=${() => filter({ partition: null })}>Show all</button>`)
   : empty('No partition has messages', 'Retention deleted them, or nobody has pushed yet.')}`
 
 /** Settled for all groups, unless a later copy shows that one gave the message up and got it again. */
 const status = (one, rows) => one.status === 'completed' && rows.some(copy => copy.onlyGroup && copy.partitionId === one.partitionId && copy.offset > one.offset
-  && copy.transactionId === one.transactionId) ? 'replayed' : one.status
+  && copy.transactionId === one.transactionId) ? 'replayed' : one.state ?? one.status
 
 /** Messages with their state, as links. */
 export const messages = (rows, ofQueue, blocking = []) => html`<table class="rows"><thead><tr><th scope="col">Message</th><th scope="col">State</th>${ofQueue ? html`<th scope="col">Partition</th>` : nothing}<th scope="col" class="n">Offset</th><th scope="col" class="n">Pushed</th></tr></thead>
@@ -129,7 +133,7 @@ function browse(data, query, name, me) {
   const text = me.mayReadPayloads ? query.text : null
   return html`<div class="filters">${!me.mayReadPayloads ? nothing : html`<label class="search">${icon('search')}<input type="search" aria-label="Text in the payload" placeholder="Text in the payload, press Enter" spellcheck="false" .value=${query.text ?? ''} @change=${event => filter({ text: event.target.value, status: null, offset: null })}></label>`}
       ${text ? nothing : html`<label>State <select @change=${event => filter({ status: event.target.value, offset: null })}>
-      ${[['', 'all'], ['pending', 'waiting'], ['processing', 'leased'], ['completed', 'settled'], ['dead_letter', 'dead letters']].map(([key, label]) => html`<option value=${key} ?selected=${key === (query.status ?? '')}>${label}</option>`)}</select></label>`}
+      ${[['', 'all'], ['pending', 'waiting or retrying'], ['processing', 'running'], ['completed', 'settled'], ['dead_letter', 'dead letters']].map(([key, label]) => html`<option value=${key} ?selected=${key === (query.status ?? '')}>${label}</option>`)}</select></label>`}
       <label>Pushed <select @change=${event => filter({ all: event.target.value, offset: null })}><option value="" ?selected=${!query.all}>in the last hour</option><option value="1" ?selected=${query.all}>at any time</option></select></label></div>
     ${data.messages.length ? messages(data.messages, true) : text ? empty(search?.next ? 'Nothing found yet' : 'Nothing found', html`No payload among these has “${query.text}”. Upper and lower case matter.`) : empty('No messages here', query.all ? 'None match, or retention deleted them.' : html`None in the last hour. <button @click=${() => filter({ all: 1 })}>Look at all</button>`)}
     ${text ? reach(search) : pages({ offset: Number(query.offset ?? 0), limit: LIMIT, shown: data.messages.length }, offset => to(['queues', name], { ...query, offset }))}`
@@ -137,22 +141,26 @@ function browse(data, query, name, me) {
 
 export function view(data, { path: [, name], query, me }) {
   const { figures, capturedAt, pauses, verdict } = data
+  const { counts } = data.states
+  const isWork = data.kind.ordered === false
   const items = verdict.items.filter(item => ATTENTION.includes(item.kind))
   const tab = TABS[query.tab] ? query.tab : 'partitions'
   const start = new Date(capturedAt).getTime() - 30 * 60_000
   return html`${heading(named(name), {
-    above: html`<a href=${to(['queues'])}>Queues</a>`, beside: figures ? html`${badge(figures.state)}${figures.ordered === false ? workMark : nothing}` : nothing,
-    actions: html`${me.mayOperate ? html`<button @click=${() => push(name)}>Push a message…</button>${pauses.some(one => !one.consumerGroup && one.partition == null) ? nothing : html`<button @click=${() => pause({ queue: name }, figures?.waiting)}>${icon('pause')}Pause the queue…</button>`}` : nothing}
-      ${me.mayAdminister ? html`<button class="danger-text" @click=${() => purge(name, figures)}>Purge…</button>
-        <button class="danger-text" @click=${() => remove(name, figures)}>Delete…</button>` : nothing}`
+    above: html`<a href=${to(['queues'])}>Queues</a>`, beside: html`${figures ? badge(figures.state) : nothing}${kindOf(data.kind)}`,
+    actions: html`${me.mayOperate ? html`<button @click=${() => push(name, isWork)}>Push a message…</button>${pauses.some(one => !one.consumerGroup && one.partition == null) ? nothing : html`<button @click=${() => pause({ queue: name }, chosenGroup(counts).waiting)}>${icon('pause')}Pause the queue…</button>`}` : nothing}
+      ${me.mayAdminister ? html`<button class="danger-text" @click=${() => purge(name)}>Purge…</button>
+        <button class="danger-text" @click=${() => remove(name)}>Delete…</button>` : nothing}`
   })}
     ${paused(pauses, me)}
     ${items.length ? attention(items, verdict.capturedAt) : nothing}
-    ${figures ? html`${facts([['Waiting', compact(figures.waiting)], ['Oldest', age(figures.oldestAt, capturedAt)], ['Leased', number(figures.leased)], ['In / min', number(figures.pushedPerMinute)], ['Out / min', number(figures.settledPerMinute)],
-        ['Dead letters', figures.deadLetters ? html`<a href=${to(['dead-letters'], { queue: name })}>${number(figures.deadLetters)}</a>` : 0]])}
-      ${rangedChart(data.history ?? { label: 'Messages pushed and settled in the last 30 minutes', unit: 'messages a minute', times: figures.pushed.map((_, i) => start + i * 60_000), series: [{ name: 'Pushed', values: figures.pushed }, { name: 'Settled', values: figures.settled }] }, '30 min')}
-      ${section('Groups', figures.groups.length ? groups(name, data, me) : empty('Nobody reads this queue', html`Its messages wait for the first pop. A group starts with its first pop:`, ['GET', path(`api/v1/pop/queue/${encode(name)}`, { consumerGroup: 'billing', subscriptionMode: 'all' })]))}`
-      : html`<p class="band">${mark('idle')}<span>This queue has no figures yet. They are taken every few seconds.</span></p>`}
+    ${byState(data.states, { query, me }, data.workers.workers, isWork)}
+    ${section('Groups', counts.unread ? unread(name, data.kind) : groups(name, data, me))}
+    ${section('Consumers', consumers(data.workers, figures, counts))}
+    ${figures ? section('Traffic', html`${facts([['Oldest', age(figures.oldestAt, capturedAt)], ['In / min', number(figures.pushedPerMinute)], ['Out / min', number(figures.settledPerMinute)],
+        ['Dead letters of all groups', figures.deadLetters ? html`<a href=${to(['dead-letters'], { queue: name })}>${number(figures.deadLetters)}</a>` : 0]])}
+      ${rangedChart(data.history ?? { label: 'Messages pushed and settled in the last 30 minutes', unit: 'messages a minute', times: figures.pushed.map((_, i) => start + i * 60_000), series: [{ name: 'Pushed', values: figures.pushed }, { name: 'Settled', values: figures.settled }] }, '30 min')}`)
+      : html`<p class="band spaced">${mark('idle')}<span>The chart comes with the next figures, in a few seconds.</span></p>`}
     <nav class="tabs" aria-label="Parts of the queue">${Object.entries(TABS).map(([key, label]) => html`<a href=${to(['queues', name], { tab: key === 'partitions' ? null : key, range: query.range })} aria-current=${key === tab ? 'true' : nothing}>${label}</a>`)}</nav>
-    ${tab === 'partitions' && data.partitions ? html`${partitions(data.partitions.partitions, query)}` : tab === 'messages' && data.messages ? browse(data, query, name, me) : tab === 'options' && data.queue ? optionsOf(data, me) : html`<p class="soft">Loading…</p>`}`
+    ${tab === 'partitions' && data.partitions ? html`${counts.groups.length > 1 && data.partitions.partitions.length ? html`<p class="filters">Each partition as its slowest group sees it</p>` : nothing}${partitions(data.partitions.partitions, query)}` : tab === 'messages' && data.messages ? browse(data, query, name, me) : tab === 'options' && data.queue ? optionsOf(data, me) : html`<p class="soft">Loading…</p>`}`
 }

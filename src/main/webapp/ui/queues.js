@@ -5,22 +5,28 @@ import { age, compact, group, number } from './format.js'
 import { create } from './queue-actions.js'
 import { filter, to } from './route.js'
 import { badge, cell, empty, heading, html, icon, named, nothing, pages, repeat } from './ui.js'
-import { workMark } from './work.js'
+import { kindOf } from './work.js'
 
 const LIMIT = 50
-const SORTS = { attention: 'Needs attention', waiting: 'Most waiting', oldest: 'Oldest message', name: 'Name' }
+const SORTS = { attention: 'Needs attention', waiting: 'Most unsettled', oldest: 'Oldest message', name: 'Name' }
 
 /** Milliseconds after which the server has new figures. */
 export const interval = 10_000
 
 export const load = ({ get, query }) => get(path('api/v1/resources/backlogs', { sort: query.sort ?? 'attention', search: query.search, namespace: query.namespace, limit: LIMIT, offset: query.offset }))
 
+/** The server counts delayed messages up to this number. */
+const MAX_COUNTED = 100_000
+
+const besides = queue => [['retrying', ''], ['delayed', queue.delayed >= MAX_COUNTED ? '+' : '']].filter(([state]) => queue[state])
+  .map(([state, more]) => html`<small><a href=${to(['queues', queue.queue], { state })}>${compact(queue[state])}${more} ${state}</a></small>`)
+
 export const table = (queues, capturedAt) => html`<table class="rows queues"><thead><tr><th scope="col">Queue</th><th scope="col">State</th><th scope="col" class="n">Waiting</th><th scope="col" class="n">Oldest</th>
     <th scope="col" class="n">In / min</th><th scope="col" class="n">Out / min</th><th scope="col" class="graph">30 minutes</th><th scope="col" class="n">Dead letters</th></tr></thead>
   <tbody>${repeat(queues, queue => queue.queue, queue => html`<tr data-row>
-    <th scope="row"><a href=${to(['queues', queue.queue])}>${named(queue.queue)}</a> ${queue.ordered === false ? workMark : nothing}<small>${queue.groups.map(one => group(one.consumerGroup)).join(', ') || nothing}</small></th>
+    <th scope="row"><a href=${to(['queues', queue.queue])}>${named(queue.queue)}</a> ${kindOf(queue)}<small>${queue.groups.map(one => group(one.consumerGroup)).join(', ') || nothing}</small></th>
     ${cell('State', badge(queue.state), 'w')}
-    ${cell('Waiting', compact(queue.waiting), queue.waiting ? 'n' : 'n soft')}${cell('Oldest', age(queue.oldestAt, capturedAt), queue.oldestAt ? 'n' : 'n soft')}
+    ${cell('Waiting', html`${compact(queue.waiting - queue.retrying)}${besides(queue)}`, queue.waiting > queue.retrying ? 'n' : 'n soft')}${cell('Oldest', age(queue.oldestAt, capturedAt), queue.oldestAt ? 'n' : 'n soft')}
     ${cell('In / min', number(queue.pushedPerMinute), queue.pushedPerMinute ? 'n' : 'n soft')}${cell('Out / min', number(queue.settledPerMinute), queue.settledPerMinute ? 'n' : 'n soft')}
     ${cell('30 minutes', sparkline(queue.pushed, queue.settled), 'graph')}
     ${cell('Dead letters', queue.deadLetters ? html`<a href=${to(['dead-letters'], { queue: queue.queue })}>${compact(queue.deadLetters)}</a>` : 0, queue.deadLetters ? 'n' : 'n soft')}</tr>`)}</tbody></table>`

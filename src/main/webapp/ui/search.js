@@ -3,7 +3,8 @@ import { render } from './lib/lit-html.js'
 import { call, path } from './api.js'
 import { compact, group } from './format.js'
 import { pause, resume, subject } from './pauses.js'
-import { push, remove } from './queue.js'
+import { push } from './push.js'
+import { remove } from './queue-actions.js'
 import { route, to } from './route.js'
 import { create } from './schedules.js'
 import { html, icon, named, nothing } from './ui.js'
@@ -15,7 +16,7 @@ const LIMIT = 8
 const dialog = document.getElementById('dialog')
 let state
 
-const waits = queue => queue.waiting ? `${compact(queue.waiting)} waiting` : nothing
+const waits = queue => queue.waiting > queue.retrying ? `${compact(queue.waiting - queue.retrying)} waiting` : nothing
 const ofQueues = (name, icon, run) => async (text, signal) => {
   const ask = async query => (await call('GET', path('api/v1/resources/backlogs', query), undefined, signal)).queues
   // a search also finds names of groups, and shows the most urgent queue first
@@ -26,11 +27,11 @@ const ofQueues = (name, icon, run) => async (text, signal) => {
 
 /** Commands that want a name: the word that begins them, what they do, who may, and what it finds for a part of a name. */
 const VERBS = [
-  { word: 'pause', name: 'Pause a queue', icon: 'pause', may: me => me.mayOperate, find: ofQueues('Pause', 'pause', queue => pause({ queue: queue.queue }, queue.waiting)) },
+  { word: 'pause', name: 'Pause a queue', icon: 'pause', may: me => me.mayOperate, find: ofQueues('Pause', 'pause', queue => pause({ queue: queue.queue }, queue.waiting - queue.retrying)) },
   { word: 'resume', name: 'Resume a queue', icon: 'play', may: me => me.mayOperate, find: async (text, signal) => (await call('GET', 'api/v1/pauses', undefined, signal)).pauses
     .filter(one => one.queue.toLowerCase().includes(text.toLowerCase())).slice(0, LIMIT).map(one => ({ icon: 'play', name: html`Resume ${subject(one)}…`, run: () => resume(one) })) },
-  { word: 'push', name: 'Push a message', icon: 'right', may: me => me.mayOperate, find: ofQueues('Push a message to', 'right', queue => push(queue.queue)) },
-  { word: 'delete', name: 'Delete a queue', icon: 'close', may: me => me.mayAdminister, find: ofQueues('Delete', 'close', queue => remove(queue.queue, queue)) }
+  { word: 'push', name: 'Push a message', icon: 'right', may: me => me.mayOperate, find: ofQueues('Push a message to', 'right', queue => push(queue.queue, queue.ordered === false)) },
+  { word: 'delete', name: 'Delete a queue', icon: 'close', may: me => me.mayAdminister, find: ofQueues('Delete', 'close', queue => remove(queue.queue)) }
 ]
 
 /**
@@ -85,7 +86,7 @@ async function type(text) {
 function results() {
   const text = state.text.trim().toLowerCase()
   const has = name => name.toLowerCase().includes(text)
-  const { queues = [], groups = [], partitions = [], messages = [], timers = [], keys = [] } = state.found ?? {}
+  const { queues = [], groups = [], partitions = [], messages = [], delayed = [], timers = [], keys = [] } = state.found ?? {}
   const pages = Object.entries(PLACES).filter(([name]) => has(name) || has(`go to ${name}`)).map(([name, link]) => ({ icon: 'right', name, about: 'page', link }))
   const verbs = VERBS.filter(verb => may(verb) && !state.acts.length && has(verb.name)).map(verb => ({ icon: verb.icon, name: `${verb.name}…`, about: html`<code>${verb.word}</code> and a name`, text: `${verb.word} `, last: verb.word === 'delete' }))
   return [
@@ -93,6 +94,7 @@ function results() {
     ...queues.map(name => ({ icon: 'queues', name: named(name), about: 'queue', link: to(['queues', name]) })),
     ...partitions.map(one => ({ icon: 'queues', name: named(one.partition), about: html`partition of ${named(one.queue)}`, link: to(['partitions', one.partitionId]) })),
     ...messages.map(one => ({ icon: 'traces', name: one.transactionId, about: html`message in ${named(one.queue)}, ${named(one.partition)}`, link: to(['messages', one.partitionId, one.transactionId], { offset: one.offset }) })),
+    ...delayed.map(one => ({ icon: 'timers', name: one.transactionId, about: html`delayed message in ${named(one.queue)}`, link: to(['queues', one.queue], { state: 'delayed', id: one.messageId }) })),
     ...groups.map(one => ({ icon: 'workers', name: group(one), about: 'group', link: to(['queues'], { search: one }) })),
     ...timers.map(one => ({ icon: 'timers', name: one.timerKey, about: html`timer for ${named(one.queue)}`, link: to(['timers'], { queue: one.queue }) })),
     ...keys.map(one => ({ icon: 'keys', name: one.key, about: `key in ${one.namespace}`, link: to(['keys', one.namespace], { key: one.key }) })),

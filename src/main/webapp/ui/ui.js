@@ -29,11 +29,13 @@ export const icon = name => html`<svg class="icon" viewBox="0 0 16 16" aria-hidd
 /** Each state has a colour, a shape and a word. */
 const STATES = {
   stalled: ['warn', 'ring', 'no progress'],
-  ok: ['good', 'ok', 'running'], idle: ['quiet', 'dash', 'idle'], stuck: ['bad', 'block', 'stuck'], unread: ['warn', 'ring', 'no reader'],
-  behind: ['warn', 'half', 'behind'], paused: ['quiet', 'bars', 'paused'], ready: ['busy', 'ring', 'ready'], leased: ['busy', 'disc', 'leased'],
-  retrying: ['warn', 'half', 'retrying'], delayed: ['quiet', 'half', 'delayed'], limited: ['quiet', 'half', 'limited'], pending: ['quiet', 'ring', 'waiting'], processing: ['busy', 'disc', 'leased'],
+  ok: ['good', 'ok', 'active'], idle: ['quiet', 'dash', 'idle'], stuck: ['bad', 'block', 'stuck'], unread: ['warn', 'ring', 'no reader'],
+  behind: ['warn', 'half', 'behind'], paused: ['quiet', 'bars', 'paused'], ready: ['busy', 'ring', 'ready'], leased: ['busy', 'disc', 'running'],
+  retrying: ['warn', 'half', 'retrying'], delayed: ['quiet', 'half', 'delayed'], limited: ['quiet', 'half', 'limited'], pending: ['quiet', 'ring', 'waiting'], processing: ['busy', 'disc', 'running'],
   completed: ['good', 'ok', 'settled'], dead_letter: ['dead', 'cross', 'dead letter'], replayed: ['dead', 'half', 'replayed'], urgent: ['bad', 'block', 'urgent'], notice: ['warn', 'half', 'notice'],
-  running: ['busy', 'disc', 'running'], done: ['good', 'ok', 'done'], stopped: ['quiet', 'bars', 'stopped'], failed: ['bad', 'cross', 'failed']
+  running: ['busy', 'disc', 'running'], done: ['good', 'ok', 'done'], stopped: ['quiet', 'bars', 'stopped'], failed: ['bad', 'cross', 'failed'],
+  waiting: ['quiet', 'ring', 'waiting'], settled: ['good', 'ok', 'settled'], dead: ['dead', 'cross', 'dead letter'],
+  excluded: ['quiet', 'dash', 'for no group'], earlier: ['quiet', 'dash', 'passed over']
 }
 const SHAPES = {
   ok: svg`<path d="M2.5 6.5 5 9l4.5-5.5" class="stroke"></path>`, dash: svg`<path d="M3 6h6" class="stroke"></path>`,

@@ -5,9 +5,12 @@ import { count, group, number, outOf, relative } from './format.js'
 import { to } from './route.js'
 import { badge, cell, html, named, nothing, repeat } from './ui.js'
 
-export const workMark = html`<span class="soft" title="Messages without a partition are delivered in no order">work queue</span>`
+/** What kind of queue it is, unless it is the usual one. One that keeps nothing for groups that come later is a topic. */
+export const kindOf = ({ ordered, keepWithoutReaders } = {}) => keepWithoutReaders === false
+  ? html`<span class="soft" title="Each group gets its own copy, and nothing is kept for groups that come later">topic</span>`
+  : ordered === false ? html`<span class="soft" title="Messages without a partition are delivered in no order">work queue</span>` : nothing
 
-const control = (id, one, action, more) =>
+export const control = (id, one, action, more) =>
   ['POST', `api/v1/resources/partitions/${encode(id)}/${action}`, { consumerGroup: one.consumerGroup, ...more }]
 
 const release = (id, one) => ask({
@@ -31,8 +34,8 @@ export const skipOpen = (id, one, { transactionId }) => ask({
 })
 
 export const workStory = ({ consumerGroup, waiting, work }) => html`<b>${group(consumerGroup)}</b> has
-  ${count(work.leased, 'message')} leased, ${number(work.retrying)} waiting for a retry
-  and ${number(Math.max(0, waiting - work.leased - work.retrying))} not delivered yet.`
+  ${count(work.leased, 'message')} running, ${number(work.retrying)} retrying
+  and ${number(Math.max(0, waiting - work.leased - work.retrying))} waiting.`
 
 export const workActions = (id, one) => html`
   ${one.work.retrying && one.nextAttemptAt ? html`<button @click=${() => retry(id, one)}>Retry all now…</button>` : nothing}
@@ -44,23 +47,15 @@ const next = ({ leaseExpiresAt, nextAttemptAt }) => leaseExpiresAt ? `lease ends
 const row = (id, one, open, me) => html`<tr><th scope="row">
     <a class="code" href=${to(['messages', id, open.transactionId], { offset: open.offset })}>${named(open.transactionId)}</a>
     ${open.lastError ? html`<small>${open.lastError.error}</small>` : nothing}</th>
-  ${cell('State', badge(open.leaseExpiresAt ? 'leased' : 'retrying'), 'w')}${cell('Next', next(open), 'place')}
-  ${cell('Deliveries', number(open.deliveries))}
+  ${cell('State', badge(open.leaseExpiresAt ? 'running' : 'retrying'), 'w')}${cell('Next', next(open), 'place')}
+  ${cell('Attempts', number(open.deliveries))}
   <td class="do">${me.mayOperate ? html`<button class="plain" @click=${() => skipOpen(id, one, open)}>Skip…</button>` : nothing}</td></tr>`
 
 export function openMessages(id, one, me) {
   const { messages, leased, retrying } = one.work
   return !messages.length ? nothing : html`<table class="rows"><thead><tr><th scope="col">Message</th><th scope="col">State</th>
-      <th scope="col">Next</th><th scope="col" class="n">Deliveries</th>
+      <th scope="col">Next</th><th scope="col" class="n">Attempts</th>
       <th scope="col"><span class="hidden">Actions</span></th></tr></thead>
     <tbody>${repeat(messages, open => open.offset, open => row(id, one, open, me))}</tbody></table>
     ${messages.length < leased + retrying ? html`<p class="soft">The oldest ${outOf(messages.length, leased + retrying)}</p>` : nothing}`
-}
-
-/** The state of a message that a group has not settled, and a sentence about it. */
-export function workStanding(one, progress = {}) {
-  const { lastError, leaseExpiresAt, deliveries } = progress
-  if (!deliveries) return ['pending', one.state === 'paused' ? 'is paused' : 'has not received it yet']
-  const failure = lastError ? html` The last error, ${relative(lastError.at)}: <q>${lastError.error}</q>` : nothing
-  return [leaseExpiresAt ? 'processing' : 'retrying', html`has received it ${count(deliveries, 'time')}; ${next(progress)}.${failure}`]
 }

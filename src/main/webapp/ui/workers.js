@@ -1,22 +1,18 @@
 // Who works: handlers inside the servers, and consumers over HTTP.
-import { now } from './api.js'
-import { age, count, duration, group, number } from './format.js'
+import { nodeOf, waitingPopsTable } from './consumers.js'
+import { age, duration, group, number } from './format.js'
 import { to } from './route.js'
 import { cell, empty, heading, html, mark, named, nothing, repeat, section, when } from './ui.js'
 
-/** Milliseconds after which a node has probably ended. */
-const SILENT = 60_000
-
 export async function load({ get }) {
-  const { workers } = await get('api/v1/workers')
+  const { workers, waitingPops } = await get('api/v1/workers')
   const consumers = await get('api/v1/analytics/worker-metrics')
-  const waiting = await get('api/v1/analytics/queue-parked-replicas')
-  return { workers, consumers: consumers.workers, waiting: waiting.parked }
+  return { workers, consumers: consumers.workers, waitingPops }
 }
 
 const handlers = workers => html`<table class="rows"><thead><tr><th scope="col">Handler</th><th scope="col">Reads</th><th scope="col">Node</th><th scope="col" class="n">Running</th><th scope="col" class="n">Handled</th><th scope="col" class="n">Failed</th><th scope="col">Last failure</th></tr></thead>
   <tbody>${repeat(workers, one => JSON.stringify([one.node, one.queue, one.consumerGroup, one.handler]), one => html`<tr data-row><th scope="row"><span title=${one.handler}>${one.handler.split('.').at(-1)}</span><small>${one.started ? one.mode : 'stopped'}</small></th>
-    <td data-label="Reads"><a href=${to(['queues', one.queue])}>${named(one.queue)}</a> → ${group(one.consumerGroup)}</td><td data-label="Node">${one.node}${now() - new Date(one.reportedAt) > SILENT ? html`<small>silent for ${age(one.reportedAt)}</small>` : nothing}</td>
+    <td data-label="Reads"><a href=${to(['queues', one.queue])}>${named(one.queue)}</a> → ${group(one.consumerGroup)}</td><td data-label="Node">${nodeOf(one)}</td>
     ${cell('Running', html`${number(one.running)} of ${number(one.concurrency)}${one.running ? html`<small>since ${age(one.runningSince)}</small>` : nothing}`)}${cell('Handled', number(one.handled))}${cell('Failed', number(one.failed))}
     <td data-label="Last failure">${one.lastFailure ? html`${mark('failed')}<a href=${one.lastFailure.transactionId ? to(['messages', one.lastFailure.partitionId, one.lastFailure.transactionId]) : to(['queues', one.queue])}>${one.lastFailure.error}</a><small>${when(one.lastFailure.at)}</small>` : html`<span class="soft">none</span>`}</td></tr>`)}</tbody></table>`
 
@@ -26,8 +22,9 @@ const leases = consumers => html`<table class="rows"><thead><tr><th scope="col">
   <tbody>${repeat(consumers, one => JSON.stringify([one.queue, one.consumerGroup]), one => html`<tr data-row><th scope="row"><a href=${to(['queues', one.queue])}>${named(one.queue)}</a> → ${group(one.consumerGroup)}</th>
     ${cell('Leases', number(one.leases))}${cell('Messages', number(one.messages))}${cell('Held for', duration(one.heldSeconds))}${cell('Next lease ends', when(one.nextExpiry))}${cell('Attempt', number(one.deliveryAttempts))}</tr>`)}</tbody></table>`
 
-export function view({ workers, consumers, waiting }) {
+export function view({ workers, consumers, waitingPops }) {
   return html`${heading('Workers')}
     ${section('Handlers in the server', workers.length ? html`${handlers(workers)}${advice(workers)}` : empty('No handler is deployed', 'A handler is Java code in the server that gets each message of a queue in one transaction.'))}
-    ${section('Workers over HTTP', consumers.length ? leases(consumers) : empty('Nobody has a lease over HTTP now', 'A worker appears here while it has popped messages that it has not settled.'), waiting ? html`<span class="soft">${count(waiting, 'pop waits', 'pops wait')} on this node</span>` : nothing)}`
+    ${section('Workers over HTTP', consumers.length ? leases(consumers) : empty('Nobody has a lease over HTTP now', 'A worker appears here while it has popped messages that it has not settled.'))}
+    ${section('Waiting pops', waitingPops.length ? waitingPopsTable(waitingPops) : empty('No pop waits now', 'A consumer appears here while its pop waits for a message.'))}`
 }

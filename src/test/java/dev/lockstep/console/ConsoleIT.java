@@ -31,7 +31,7 @@ import org.openqa.selenium.Keys;
 @ArquillianTest
 @RunAsClient
 @EnabledIf(value = "dev.lockstep.console.Browser#isWanted", disabledReason = "there is no chromium or no chromedriver on the PATH")
-class ConsoleIT implements QueueJobs {
+class ConsoleIT implements QueueJobs, QueueStates {
     private static final String ODD = "a \"b\"/c&d='e' <script>alert(1)</script> \uD83D\uDED2";
 
     private static Browser browser;
@@ -201,7 +201,7 @@ class ConsoleIT implements QueueJobs {
         browser.awaitText(".events", "no such customer");
         browser.picture("work-message");
         browser.open("#/partitions/" + id);
-        browser.awaitText(".story", "1 message leased, 1 waiting for a retry");
+        browser.awaitText(".story", "1 message running, 1 retrying");
         assertFalse(browser.await("main").getText().contains("lock"));
         assertEquals(List.of(), browser.accessibilityFaults());
         browser.picture("work-partition");
@@ -211,10 +211,10 @@ class ConsoleIT implements QueueJobs {
         browser.wide("light");
         browser.press("Skip…");
         browser.press("Skip it");
-        browser.awaitText(".story", "0 waiting for a retry");
+        browser.awaitText(".story", "0 retrying");
         browser.press("Release all");
         browser.press("Release");
-        browser.awaitText(".story", "0 messages leased, 1 waiting");
+        browser.awaitText(".story", "0 messages running, 1 retrying");
         browser.open("#/queues/" + jobs + "?tab=options");
         browser.awaitText(".heading", "work queue");
         browser.picture("work-queue");

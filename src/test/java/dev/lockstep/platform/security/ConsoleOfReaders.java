@@ -16,7 +16,8 @@ import org.openqa.selenium.Keys;
 
 /** The console asks for a token, and has no button that the server would refuse to its user. */
 interface ConsoleOfReaders {
-    List<String> PAGES = List.of("#/", "#/queues", "#/queues/seen", "#/queues/seen?tab=messages&all=1", "#/queues/seen?tab=options", "#/partitions/P", "#/messages/P/first",
+    List<String> PAGES = List.of("#/", "#/queues", "#/queues/seen", "#/queues/seen?tab=messages&all=1", "#/queues/seen?tab=options", "#/queues/seen?state=retrying",
+        "#/queues/seen?state=dead", "#/partitions/P", "#/messages/P/first",
         "#/messages/P/dead", "#/dead-letters", "#/timers", "#/steps", "#/keys/seen?key=k", "#/traces", "#/workers", "#/system", "#/audit", "#/storage");
 
     ServerProcess server();
