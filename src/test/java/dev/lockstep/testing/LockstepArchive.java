@@ -17,7 +17,8 @@ public final class LockstepArchive {
 
     /** Contains all tests and their tools, so that {@link TestServer} can keep one deployment for all test classes. */
     private static WebArchive common() {
-        return application().addPackages(true, path -> path.get().matches(TESTS), "dev.lockstep").addPackage(LockstepArchive.class.getPackage());
+        return application().addPackages(true, path -> path.get().matches(TESTS), "dev.lockstep")
+            .addPackage(LockstepArchive.class.getPackage()).addClass("dev.lockstep.model.InsideServer");
     }
 
     private static WebArchive application() {

@@ -1,0 +1,241 @@
+package dev.lockstep.model;
+
+import static dev.lockstep.model.Judge.require;
+import static dev.lockstep.model.ServedQueue.fields;
+import static dev.lockstep.model.ServedQueue.ok;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.model.History.Feature;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
+
+/** The steps of histories. Each draws its arguments, calls the server, logs a line, and tells the model what was asked and answered. */
+enum Action {
+    PUSH(14, Action::push),
+    POP(12, history -> history.popper.pop()),
+    ACK(14, history -> history.popper.ack()),
+    WORK(10, Action::work),
+    TIME(8, history -> history.pass(history.dice.of(1, 1, 1, 2, 3))),
+    POP_ANYWHERE(2, history -> history.popper.popAnywhere()),
+    ACK_BATCH(4, history -> history.popper.ackBatch()),
+    EXTEND(2, history -> history.popper.extend()),
+    DEPTH(4, Action::depth),
+    END_DELAY(3, Action::endDelay),
+    TAKE(4, history -> history.popper.take()),
+    ORDER(5, Action::order),
+    FILTER(3, Action::filter),
+    RETENTION(5, history -> history.retain(history.dice.duration(), history.dice.percent(50))),
+    SEEK(3, history -> seek(history, history.anyGroup(), history.dice.percent(50) ? history.anyPartition() : null)),
+    SKIP(3, Action::skip),
+    RETRY(2, history -> help(history, "retry", Reader::retry)),
+    RELEASE(2, history -> help(history, "release", Reader::release)),
+    PURGE(1, Action::purge),
+    REPLAY(4, Action::replay),
+    BACKOFF(2, Action::backoff),
+    RETRY_LIMIT(1, Action::retryLimit),
+    MAX_DELIVERIES(2, Action::maxDeliveries),
+    DELAYED_PROCESSING(2, Action::delayedProcessing);
+
+    /** How often it is drawn, compared with the others. */
+    final int weight;
+    private final Consumer<History> code;
+
+    Action(int weight, Consumer<History> code) {
+        this.weight = weight;
+        this.code = code;
+    }
+
+    /** Whether every history has it. */
+    boolean isEssential() {
+        return compareTo(TIME) <= 0;
+    }
+
+    void run(History history) {
+        code.accept(history);
+    }
+
+    private static void work(History history) {
+        if (history.consumers == History.Consumers.POPS) {
+            history.popper.work();
+        } else {
+            new HandlerRun(history, history.anyGroup()).work();
+        }
+    }
+
+    private static void push(History history) {
+        List<Message> messages = new ArrayList<>();
+        List<Map<String, Object>> items = new ArrayList<>();
+        Dice dice = history.dice;
+        long now = history.model().now;
+        for (int count = dice.of(1, 1, 2, 3); count > 0; count--) {
+            int number = history.nextNumber();
+            int kind = dice.of(0, 0, 1, 2);
+            String partition = dice.among(history.partitions);
+            String id = anyId(history, partition, number, messages);
+            Long delay = history.features.contains(Feature.DELAYS) && dice.percent(30) ? dice.duration() : null;
+            Long ttl = history.features.contains(Feature.EXPIRY) && dice.percent(40) ? dice.duration() : null;
+            Integer priority = history.features.contains(Feature.PRIORITIES) && dice.percent(50) ? dice.of(0, 3, 4, 5, 9) : null;
+            messages.add(new Message(number, partition, -1, id, id, kind, priority == null ? Message.USUAL_PRIORITY : priority,
+                delay == null ? now : now + delay, ttl == null ? Message.NEVER : now + ttl, Set.of()));
+            items.add(fields("queue", history.queue.name, "partition", partition.equals(Model.DEFAULT) ? null : partition,
+                "transactionId", id, "payload", Map.of("number", number, "kind", kind), "headers", Map.of("kind", Integer.toString(kind)),
+                "priority", priority, "delayMs", delay == null ? null : delay * 60_000, "ttlMs", ttl == null ? null : ttl * 60_000));
+            history.log("push %s/%s %s", partition, id, fields("kind", kind, "priority", priority, "delay", delay, "ttl", ttl));
+        }
+        JsonNode results = ok(history.queue.post("push", Map.of("items", items)));
+        history.tell(model -> messages.forEach(one -> model.push(one, results.get(messages.indexOf(one)).path("status").asText())));
+    }
+
+    /** A new transactionId, or one of the last ones of the partition. */
+    private static String anyId(History history, String partition, int number, List<Message> ofThisPush) {
+        Model.Partition known = history.model().partitions.get(partition);
+        List<String> ids = known == null ? List.of() : known.ids.subList(Math.max(0, known.ids.size() - 2), known.ids.size());
+        String id = ids.isEmpty() || !history.features.contains(Feature.REPEATED_IDS) || history.dice.percent(75) ? null
+            : history.dice.among(ids);
+        // an id that one push has twice is a duplicate even without a window
+        return id == null || id.startsWith("dlq:") || ofThisPush.stream().anyMatch(other -> other.id().equals(id))
+            ? history.dice.of("a", "a", "b") + number : id;
+    }
+
+    private static void depth(History history) {
+        String group = history.anyGroup();
+        JsonNode depth = ok(history.queue.get("resources/queues/" + history.queue.name + "/depth", Map.of("group", group)));
+        Map<String, Long> pending = new TreeMap<>();
+        depth.path("partitions").forEach(one -> pending.put(one.path("partition").asText(), one.path("pending").asLong()));
+        history.log("%s: depth -> %s", group, pending);
+        history.tell(model -> model.readers(group).forEach(reader -> reader.depth(pending.getOrDefault(reader.name, 0L))));
+    }
+
+    /** Lists the delayed messages, and runs or cancels one. */
+    private static void endDelay(History history) {
+        if (history.model().delayed.isEmpty()) {
+            return;
+        }
+        String path = "resources/queues/" + history.queue.name + "/delayed";
+        Map<Integer, String> ids = new LinkedHashMap<>();
+        ok(history.queue.get(path, Map.of("limit", 100))).path("messages")
+            .forEach(one -> ids.put(one.at("/data/number").asInt(), one.path("id").asText()));
+        List<Integer> listed = List.copyOf(ids.keySet());
+        history.log("the delayed messages have the numbers %s", listed);
+        history.tell(model -> require(listed.equals(model.delayed.stream().map(Message::number).toList()), "%s wait", model.delayed));
+        int number = history.dice.among(listed);
+        boolean runs = history.dice.percent(60);
+        JsonNode answer = ok(runs ? history.queue.post(path + "/" + ids.get(number) + "/run", null)
+            : history.queue.delete(path + "/" + ids.get(number)));
+        history.log("%s number %d -> %s", runs ? "run" : "cancel", number, answer);
+        require(answer.path("found").asBoolean(), "the message is not found");
+        history.queue.appendDue();
+        history.tell(model -> model.endDelay(number, runs));
+    }
+
+    private static void order(History history) {
+        boolean wanted = !history.model().ordered;
+        int status = history.queue.configure(Map.of("ordered", wanted)).status();
+        history.log("configure ordered=%s -> %d", wanted, status);
+        history.tell(model -> model.order(wanted, status));
+    }
+
+    private static void filter(History history) {
+        if (history.model().groups.contains(Model.FILTERED)) {
+            Filter filter = history.dice.of(Filter.values());
+            history.log("the filter becomes %s", filter.where);
+            ok(history.queue.post("consumer-groups/" + Model.FILTERED + "/subscription",
+                Map.of("queue", history.queue.name, "where", filter.where)));
+            history.tell(model -> model.filter = filter);
+        }
+    }
+
+    /** @param partition null for all */
+    static void seek(History history, String group, String partition) {
+        Long ago = history.dice.of(null, 30L, 90L, 150L, 270L, 6030L);
+        history.log("%s: seek %s to %s", group, partition == null ? "all" : partition, ago == null ? "the end" : ago + " min ago");
+        ok(history.queue.post("consumer-groups/" + group + "/queues/" + history.queue.name
+            + (partition == null ? "" : "/partitions/" + partition) + "/seek",
+            ago == null ? Map.of("toEnd", true) : Map.of("timestamp", Instant.now().minusSeconds(ago * 60).toString())));
+        history.tell(model -> model.readers(group).filter(reader -> partition == null || reader.name.equals(partition))
+            .forEach(reader -> reader.seek(ago == null ? Message.NEVER : model.now - ago)));
+    }
+
+    private static void skip(History history) {
+        String group = history.anyGroup();
+        String partition = history.anyPartition();
+        List<Task> open = List.copyOf(history.model().reader(group, partition).open.values());
+        if (open.isEmpty()) {
+            return;
+        }
+        String id = (history.dice.percent(60) ? open.get(0) : history.dice.among(open)).message.id();
+        if (history.judge.isSure(model -> model.reader(group, partition).isUnambiguous(id))) {
+            int status = history.queue.post("resources/partitions/" + history.queue.partitionId(partition) + "/skip",
+                fields("consumerGroup", Popper.named(group), "transactionId", id)).status();
+            history.log("%s: skip %s/%s -> %d", group, partition, id, status);
+            history.tell(model -> model.reader(group, partition).skip(id, status));
+        }
+    }
+
+    private static void help(History history, String verb, ObjIntConsumer<Reader> effect) {
+        String group = history.anyGroup();
+        String partition = history.anyPartition();
+        int status = history.queue.post("resources/partitions/" + history.queue.partitionId(partition) + "/" + verb,
+            fields("consumerGroup", Popper.named(group))).status();
+        history.log("%s: %s %s -> %d", group, verb, partition, status);
+        history.tell(model -> effect.accept(model.reader(group, partition), status));
+    }
+
+    private static void purge(History history) {
+        history.log("purge");
+        ok(history.queue.delete("resources/queues/" + history.queue.name + "/messages"));
+        history.tell(Model::purge);
+    }
+
+    private static void replay(History history) {
+        if (history.letters.isEmpty()) {
+            return;
+        }
+        Letters.Seen letter = history.dice.among(history.letters);
+        boolean onlyFailedGroup = history.dice.percent(50);
+        JsonNode answer = ok(history.queue.post("dlq/" + letter.id() + "/replay", Map.of("onlyFailedGroup", onlyFailedGroup)));
+        String id = answer.at("/replayedAs/transaction_id").asText();
+        history.log("replay %s%s -> %s@%s", letter.place(), onlyFailedGroup ? " for its group" : "", id, answer.at("/replayedAs/offset"));
+        require(answer.path("result").asText().equals("moved"), "the replay answers %s", answer);
+        history.tell(model -> model.replay(letter.place(), onlyFailedGroup, id));
+    }
+
+    private static void backoff(History history) {
+        boolean on = !history.model().backsOff;
+        configure(history, "retryBackoff",
+            on ? fields("initialMs", Model.FIRST_BACKOFF * 60_000, "maxMs", Model.LONGEST_BACKOFF * 60_000, "jitter", 0) : null,
+            model -> model.backsOff = on);
+    }
+
+    private static void retryLimit(History history) {
+        int limit = history.dice.below(4);
+        configure(history, "retryLimit", limit, model -> model.retryLimit = limit);
+    }
+
+    private static void maxDeliveries(History history) {
+        int most = history.dice.of(0, 1, 1, 2);
+        configure(history, "maxDeliveries", most, model -> {
+            model.maxDeliveries = most;
+            model.readers().forEach(reader -> reader.open.values().forEach(task -> task.sureCrashes = 0));
+        });
+    }
+
+    private static void delayedProcessing(History history) {
+        long minutes = history.model().delayedProcessing > 0 ? 0 : history.dice.duration();
+        configure(history, "delayedProcessing", minutes * 60, model -> model.delayedProcessing = minutes);
+    }
+
+    private static void configure(History history, String option, Object value, Consumer<Model> effect) {
+        history.log("configure %s=%s", option, value);
+        ok(history.queue.configure(Collections.singletonMap(option, value)));
+        history.tell(effect);
+    }
+}

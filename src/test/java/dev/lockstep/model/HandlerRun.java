@@ -1,0 +1,125 @@
+package dev.lockstep.model;
+
+import static dev.lockstep.model.Judge.require;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.model.Ack.Status;
+import dev.lockstep.model.Task.Lease;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Starts a handler for a group, judges each of its calls as a pop of one message and its result as an ack, and stops it. During the last
+ * call an operator may act. What the handler commits must be exactly what it has completed under its lease.
+ */
+final class HandlerRun {
+    private static final List<Action> WITHOUT_LOCKS = List.of(Action.PUSH, Action.FILTER);
+    private static final List<Action> UNDER_A_LEASE = List.of(Action.PUSH, Action.FILTER, Action.ORDER, Action.SKIP, Action.RELEASE,
+        Action.RETENTION);
+
+    private final History history;
+    private final String group;
+    private boolean runs;
+
+    HandlerRun(History history, String group) {
+        this.history = history;
+        this.group = group;
+    }
+
+    void work() {
+        run(history.dice.of(1, 2, 3, 8), false);
+    }
+
+    void drain() {
+        run(Integer.MAX_VALUE, true);
+    }
+
+    private void run(int calls, boolean completesAll) {
+        if (!history.hasWork(group)) {
+            return;
+        }
+        JsonNode call = history.queue.inside("start", "group", group, "mode", history.consumers, "ledger", history.queue.ledger,
+            "where", group.equals(Model.FILTERED) ? history.model().filter.where : "");
+        runs = true;
+        try {
+            for (int count = 1; runs; count++) {
+                require(!call.isEmpty(), "the handler of %s is not called in %s", group, history.model());
+                call = answer(Got.of(call), count == 1, count == calls, completesAll ? Ack.COMPLETED : anyResult());
+            }
+        } finally {
+            if (runs) {
+                history.queue.inside("last", "result", "retry", "error", "the history has failed");
+            }
+        }
+        require(call.isEmpty(), "the handler is called after its stop: %s", call);
+        List<String> work = history.queue.committedWork();
+        history.tell(model -> require(work.equals(model.work), "handlers have committed %s, not %s", work, model.work));
+    }
+
+    /** A handler that fails names its delay, and one that gives a message back cannot. */
+    private Ack anyResult() {
+        Ack ack = history.dice.percent(25) ? Ack.COMPLETED : history.popper.anyAck();
+        return switch (ack.status()) {
+            case FAILED -> new Ack(Status.FAILED, ack.delay() == null ? 0 : ack.delay(), "");
+            case RETRY -> new Ack(Status.RETRY, null, ack.error());
+            default -> ack;
+        };
+    }
+
+    /** Returns the next call. Only the first one is judged by its priority, because a busy handler leases ahead. */
+    private JsonNode answer(Got got, boolean isFirst, boolean isLast, Ack result) {
+        history.log("%s: the handler gets %s", group, got);
+        Lease lease = new Lease("H" + history.nextNumber(), Message.NEVER, true);
+        history.tell(model -> {
+            model.readers(group).forEach(reader -> reader.pops.visit());
+            model.reader(group, got.partition()).pops.deliver(List.of(got), lease, isFirst);
+        });
+        boolean holdsLock = history.consumers == History.Consumers.TRANSACTIONAL && !history.model().reader(group, got.partition()).shared;
+        if (isLast && history.dice.percent(40)) {
+            return overtake(got, lease, result, holdsLock);
+        }
+        if (isLast && history.dice.percent(60)) {
+            history.dice.among(holdsLock ? WITHOUT_LOCKS : UNDER_A_LEASE).run(history);
+        }
+        history.tell(model -> finish(model, got, lease, result));
+        return send(result, !isLast && history.hasWork(group));
+    }
+
+    /**
+     * A seek or a purge takes the message from the handler. If the handler has a lock in place of a lease, that waits for the end of its
+     * transaction, and may come before a failure is recorded.
+     */
+    private JsonNode overtake(Got got, Lease lease, Ack result, boolean holdsLock) {
+        history.tell(model -> {
+            if (holdsLock && (result.status() == Status.COMPLETED || model.either())) {
+                finish(model, got, lease, result);
+            }
+        });
+        Runnable action = history.dice.percent(70) ? () -> Action.seek(history, group, null) : () -> Action.PURGE.run(history);
+        CompletableFuture<Void> call = CompletableFuture.runAsync(action, code -> new Thread(code).start());
+        if (holdsLock) {
+            history.queue.awaitEndOrLock(call);
+        } else {
+            call.join();
+        }
+        JsonNode next = send(result, false);
+        call.join();
+        return next;
+    }
+
+    private void finish(Model model, Got got, Lease lease, Ack result) {
+        if (model.reader(group, got.partition()).acks.finish(got.offset(), lease, result) && result.status() == Status.COMPLETED) {
+            model.work.add(group + "/" + got.partition() + "/" + got.offset());
+        }
+    }
+
+    private JsonNode send(Ack result, boolean goesOn) {
+        runs = goesOn;
+        // what a handler throws while it stops is no failure
+        boolean isThrown = runs && result.status() == Status.FAILED && result.delay() == InsideServer.RETRY_MINUTES;
+        history.log("%s: the handler %s%s", group, isThrown ? "throws" : "returns " + result, runs ? "" : ", and stops");
+        return history.queue.inside(runs ? "next" : "last", "result", isThrown ? "thrown" : result.status().name().toLowerCase(Locale.ROOT),
+            "delay", result.delay(), "error", result.error());
+    }
+}

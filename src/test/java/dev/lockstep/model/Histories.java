@@ -1,0 +1,85 @@
+package dev.lockstep.model;
+
+import dev.lockstep.model.History.Consumers;
+import dev.lockstep.testing.Http;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/** Runs the histories of some seeds side by side, and describes those that fail. docs/contributing.md has the properties. */
+final class Histories {
+    private static final boolean LONG = Boolean.getBoolean("model.long");
+    private static final Long SEED = Long.getLong("model.seed");
+    private static final int STEPS = Integer.getInteger("model.steps", LONG ? 200 : 80);
+    private static final boolean SHRINKS = Boolean.getBoolean("model.shrink");
+    private static final int AT_ONCE = 6;
+
+    private Histories() {}
+
+    /** @param withFunctions whether handlers use the database's functions */
+    static List<String> failures(Consumers consumers, boolean withFunctions) throws InterruptedException, ExecutionException {
+        long first = SEED == null ? 1 : SEED;
+        int seeds = Integer.getInteger("model.seeds", SEED != null ? 1 : LONG ? 200 : consumers == Consumers.POPS ? 24 : 6);
+        List<Callable<Optional<String>>> runs = LongStream.range(first, first + seeds)
+            .<Callable<Optional<String>>>mapToObj(seed -> () -> failure(seed, consumers)).toList();
+        ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
+        useFunctions(withFunctions);
+        try {
+            List<String> failures = new ArrayList<>();
+            for (Future<Optional<String>> run : threads.invokeAll(runs)) {
+                run.get().ifPresent(failures::add);
+            }
+            return failures;
+        } finally {
+            threads.shutdown();
+            useFunctions(true);
+        }
+    }
+
+    private static void useFunctions(boolean on) {
+        String answer = Http.ofTestServer().post(InsideServer.PATH + "functions", Map.of("on", on)).text();
+        Judge.require(answer.equals(Boolean.toString(on)), "the functions cannot be switched: %s", answer);
+    }
+
+    private static Optional<String> failure(long seed, Consumers consumers) throws SQLException {
+        List<Integer> steps = IntStream.rangeClosed(1, STEPS).boxed().toList();
+        Optional<String> failure = failure(seed, consumers, steps);
+        for (int cut = STEPS / 2; SHRINKS && failure.isPresent() && cut > 0; cut /= 2) {
+            for (int end = steps.size(); end > 0; end -= cut) {
+                List<Integer> fewer = new ArrayList<>(steps);
+                fewer.subList(Math.max(0, end - cut), end).clear();
+                Optional<String> shorter = failure(seed, consumers, fewer);
+                if (shorter.isPresent()) {
+                    steps = fewer;
+                    failure = shorter;
+                }
+            }
+        }
+        return failure;
+    }
+
+    private static Optional<String> failure(long seed, Consumers consumers, List<Integer> steps) throws SQLException {
+        try (ServedQueue queue = new ServedQueue()) {
+            History history = new History(queue, seed, consumers);
+            try {
+                history.run(steps);
+                return Optional.empty();
+            } catch (RuntimeException e) {
+                if (!(e instanceof Judge.Disagreement)) {
+                    e.printStackTrace();
+                }
+                return Optional.of("-Dmodel.seed=%d -Dmodel.steps=%d with %s:%n%s%nBut: %s%n".formatted(seed, STEPS, consumers, history,
+                    e instanceof Judge.Disagreement ? e.getMessage() : e));
+            }
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package dev.lockstep.model;
+
+import static dev.lockstep.model.Judge.require;
+import static dev.lockstep.model.ServedQueue.fields;
+import static dev.lockstep.model.ServedQueue.ok;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Draws actions from a seed, and applies each to a new queue and to the model. A seed leaves out some actions, groups and features, so
+ * that the others meet more often. Each step has its own dice, so a history can be repeated without some of its steps.
+ */
+final class History {
+    /** Who consumes, beside pops. */
+    enum Consumers { POPS, TRANSACTIONAL, REGULAR }
+
+    enum Feature { DELAYS, PRIORITIES, EXPIRY, REPEATED_IDS }
+
+    private static final List<String> LEFT_OUT = List.of(System.getProperty("model.without", "").split(","));
+
+    final ServedQueue queue;
+    final Judge judge = new Judge();
+    final Consumers consumers;
+    final List<String> partitions;
+    final Set<Feature> features = EnumSet.noneOf(Feature.class);
+    final Popper popper = new Popper(this);
+    Dice dice;
+    /** The dead letters after the last step. */
+    List<Letters.Seen> letters = List.of();
+    private final long seed;
+    private final List<Action> actions = new ArrayList<>();
+    private final List<String> lines = new ArrayList<>();
+    private int step;
+    private int numbers;
+
+    History(ServedQueue queue, long seed, Consumers consumers) {
+        this.queue = queue;
+        this.seed = seed;
+        this.consumers = consumers;
+        dice = new Dice(seed, 0);
+        partitions = dice.of(List.of(Model.DEFAULT), List.of(Model.DEFAULT), List.of(Model.DEFAULT, Model.DEFAULT, "p"),
+            List.of(Model.DEFAULT, "p", "q"));
+        Stream.of(Feature.values()).filter(feature -> dice.percent(50)).forEach(features::add);
+        for (Action action : Action.values()) {
+            for (int i = action.isEssential() || dice.percent(65) ? action.weight : 0; i > 0; i--) {
+                actions.add(action);
+            }
+        }
+    }
+
+    /** Runs these steps, which count from 1, and drains the queue. */
+    void run(List<Integer> steps) {
+        begin();
+        for (int next : steps) {
+            step = next;
+            dice = new Dice(seed, step);
+            Action action = dice.among(actions);
+            if (!LEFT_OUT.contains(action.name())) {
+                action.run(this);
+                compareLetters();
+            }
+        }
+        step = 0;
+        dice = new Dice(seed, -1);
+        drain();
+    }
+
+    private void begin() {
+        List<String> groups = dice.of(List.of(Model.NO_GROUP), List.of(Model.FILTERED), List.of(Model.PLAIN, Model.FILTERED),
+            List.of(Model.NO_GROUP, Model.PLAIN, Model.FILTERED));
+        Filter filter = dice.of(Filter.values());
+        boolean ordered = dice.percent(40);
+        boolean deduplicates = dice.percent(40);
+        int retryLimit = dice.below(3);
+        Map<String, Object> options = fields("ordered", ordered, "dedupWindowSeconds", deduplicates ? 100_000_000 : 0,
+            "retryLimit", retryLimit);
+        log("configure %s; the groups are %s, the filter is %s", options, groups, filter.where);
+        ok(queue.configure(options));
+        for (String group : groups) {
+            ok(queue.get("pop/queue/" + queue.name, fields("consumerGroup", Popper.named(group), "subscriptionMode", "all",
+                "where", group.equals(Model.FILTERED) ? filter.where : null)));
+        }
+        tell(model -> {
+            model.groups = groups;
+            model.filter = filter;
+            model.ordered = ordered;
+            model.deduplicates = deduplicates;
+            model.retryLimit = retryLimit;
+        });
+        Action.PUSH.run(this);
+    }
+
+    /** Each group gets what it is owed and nothing else, and then retention can delete everything. */
+    private void drain() {
+        log("drain");
+        ok(queue.configure(Map.of("delayedProcessing", 0)));
+        tell(model -> model.delayedProcessing = 0);
+        pass(4);
+        for (String group : model().groups) {
+            if (consumers != Consumers.POPS) {
+                new HandlerRun(this, group).drain();
+            }
+            model().partitions.keySet().forEach(partition -> popper.drain(group, partition));
+        }
+        compareLetters();
+        tell(model -> {
+            model.readers().forEach(reader -> require(reader.open.isEmpty(), "messages are lost: %s", reader));
+            model.letters.requireAllFiled();
+        });
+        pass(1);
+        retain(30, true);
+    }
+
+    void pass(int hours) {
+        log("%d h pass, until minute %d", hours, model().now + hours * 60L);
+        queue.pass(hours * 60L, model().partitions.keySet());
+        tell(model -> model.pass(hours * 60L));
+    }
+
+    /** Turns a rule of retention on, lets it work, and turns it off, so that the job cannot delete anything between two other steps. */
+    void retain(long age, boolean onlySettled) {
+        String rule = onlySettled ? "completedRetentionSeconds" : "retentionSeconds";
+        ok(queue.configure(Map.of("retentionEnabled", true, rule, age * 60)));
+        for (String partition : model().partitions.keySet()) {
+            long deleted;
+            do {
+                deleted = queue.inside("retain", "partitionId", queue.partitionId(partition)).asLong();
+            } while (deleted > 0);
+        }
+        ok(queue.configure(Map.of("retentionEnabled", false, rule, 0)));
+        for (String partition : List.copyOf(model().partitions.keySet())) {
+            Set<Long> left = queue.storedOffsets(partition);
+            log("%s of %d min on %s -> leaves the offsets %s", rule, age, partition, left);
+            tell(model -> model.retain(partition, age, onlySettled, left));
+        }
+    }
+
+    void compareLetters() {
+        List<Letters.Seen> seen = queue.deadLetters();
+        seen.stream().filter(one -> !letters.contains(one)).forEach(one -> log("  dead letter %s: %.70s", one.place(), one.error()));
+        letters = seen;
+        tell(model -> model.letters.compare(seen));
+    }
+
+    void tell(Consumer<Model> fact) {
+        judge.tell(fact);
+    }
+
+    Model model() {
+        return judge.guess();
+    }
+
+    /** Whether a consumer of the group must get something. */
+    boolean hasWork(String group) {
+        return judge.isSure(model -> model.readers(group).anyMatch(reader -> reader.pops.hasWork()));
+    }
+
+    String anyGroup() {
+        return dice.among(model().groups);
+    }
+
+    String anyPartition() {
+        return dice.among(model().partitions.keySet());
+    }
+
+    /** For the names of messages, leases and errors. */
+    int nextNumber() {
+        return ++numbers;
+    }
+
+    synchronized void log(String format, Object... values) {
+        lines.add("%4s %s".formatted(step == 0 ? "" : step, format.formatted(values).replace('\n', ' ')));
+    }
+
+    @Override
+    public synchronized String toString() {
+        return String.join("\n", lines);
+    }
+}

@@ -1,0 +1,163 @@
+package dev.lockstep.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.message.DelayedMessageService;
+import dev.lockstep.message.PartitionName;
+import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.database.DatabaseFailure;
+import dev.lockstep.platform.database.Planner;
+import dev.lockstep.platform.security.Caller;
+import dev.lockstep.retention.RetentionService;
+import dev.lockstep.step.Push;
+import dev.lockstep.testing.Json;
+import dev.lockstep.worker.spi.HandlerContext;
+import dev.lockstep.worker.spi.HandlerRegistration;
+import dev.lockstep.worker.spi.HandlerResult;
+import dev.lockstep.worker.spi.Message;
+import dev.lockstep.worker.spi.MessageHandler;
+import dev.lockstep.worker.spi.Mode;
+import dev.lockstep.worker.spi.Subscribe;
+import jakarta.inject.Inject;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.annotation.WebServlet;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import org.awaitility.Awaitility;
+
+/** Does for a history what only code in the server can: runs the periodic jobs for one partition at once, and runs a handler. */
+@WebServlet(InsideServer.PATH + "*")
+public class InsideServer extends HttpServlet {
+    static final String PATH = "/model/";
+    static final long RETRY_MINUTES = 30;
+    private static final int PATIENCE_SECONDS = 30;
+
+    @Inject
+    private DelayedMessageService delayed;
+    @Inject
+    private RetentionService retention;
+    @Inject
+    private Planner planner;
+
+    private final Map<String, Puppet> handlers = new ConcurrentHashMap<>();
+
+    @Override
+    protected void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
+        JsonNode body = Json.read(new String(request.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+        try {
+            String answer = Json.write(answer(request.getPathInfo().substring(1), name -> body.path(name).asText()));
+            response.getWriter().write(answer);
+        } catch (ReflectiveOperationException | InterruptedException e) {
+            throw new ServletException(e);
+        }
+    }
+
+    private Object answer(String what, UnaryOperator<String> parameter) throws ReflectiveOperationException, InterruptedException {
+        String queue = parameter.apply("queue");
+        return switch (what) {
+            case "functions" -> useFunctions(parameter.apply("on"));
+            case "append" -> append(new PartitionName(queue, parameter.apply("partition")));
+            case "retain" -> retention.deleteFrom(Long.parseLong(parameter.apply("partitionId")), 10_000);
+            case "start" -> {
+                handlers.put(queue, new Puppet(parameter));
+                yield handlers.get(queue).nextCall();
+            }
+            case "next" -> handlers.get(queue).answer(parameter).nextCall();
+            case "last" -> handlers.remove(queue).stopAfter(parameter);
+            default -> throw new IllegalArgumentException(what);
+        };
+    }
+
+    /** Sets what {@code LOCKSTEP_PG_PLANNER_SETTINGS} sets at a start, which saves a second server. */
+    private boolean useFunctions(String on) throws ReflectiveOperationException {
+        Method configure = Planner.class.getDeclaredMethod("configure", Settings.class);
+        configure.setAccessible(true);
+        configure.invoke(planner, Settings.of(Map.of("LOCKSTEP_PG_PLANNER_SETTINGS", on)));
+        return planner.makesSettings();
+    }
+
+    private int append(PartitionName partition) {
+        try {
+            return delayed.append(Caller.DEFAULT_TENANT, List.of(partition));
+        } catch (RuntimeException e) {
+            if (DatabaseFailure.of(e) == DatabaseFailure.LOCKED) {
+                return 0; // by the job, and the history asks again
+            }
+            throw e;
+        }
+    }
+
+    /** A handler that reports each call, and waits to be told its result. Its work is a push to the ledger. */
+    private static final class Puppet implements MessageHandler<Message> {
+        private final BlockingQueue<Object> calls = new LinkedBlockingQueue<>();
+        private final BlockingQueue<Callable<HandlerResult>> results = new LinkedBlockingQueue<>();
+        private final String group;
+        private final String ledger;
+        private final HandlerRegistration registration;
+        private volatile boolean stops;
+
+        Puppet(UnaryOperator<String> parameter) {
+            group = parameter.apply("group");
+            ledger = parameter.apply("ledger");
+            registration = HandlerRegistration.start(Puppet.class, Map.of("queue", parameter.apply("queue"),
+                "group", group.equals("__QUEUE_MODE__") ? "" : group, "where", parameter.apply("where"), "subscription", Subscribe.ALL,
+                "mode", Mode.valueOf(parameter.apply("mode")), "delayMillis", TimeUnit.MINUTES.toMillis(RETRY_MINUTES),
+                "maxDelayMillis", TimeUnit.MINUTES.toMillis(RETRY_MINUTES)), this);
+        }
+
+        @Override
+        public HandlerResult onMessage(Message message, HandlerContext context) throws Exception {
+            calls.add(Map.of("partition", message.partition(), "offset", message.offset(), "transactionId", message.transactionId(),
+                "data", message.as(Map.class), "deliveryAttempt", context.attempt()));
+            context.push(Push.to(ledger, group + "/" + message.partition() + "/" + message.offset()));
+            Callable<HandlerResult> result = results.take();
+            if (stops) {
+                Awaitility.await().dontCatchUncaughtExceptions().pollInSameThread().pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(1)).until(context::isStopRequested);
+            }
+            return result.call();
+        }
+
+        /** Empty if none comes. */
+        Object nextCall() throws InterruptedException {
+            return Objects.requireNonNullElse(calls.poll(PATIENCE_SECONDS, TimeUnit.SECONDS), Map.of());
+        }
+
+        Puppet answer(UnaryOperator<String> parameter) {
+            String result = parameter.apply("result");
+            String error = parameter.apply("error");
+            String delay = parameter.apply("delay");
+            results.add(() -> switch (result) {
+                case "completed" -> HandlerResult.completed();
+                case "failed" -> HandlerResult.retry(Duration.ofMinutes(Long.parseLong(delay)));
+                case "retry" -> HandlerResult.abandon(error);
+                case "dlq" -> HandlerResult.deadLetter(error);
+                default -> throw new IllegalStateException(error);
+            });
+            return this;
+        }
+
+        /** Returns when the result is committed, with the calls that nobody has asked for. */
+        List<Object> stopAfter(UnaryOperator<String> parameter) {
+            stops = true;
+            answer(parameter);
+            results.add(() -> HandlerResult.abandon("a call after the last one"));
+            registration.close();
+            return new ArrayList<>(calls);
+        }
+    }
+}

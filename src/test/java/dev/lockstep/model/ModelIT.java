@@ -1,0 +1,56 @@
+package dev.lockstep.model;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.model.History.Consumers;
+import dev.lockstep.testing.LockstepArchive;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Test;
+
+/** The server agrees with the model of a queue, whoever consumes. */
+@ArquillianTest
+@RunAsClient
+class ModelIT {
+    @Deployment
+    static WebArchive war() {
+        return LockstepArchive.with();
+    }
+
+    @Test
+    void pops() throws Exception {
+        compare(Consumers.POPS, true);
+    }
+
+    @Test
+    void transactionalHandlers() throws Exception {
+        compare(Consumers.TRANSACTIONAL, true);
+    }
+
+    @Test
+    void transactionalHandlersWithoutFunctions() throws Exception {
+        compare(Consumers.TRANSACTIONAL, false);
+    }
+
+    @Test
+    void regularHandlers() throws Exception {
+        compare(Consumers.REGULAR, true);
+    }
+
+    @Test
+    void regularHandlersWithoutFunctions() throws Exception {
+        compare(Consumers.REGULAR, false);
+    }
+
+    private static void compare(Consumers consumers, boolean withFunctions) throws InterruptedException, ExecutionException {
+        List<String> failures = Histories.failures(consumers, withFunctions);
+        failures.forEach(System.out::println);
+        assertTrue(failures.isEmpty(), () -> failures.size() + " histories disagree, and the output has them all. The shortest is "
+            + failures.stream().min(Comparator.comparingInt(String::length)).orElseThrow());
+    }
+}

@@ -1,0 +1,205 @@
+package dev.lockstep.model;
+
+import static dev.lockstep.model.Judge.require;
+import static dev.lockstep.model.ServedQueue.fields;
+import static dev.lockstep.model.ServedQueue.ok;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.model.Ack.Status;
+import dev.lockstep.model.Task.Lease;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The consumers of a history that use HTTP. They remember all that they got, and also ack it late, twice or without the lease. */
+final class Popper {
+    private final History history;
+    private final List<Delivery> deliveries = new ArrayList<>();
+
+    private record Delivery(String group, Got got, Lease lease, String leaseId) {
+    }
+
+    Popper(History history) {
+        this.history = history;
+    }
+
+    /** What a request has for a group. */
+    static String named(String group) {
+        return group.equals(Model.NO_GROUP) ? null : group;
+    }
+
+    void pop() {
+        Dice dice = history.dice;
+        pop(history.anyGroup(), history.anyPartition(), dice.of(1, 1, 1, 2, 3, 10), dice.percent(8));
+    }
+
+    private List<Delivery> pop(String group, String partition, int batch, boolean autoAck) {
+        long minutes = history.dice.duration();
+        JsonNode answer = ok(history.queue.get("pop/queue/" + history.queue.name + "/partition/" + partition,
+            fields("consumerGroup", named(group), "batch", batch, "autoAck", autoAck, "leaseSeconds", minutes * 60)));
+        List<Delivery> popped = receive(group, answer, autoAck ? null : minutes, "pop " + batch + " of " + partition);
+        history.tell(model -> model.reader(group, partition).pops.pop(got(popped, partition), batch, lease(popped)));
+        return popped;
+    }
+
+    /** A pop of the whole queue asks a cache which partitions are ready. It may miss something for a moment, but not for long. */
+    void popAnywhere() {
+        String group = history.anyGroup();
+        boolean waits = history.hasWork(group);
+        int batch = history.dice.of(1, 2, 5);
+        int width = history.dice.of(1, 3);
+        long minutes = history.dice.duration();
+        JsonNode answer = ok(history.queue.get("pop/queue/" + history.queue.name, fields("consumerGroup", named(group), "batch", batch,
+            "partitions", width, "leaseSeconds", minutes * 60, "wait", waits, "timeout", 30_000)));
+        List<Delivery> popped = receive(group, answer, minutes, "pop " + batch + " of any " + width + " partitions");
+        require(popped.size() <= batch && (!waits || !popped.isEmpty()), "the pop has %d messages", popped.size());
+        history.tell(model -> model.readers(group).forEach(reader -> {
+            reader.pops.visit();
+            reader.pops.deliver(got(popped, reader.name), lease(popped), true);
+        }));
+    }
+
+    void take() {
+        if (!history.model().groups.contains(Model.NO_GROUP)) {
+            return;
+        }
+        String partition = history.anyPartition();
+        List<Long> candidates = new ArrayList<>(history.model().reader(Model.NO_GROUP, partition).open.keySet());
+        candidates.add((long) history.dice.below((int) history.model().partitions.get(partition).end + 1));
+        List<Long> offsets = List.of(history.dice.among(candidates), history.dice.among(candidates)).stream().distinct().sorted().toList();
+        JsonNode answer = ok(history.queue.post("pull/take",
+            fields("queue", history.queue.name, "partition", partition, "offsets", offsets, "leaseSeconds", 30 * 60)));
+        List<Delivery> taken = receive(Model.NO_GROUP, answer, 30L, "take " + offsets + " of " + partition);
+        history.tell(model -> model.reader(Model.NO_GROUP, partition).pops.take(offsets, got(taken, partition), lease(taken)));
+    }
+
+    /** @param minutes of the lease; null if the pop also acks */
+    private List<Delivery> receive(String group, JsonNode answer, Long minutes, String call) {
+        JsonNode messages = answer.path("messages");
+        Lease lease = minutes == null ? null : new Lease("L" + history.nextNumber(), history.model().now + minutes, messages.size() == 1);
+        List<Delivery> popped = new ArrayList<>();
+        messages.forEach(message -> popped.add(new Delivery(group, Got.of(message), lease, message.path("leaseId").asText())));
+        history.log("%s: %s -> %s %s", group, call, popped.stream().map(Delivery::got).toList(),
+            popped.isEmpty() ? "" : lease == null ? "with autoAck" : lease.name() + " for " + minutes + " min");
+        if (lease != null) {
+            deliveries.addAll(popped);
+        }
+        return popped;
+    }
+
+    private static List<Got> got(List<Delivery> popped, String partition) {
+        return popped.stream().map(Delivery::got).filter(got -> got.partition().equals(partition)).toList();
+    }
+
+    private static Lease lease(List<Delivery> popped) {
+        return popped.isEmpty() ? null : popped.get(0).lease();
+    }
+
+    /** Mostly of a message that the consumer still has. */
+    void ack() {
+        List<Delivery> held = deliveries.stream().filter(this::isHeld).toList();
+        if (!held.isEmpty() && history.dice.percent(85)) {
+            ack(history.dice.among(held), anyAck(), !history.dice.percent(15));
+        } else if (!deliveries.isEmpty()) {
+            List<Delivery> unsettled = deliveries.stream().filter(one -> readerOf(one).owes(one.got().offset())).toList();
+            ack(history.dice.among(unsettled.isEmpty() || history.dice.percent(25) ? deliveries : unsettled), anyAck(),
+                history.dice.percent(35));
+        }
+    }
+
+    private Reader readerOf(Delivery delivery) {
+        return history.model().reader(delivery.group(), delivery.got().partition());
+    }
+
+    private boolean isHeld(Delivery delivery) {
+        Reader reader = readerOf(delivery);
+        return reader.isLeased(delivery.got().offset()) && reader.open.get(delivery.got().offset()).hasLease(delivery.lease().name());
+    }
+
+    Ack anyAck() {
+        Status status = history.dice.of(Status.COMPLETED, Status.COMPLETED, Status.COMPLETED, Status.FAILED, Status.FAILED, Status.FAILED,
+            Status.RETRY, Status.DLQ);
+        boolean delays = (status == Status.FAILED || status == Status.RETRY) && history.dice.percent(40);
+        return status == Status.COMPLETED ? Ack.COMPLETED
+            : new Ack(status, delays ? history.dice.duration() : null, "error " + history.nextNumber() + ".");
+    }
+
+    private void ack(Delivery delivery, Ack ack, boolean wantsLease) {
+        Got got = delivery.got();
+        String group = delivery.group();
+        boolean withLease = wantsLease || !history.judge.isSure(model -> model.reader(group, got.partition()).isUnambiguous(got.id()));
+        Map<String, Object> body = body(delivery, ack, withLease);
+        boolean inStep = history.dice.percent(25);
+        if (inStep) {
+            body.put("type", "ack");
+        }
+        JsonNode result = inStep ? ok(history.queue.post("transaction", Map.of("operations", List.of(body))))
+            : ok(history.queue.post("ack", body)).get(0);
+        boolean success = result.path("success").asBoolean();
+        String lease = withLease ? delivery.lease().name() : null;
+        history.log("%s: %s %s %s, %s -> %s", group, inStep ? "step that acks" : "ack", got, ack, withLease ? lease : "no lease",
+            success ? "success" : "refused");
+        history.tell(model -> model.reader(group, got.partition()).acks.ack(got.id(), lease, ack, success));
+    }
+
+    private Map<String, Object> body(Delivery delivery, Ack ack, boolean withLease) {
+        return fields("transactionId", delivery.got().id(), "partitionId", history.queue.partitionId(delivery.got().partition()),
+            "consumerGroup", named(delivery.group()), "leaseId", withLease ? delivery.leaseId() : null,
+            "status", ack.status().name().toLowerCase(Locale.ROOT), "error", ack.error().isEmpty() ? null : ack.error(),
+            "delayMs", ack.delay() == null ? null : ack.delay() * 60_000);
+    }
+
+    /** Pops a batch, and acks it in one call. */
+    void ackBatch() {
+        String group = history.anyGroup();
+        String partition = history.anyPartition();
+        List<Delivery> popped = pop(group, partition, history.dice.of(2, 3, 5), false);
+        if (popped.isEmpty() || popped.stream().map(one -> one.got().id()).distinct().count() < popped.size()) {
+            return;
+        }
+        Ack signal = anyAck();
+        SortedMap<Long, Ack> acks = new TreeMap<>();
+        Ack dead = new Ack(Status.DLQ, null, "bad");
+        popped.forEach(one -> acks.put(one.got().offset(), history.dice.of(Ack.COMPLETED, signal, signal, dead)));
+        JsonNode results = ok(history.queue.post("ack/batch", fields("consumerGroup", named(group),
+            "acknowledgments", popped.stream().map(one -> body(one, acks.get(one.got().offset()), true)).toList())));
+        history.log("%s: ack the offsets %s in one call", group, acks);
+        results.forEach(result -> require(result.path("success").asBoolean(), "an ack is refused: %s", result));
+        history.tell(model -> model.reader(group, partition).acks.ackAll(acks));
+    }
+
+    /** A lease that has ended cannot be revived. */
+    void extend() {
+        if (deliveries.isEmpty()) {
+            return;
+        }
+        Delivery delivery = history.dice.among(deliveries.subList(Math.max(0, deliveries.size() - 5), deliveries.size()));
+        long minutes = history.dice.duration();
+        boolean success = ok(history.queue.post("lease/" + delivery.leaseId() + "/extend", Map.of("seconds", minutes * 60)))
+            .path("success").asBoolean();
+        history.log("%s: extend %s by %d min -> %s", delivery.group(), delivery.lease().name(), minutes, success);
+        history.tell(model -> model.extend(delivery.lease().name(), minutes, success));
+    }
+
+    /** Pops and acks, as a consumer does that is at work. */
+    void work() {
+        String group = history.anyGroup();
+        String partition = history.anyPartition();
+        for (int pops = history.dice.of(1, 1, 2, 6); pops > 0; pops--) {
+            List<Delivery> popped = pop(group, partition, history.dice.of(1, 1, 4), false);
+            popped.forEach(one -> ack(one, history.dice.percent(30) ? Ack.COMPLETED : anyAck(), true));
+            pops = popped.isEmpty() ? 0 : pops;
+        }
+    }
+
+    void drain(String group, String partition) {
+        List<Delivery> popped;
+        do {
+            popped = pop(group, partition, 100, false);
+            popped.forEach(one -> ack(one, Ack.COMPLETED, true));
+        } while (!popped.isEmpty());
+    }
+}

@@ -1,0 +1,191 @@
+package dev.lockstep.model;
+
+import static dev.lockstep.model.Judge.require;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.Http;
+import dev.lockstep.testing.Http.Response;
+import dev.lockstep.testing.Json;
+import dev.lockstep.testing.TestDatabase;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import org.awaitility.Awaitility;
+
+/** The real queue of a history: its routes, and what no route offers, above all a way to let time pass. */
+final class ServedQueue implements AutoCloseable {
+    /** Updates that make all instants of a queue older, in the order of the server's locks. Later tables and columns are found too. */
+    private static final String SHIFTS = """
+        select format('update lockstep.%I set %s where %s', table_name,
+            string_agg(format('%1$I = %1$I - interval '':minutes minutes''', column_name), ', ') filter (where data_type like 'timestamp%'),
+            case when bool_or(column_name = 'queue_id') then 'queue_id = :queue' else 'partition_id in (:partitions)' end)
+        from information_schema.columns
+        where table_schema = 'lockstep' and table_name not in ('queue_sample', 'trace', 'message_archive', 'retention_due')
+        group by table_name
+        having bool_or(data_type like 'timestamp%') and bool_or(column_name in ('queue_id', 'partition_id'))
+        order by array_position(array['cursor', 'open_message', 'partition'], table_name::text), table_name""";
+
+    private static String shifts;
+
+    final String name = Broker.unique("model");
+    /** Gets a message for each one that a handler completes. */
+    final String ledger = name + "-ledger";
+    private final Http http = Http.ofTestServer();
+    private final Connection database;
+    private final Map<String, String> partitionIds = new HashMap<>();
+    private final String id;
+
+    ServedQueue() throws SQLException {
+        database = TestDatabase.ofTestServer().open();
+        configure(Map.of());
+        id = column("select id from lockstep.queue where name = ?", name).get(0);
+    }
+
+    /** An object of names and values. Those whose value is null are left out. */
+    static Map<String, Object> fields(Object... pairs) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        for (int i = 0; i < pairs.length; i += 2) {
+            if (pairs[i + 1] != null) {
+                fields.put((String) pairs[i], pairs[i + 1]);
+            }
+        }
+        return fields;
+    }
+
+    static JsonNode ok(Response response) {
+        require(response.status() / 100 == 2, "the server answers %d %s", response.status(), response.text());
+        return Json.read(response.text().isEmpty() ? "{}" : response.text());
+    }
+
+    /** Paths begin behind {@code /api/v1/}. */
+    Response post(String path, Object body) {
+        return http.post("/api/v1/" + path, body);
+    }
+
+    Response get(String path, Map<String, Object> query) {
+        return http.get("/api/v1/" + path + query(query));
+    }
+
+    Response delete(String path) {
+        return http.delete("/api/v1/" + path);
+    }
+
+    Response configure(Map<String, Object> options) {
+        return post("configure", Map.of("queue", name, "options", options));
+    }
+
+    /** Calls the {@link InsideServer}. */
+    JsonNode inside(String what, Object... parameters) {
+        Map<String, Object> all = fields(parameters);
+        all.put("queue", name);
+        return ok(http.post(InsideServer.PATH + what, all));
+    }
+
+    private static String query(Map<String, Object> parameters) {
+        return parameters.entrySet().stream()
+            .map(one -> one.getKey() + "=" + URLEncoder.encode(one.getValue().toString(), StandardCharsets.UTF_8))
+            .collect(Collectors.joining("&", "?", ""));
+    }
+
+    String partitionId(String partition) {
+        return partitionIds.computeIfAbsent(partition,
+            missing -> column("select id from lockstep.partition where queue_id = " + id + " and name = ?", partition).get(0));
+    }
+
+    /** Makes the queue older. The nodes' caches do not notice, and take up to a second to catch up. */
+    void pass(long minutes, Set<String> partitions) {
+        String ids = partitions.stream().map(this::partitionId).collect(Collectors.joining(", "));
+        rows(shifts().replace(":queue", id).replace(":partitions", ids).replace(":minutes", Long.toString(minutes)));
+        appendDue();
+    }
+
+    private static synchronized String shifts() {
+        if (shifts == null) {
+            shifts = String.join(";", TestDatabase.ofTestServer().texts(SHIFTS));
+        }
+        return shifts;
+    }
+
+    private static void await(Callable<Boolean> condition) {
+        Awaitility.await().dontCatchUncaughtExceptions().pollInSameThread().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(5))
+            .until(condition);
+    }
+
+    /** Until a call has ended or some call waits for a lock. */
+    void awaitEndOrLock(Future<?> call) {
+        await(() -> call.isDone() || !column("select pid from pg_locks where not granted").isEmpty());
+    }
+
+    void appendDue() {
+        await(() -> {
+            List<String> due = column("select distinct p.name from lockstep.partition p join lockstep.delayed_message d"
+                + " on d.partition_id = p.id where p.queue_id = " + id + " and d.due_at <= clock_timestamp()");
+            due.forEach(partition -> inside("append", "partition", partition));
+            return due.isEmpty();
+        });
+    }
+
+    Set<Long> storedOffsets(String partition) {
+        return column("select message_offset from lockstep.message m join lockstep.partition p on p.id = m.partition_id"
+            + " where p.id = " + partitionId(partition) + " and message_offset >= log_start").stream()
+            .map(Long::valueOf).collect(Collectors.toSet());
+    }
+
+    /** Is read after each action, which the route would make twice as slow. */
+    List<Letters.Seen> deadLetters() {
+        return rows("select consumer_group, p.name, message_offset, d.id, concat_ws(' ', error, detail) from lockstep.dead_letter d"
+            + " join lockstep.partition p on p.id = d.partition_id where d.queue_id = " + id + " order by 1, 2, 3").stream()
+            .map(row -> new Letters.Seen(new Letters.Place(row.get(0), row.get(1), Long.parseLong(row.get(2))), row.get(3), row.get(4)))
+            .toList();
+    }
+
+    List<String> committedWork() {
+        return column("select payload::json #>> '{}' from lockstep.queue q join lockstep.partition p on p.queue_id = q.id"
+            + " join lockstep.message m on m.partition_id = p.id where q.name = ? order by message_offset", ledger);
+    }
+
+    private List<String> column(String sql, String... values) {
+        return rows(sql, values).stream().map(row -> row.get(0)).toList();
+    }
+
+    private List<List<String>> rows(String sql, String... values) {
+        try (PreparedStatement statement = database.prepareStatement(sql)) {
+            for (int i = 0; i < values.length; i++) {
+                statement.setString(i + 1, values[i]);
+            }
+            List<List<String>> rows = new ArrayList<>();
+            ResultSet result = statement.execute() ? statement.getResultSet() : null;
+            while (result != null && result.next()) {
+                List<String> row = new ArrayList<>();
+                for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
+                    row.add(result.getString(i));
+                }
+                rows.add(row);
+            }
+            return rows;
+        } catch (SQLException e) {
+            throw new IllegalStateException(sql, e);
+        }
+    }
+
+    @Override
+    public void close() throws SQLException {
+        database.close();
+        delete("resources/queues/" + name);
+        delete("resources/queues/" + ledger);
+    }
+}

@@ -1,0 +1,52 @@
+package dev.lockstep.model;
+
+/** A message that a group has not settled. */
+final class Task {
+    final Message message;
+    /** The last one, also if it has expired; null if it was ended in another way. */
+    Lease lease;
+    boolean wasDelivered;
+    /** Counts only where messages are settled one by one. */
+    Retries retries = Retries.NONE;
+    /** Why its last attempt failed; empty if it did not, or if the server need not know. */
+    String error = "";
+    /** The expired leases that must count for {@code maxDeliveries}, and those that may. */
+    int sureCrashes;
+    int possibleCrashes;
+
+    /** @param isAlone whether the pop got one message */
+    record Lease(String name, long until, boolean isAlone) {
+    }
+
+    record Retries(int failures, long notBefore) {
+        static final Retries NONE = new Retries(0, 0);
+
+        @Override
+        public String toString() {
+            return equals(NONE) ? "" : " failed " + failures + " times, waits until " + notBefore;
+        }
+    }
+
+    Task(Message message) {
+        this.message = message;
+    }
+
+    long offset() {
+        return message.offset();
+    }
+
+    boolean isLeasedAt(long now) {
+        return lease != null && lease.until() > now;
+    }
+
+    boolean hasLease(String name) {
+        return lease != null && lease.name().equals(name);
+    }
+
+    @Override
+    public String toString() {
+        return message + (wasDelivered ? " delivered" : "") + (lease == null ? "" : " " + lease.name() + " until " + lease.until())
+            + retries + (error.isEmpty() ? "" : " '" + error + "'")
+            + (possibleCrashes == 0 ? "" : " crashed " + sureCrashes + " to " + possibleCrashes + " times");
+    }
+}
