@@ -674,7 +674,7 @@ paths:
       operationId: deleteDeadLetters
       tags: [Operations]
       summary: Deletes the oldest dead letters of a filter
-      description: At most `limit` in one call. Repeat it until `remaining` is 0.
+      description: At most `limit` in one call. Repeat it until `remaining` is 0, with `next` as `after` if there is one.
       requestBody: {$ref: '#/components/requestBodies/DeadLetterBatch'}
       responses:
         '200': {$ref: '#/components/responses/DeadLetterBatch'}
@@ -2557,7 +2557,7 @@ components:
                 description: Why some could not be replayed
                 items: {type: object, required: [error, count], properties: {error: {type: string}, count: {type: integer}}}
               next: {type: string, description: What the next call sends as `after`; absent if nothing remains}
-          example: {matched: 312, done: 100, failed: 0, failures: [], remaining: 212, next: 2026-10-01T09:14:03.512887Z/0199a7c2-5e1b-7f3a-8c21-4d9e0b6a1f37}
+          example: {matched: 312, done: 100, failed: 0, failures: [], remaining: 212, next: 2026-10-01T09:14:03.512887Z/0199a7c2-5e1b-7f3a-8c21-4d9e0b6a1f37/212}
     DeadLettersDeleted:
       description: How many there were
       content:

@@ -2,7 +2,6 @@ package dev.lockstep.deadletter;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.lockstep.deadletter.DeadLetterRepository.Filter;
-import dev.lockstep.deadletter.DeadLetterRepository.Place;
 import dev.lockstep.deadletter.DeadLetterRepository.Sized;
 import dev.lockstep.deadletter.ReplayService.Target;
 import dev.lockstep.platform.database.Transactions;
@@ -14,6 +13,8 @@ import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.maintenance.Switch;
 import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.platform.security.Caller;
+import dev.lockstep.platform.upgrade.OlderFormat;
+import dev.lockstep.platform.upgrade.OlderNodes;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.Max;
@@ -51,6 +52,8 @@ public class DeadLetterBatches {
     private Switches switches;
     @Inject
     private Transactions transactions;
+    @Inject
+    private OlderNodes olderNodes;
 
     /**
      * The body. An empty text is not an absent one: a script whose variable is empty must not change the dead letters of all queues.
@@ -70,7 +73,7 @@ public class DeadLetterBatches {
                 throw new Refusal(ErrorCode.BAD_REQUEST, "at least one of queue, consumerGroup, partition, reason, from, to and ids is required");
             }
             return new Filter(queue, consumerGroup, partition, reason, instant("from", from), instant("to", to), ids,
-                after == null ? null : Place.of(after));
+                after == null ? null : NextBatch.of(after).after());
         }
 
         private static Instant instant(String field, String text) {
@@ -108,27 +111,53 @@ public class DeadLetterBatches {
     Batch replay(Caller caller, byte[] body) {
         Request request = requests.readKnown(body, Request.class);
         Filter filter = request.filter();
-        long matched = transactions.call(() -> deadLetters.count(caller.tenant(), filter));
         if (request.dryRun()) {
-            return Batch.counted(matched);
+            return Batch.counted(count(caller, filter));
         }
         if (switches.isOn(Switch.PUSH_MAINTENANCE)) {
             throw new Refusal(ErrorCode.RETRY, "Maintenance mode is enabled; replay is paused");
         }
         Target target = Target.origin(request.onlyFailedGroup());
-        List<Sized> oldest = transactions.call(() -> deadLetters.oldest(caller.tenant(), filter, request.most()));
+        Turn turn = turn(caller, request, filter);
         Map<String, Long> failures = new LinkedHashMap<>();
         long done = 0;
-        for (List<Sized> alike : oldest.stream().collect(Collectors.groupingBy(one -> target.onlyFailedGroup() ? one.group() : "",
+        for (List<Sized> alike : turn.oldest().stream().collect(Collectors.groupingBy(one -> target.onlyFailedGroup() ? one.group() : "",
                 LinkedHashMap::new, Collectors.toList())).values()) {
             for (List<UUID> part : Sized.parts(alike)) {
                 done += replay(caller, part, target, failures);
             }
         }
-        long remaining = Math.max(0, matched - oldest.size());
-        return new Batch(null, matched, done, failures.values().stream().mapToLong(Long::longValue).sum(), failures.entrySet().stream()
+        return new Batch(null, turn.matched(), done, failures.values().stream().mapToLong(Long::longValue).sum(), failures.entrySet().stream()
             .map(entry -> new Failure(entry.getKey(), entry.getValue())).sorted(Comparator.comparingLong(Failure::count).reversed()).toList(),
-            remaining, remaining == 0 || oldest.isEmpty() ? null : oldest.get(oldest.size() - 1).place().text());
+            turn.remaining(), next(turn));
+    }
+
+    /** The dead letters that a call works on, and how many come behind them. */
+    private record Turn(List<Sized> oldest, long remaining) {
+        long matched() {
+            return oldest.size() + remaining;
+        }
+    }
+
+    /** A count from an earlier call may be out of date, but whether any remain is always looked up. */
+    private Turn turn(Caller caller, Request request, Filter filter) {
+        int most = request.most();
+        List<Sized> found = transactions.call(() -> deadLetters.oldest(caller.tenant(), filter, most + 1));
+        if (found.size() <= most) {
+            return new Turn(found, 0);
+        }
+        Long counted = request.after() == null ? null : NextBatch.of(request.after()).remaining();
+        return new Turn(found.subList(0, most), Math.max(1, (counted == null ? count(caller, filter) : counted) - most));
+    }
+
+    private long count(Caller caller, Filter filter) {
+        return transactions.call(() -> deadLetters.count(caller.tenant(), filter));
+    }
+
+    /** Older nodes would refuse a text with a count. */
+    private String next(Turn turn) {
+        return turn.remaining() == 0 ? null : new NextBatch(turn.oldest().get(turn.oldest().size() - 1).place(),
+            olderNodes.mayBeRunning(OlderFormat.THREE) ? null : Long.valueOf(turn.remaining())).text();
     }
 
     /** Replays in one transaction, or in halves if that is refused. Returns how many, and counts the others by their reasons. */
@@ -159,11 +188,13 @@ public class DeadLetterBatches {
     Batch delete(Caller caller, byte[] body) {
         Request request = requests.readKnown(body, Request.class);
         Filter filter = request.filter();
-        long matched = transactions.call(() -> deadLetters.count(caller.tenant(), filter));
         if (request.dryRun()) {
-            return Batch.counted(matched);
+            return Batch.counted(count(caller, filter));
         }
-        long deleted = transactions.call(() -> deadLetters.deleteSome(caller.tenant(), filter, request.most()));
-        return new Batch(null, matched, deleted, 0L, List.of(), Math.max(0, matched - deleted), null);
+        Turn turn = turn(caller, request, filter);
+        List<UUID> ids = turn.oldest().stream().map(one -> one.place().id()).toList();
+        long deleted = transactions.call(() -> deadLetters.deleteSome(caller.tenant(), Filter.ofIds(ids), ids.size()));
+        // the next call must come back to those that another transaction held
+        return new Batch(null, turn.matched(), deleted, 0L, List.of(), turn.matched() - deleted, deleted < ids.size() ? null : next(turn));
     }
 }

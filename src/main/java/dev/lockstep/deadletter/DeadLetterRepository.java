@@ -116,8 +116,17 @@ public class DeadLetterRepository extends PipelineRepository {
             this(queue, group, partition, reason, from, to, null, null);
         }
 
+        static Filter ofIds(List<UUID> ids) {
+            return new Filter(null, null, null, null, null, null, ids, null);
+        }
+
         Filter behind(Place place) {
             return new Filter(queue, group, partition, reason, from, to, ids, place);
+        }
+
+        /** For reading in the order of failures. An index has that order for a queue only if its id is known before any join. */
+        Conditions conditionsInOrder(UUID tenant) {
+            return conditions().and("d.queue_id = (select id from lockstep.queue where name = ? and tenant = ?)", queue, tenant);
         }
 
         Conditions conditions() {
@@ -270,8 +279,8 @@ public class DeadLetterRepository extends PipelineRepository {
 
     /** The filter's dead letters that failed first. */
     List<Sized> oldest(UUID tenant, Filter filter, int limit) {
-        Conditions asked = filter.conditions();
-        Pipeline pipeline = Pipeline.ofSearches();
+        Conditions asked = filter.conditionsInOrder(tenant);
+        Pipeline pipeline = new Pipeline();
         Rows<Sized> found = pipeline.query("select d.failed_at, d.id, d.consumer_group, " + BYTES + " as bytes\n" + ASKED + asked.sql()
                 + " order by d.failed_at, d.id limit ?",
             row -> new Sized(new Place(Columns.instant(row, "failed_at"), Columns.uuid(row, "id")), row.getString("consumer_group"),
@@ -321,7 +330,7 @@ public class DeadLetterRepository extends PipelineRepository {
 
     /** Deletes at most so many of the filter's dead letters; returns how many. */
     int deleteSome(UUID tenant, Filter filter, int limit) {
-        Conditions asked = filter.conditions();
+        Conditions asked = filter.conditionsInOrder(tenant);
         Pipeline pipeline = new Pipeline();
         Rows<Void> deleted = DeadLetterWriteRepository.deleteSelected(pipeline, OLDEST.formatted(asked.sql()),
                 asked.between(List.of(tenant), limit));

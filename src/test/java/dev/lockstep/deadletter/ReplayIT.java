@@ -175,6 +175,24 @@ class ReplayIT {
                     "leaseId", message.get("leaseId"), "status", "dlq")).toList()));
     }
 
+    /** Without a count, it is the {@code next} of a node of format 3. */
+    @Test
+    void aCountThatIsOutOfDateNeitherEndsNorProlongsABulkCall() {
+        buryMany(5);
+        String place = deleteOneAfter(null).get("next").asText().replaceFirst("/4$", "");
+
+        assertEquals(3, deleteOneAfter(place).get("remaining").asInt());
+        assertEquals(1, deleteOneAfter(place + "/1").get("remaining").asInt());
+        assertEquals(8, deleteOneAfter(place + "/9").get("remaining").asInt());
+        assertEquals("{\"matched\":1,\"done\":1,\"failed\":0,\"failures\":[],\"remaining\":0}", deleteOneAfter(place + "/8").toString());
+        assertEquals("after must be the next of an earlier response", deleteOneAfter(place + "/-1").get("error").asText());
+    }
+
+    private JsonNode deleteOneAfter(String after) {
+        return broker.http().post("/api/v1/dlq/delete",
+            after == null ? Map.of("queue", queue, "limit", 1) : Map.of("queue", queue, "limit", 1, "after", after)).json();
+    }
+
     @Test
     void replaysManyInOneTransactionAndInTheirOrder() {
         buryMany(100);

@@ -59,7 +59,7 @@ public class DeadLetterWriteRepository extends PipelineRepository {
 
     /** Adds the statement that deletes the dead letters whose ids a query selects. */
     public static Rows<Void> deleteSelected(Pipeline pipeline, String query, Object... parameters) {
-        return pipeline.update("delete from lockstep.dead_letter where id in (" + query + ")", parameters);
+        return pipeline.update("delete from lockstep.dead_letter where id = any (array(" + query + "))", parameters);
     }
 
     public void deleteOfQueue(long queueId) {
