@@ -1,5 +1,6 @@
 package dev.lockstep.delivery;
 
+import dev.lockstep.group.SharedCursors;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
@@ -25,8 +26,12 @@ import org.jspecify.annotations.NullMarked;
 public class PeekRepository extends PipelineRepository {
     private static final int PAGE = 500;
     private static final long PAGE_BYTES = 1024 * 1024;
+    private static final int FEW_DUE = 1000;
 
-    /** Open messages, and those behind the cursor. Of a partition that is read in order, only the first one can be deliverable. */
+    /**
+     * Open messages, and those behind the cursor. Of a partition that is read in order, only the first one can be deliverable. If few open
+     * messages are due, the lanes find them without passing those in their back-off. The lanes are not in the order of offsets, though.
+     */
     private static final String WAITING = """
         select * from (select page.*, sum(page.bytes) over (order by page.name, page.message_offset) - page.bytes as before from (
           select p.name, m.message_offset, m.message_id, m.created_at, m.headers, coalesce(m.priority, %1$d) as priority, m.encrypted,
@@ -40,9 +45,18 @@ public class PeekRepository extends PipelineRepository {
           left join lateral %3$s c on true
           cross join lateral (select greatest(p.log_start - 1, case when p.name = a.name then a.seen end) as seen,
             a.deliverable and c.scanned is null and (q.ordered or p.name <> 'Default') as first_only) s
+          cross join lateral (select array(
+            select o.message_offset from generate_series(0, %6$d) lane (n)
+            cross join lateral (select o.message_offset from lockstep.open_message o where %7$s and o.due_at <= a.now offset 0) o
+            where a.deliverable and c.scanned is not null limit %8$d + 1) as offsets offset 0) due
+          cross join lateral (select a.deliverable and cardinality(due.offsets) <= %8$d as has_all_due) d
           cross join lateral (
+            (select message_offset from unnest(due.offsets) message_offset
+             where d.has_all_due and message_offset > s.seen order by message_offset limit %4$d)
+            union all
             (select o.message_offset from lockstep.open_message o
-             where c.scanned is not null and o.partition_id = p.id and o.consumer_group = a.consumer_group and o.message_offset > s.seen
+             where c.scanned is not null and not d.has_all_due
+               and o.partition_id = p.id and o.consumer_group = a.consumer_group and o.message_offset > s.seen
                and (o.due_at <= a.now or o.lease_id is null and not a.deliverable)
              order by o.message_offset limit %4$d)
             union all
@@ -59,7 +73,7 @@ public class PeekRepository extends PipelineRepository {
           order by p.name, m.message_offset limit %4$d) page) counted
         where before < %5$d order by name, message_offset"""
         .formatted(Push.DEFAULT_PRIORITY, Ack.QUEUE_MODE, Newest.of("lockstep.cursor", "partition_id, consumer_group",
-            "p.id, a.consumer_group"), PAGE, PAGE_BYTES);
+            "p.id, a.consumer_group"), PAGE, PAGE_BYTES, SharedCursors.LEASED, SharedCursors.inLane("c", "lane.n"), FEW_DUE);
     private static final String OF_DEFAULT = WAITING.replace(":partitions", "v.name = ?");
     private static final String OF_NAMED = WAITING.replace(":partitions", "v.name >= ? and v.name <> 'Default'");
 
