@@ -99,17 +99,17 @@ public final class OpenMessageRepository {
         with leased as materialized (
             select o.partition_id, o.consumer_group, o.message_offset,
                 greatest(o.due_at, statement_timestamp() + make_interval(secs => ?)) as until
-            from lockstep.cursor_key k
+            from (select ?::uuid as token, unnest(?) as partition_id offset 0) k
             cross join lateral (select * from lockstep.open_message o
-                                where %1$s and o.due_at > statement_timestamp() and o.lease_id = ? offset 0) o
-            where k.partition_id = any (?) and exists (
-                select from %3$s p join lockstep.queue q on q.id = p.queue_id where q.tenant = coalesce(?::uuid, q.tenant) offset 0)),
+                                where uuid_hash(o.lease_id) = uuid_hash(k.token) and o.lease_id = k.token offset 0) o
+            where o.partition_id = k.partition_id and o.due_at > statement_timestamp() and exists (
+                select from %2$s p join lockstep.queue q on q.id = p.queue_id where q.tenant = coalesce(?::uuid, q.tenant) offset 0)),
         free as materialized (
             select a.* from leased a
-            cross join lateral (select from lockstep.open_message o where %2$s and o.lease_id = ? for update skip locked) o),
-        extended as (update lockstep.open_message o set due_at = a.until from free a where %2$s)
+            cross join lateral (select from lockstep.open_message o where %1$s and o.lease_id = ? for update skip locked) o),
+        extended as (update lockstep.open_message o set due_at = a.until from free a where %1$s)
         select min(until) as until from leased group by partition_id"""
-        .formatted(SharedCursors.inLane("k", SharedCursors.LEASED), SAME, Newest.of("lockstep.partition", "id", "k.partition_id"));
+        .formatted(SAME, Newest.of("lockstep.partition", "id", "k.partition_id"));
 
     private static final String END_LEASES = """
         update lockstep.open_message set lease_id = null, due_at = statement_timestamp()
