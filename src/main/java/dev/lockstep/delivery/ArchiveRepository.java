@@ -28,8 +28,10 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 @ApplicationScoped
 public class ArchiveRepository extends PipelineRepository {
+    /** With {@code in}, PostgreSQL may read the whole table to join it with the ids. */
     private static final String DELETE = """
-        delete from lockstep.message_archive where id in (select id from lockstep.message_archive where %s for update skip locked)""";
+        delete from lockstep.message_archive
+        where id = any (array(select id from lockstep.message_archive where %s for update skip locked))""";
 
     /** Parameters are a tenant and the most rows to delete. */
     public static final String PURGE_ARCHIVE = DELETE.formatted("tenant = ? limit ?");
@@ -49,6 +51,10 @@ public class ArchiveRepository extends PipelineRepository {
 
     /** Which messages of a queue are meant. They were archived at {@code from} or later, and before {@code to}. */
     record Selection(String queue, @Nullable String transactionId, @Nullable Instant from, @Nullable Instant to) {
+        Selection since(Instant later) {
+            return new Selection(queue, transactionId, later, to);
+        }
+
         private Conditions conditions() {
             return new Conditions().and("queue_name = ?", queue).and("transaction_id = ?", transactionId).and("archived_at >= ?", from)
                 .and("archived_at < ?", to);
@@ -99,22 +105,24 @@ public class ArchiveRepository extends PipelineRepository {
             WireTime.micros(Columns.instant(row, "archived_at")));
     }
 
-    /** Deletes at most so many, and returns how many. */
-    int deleteSome(UUID tenant, Selection selection, int limit) {
+    /** Deletes the oldest, at most so many, and returns when each was archived. */
+    List<Instant> deleteSome(UUID tenant, Selection selection, int limit) {
         Conditions asked = selection.conditions();
-        return delete("tenant = ?" + asked.sql() + " limit ?", asked.between(List.of(tenant), limit));
+        Pipeline pipeline = new Pipeline();
+        Rows<Instant> deleted = pipeline.query(
+            DELETE.formatted("tenant = ?" + asked.sql() + " order by archived_at limit ?") + " returning archived_at",
+            row -> Columns.instant(row, "archived_at"), asked.between(List.of(tenant), limit));
+        run(pipeline);
+        return deleted.list();
     }
 
     /** Deletes the oldest of those that were archived more than so many seconds ago, and returns whether there may be more. */
     public boolean deleteOld(long seconds, int skipped, int limit) {
-        return delete("archived_at < statement_timestamp() - make_interval(secs => ?) order by archived_at offset ? limit ?",
-            seconds, skipped, limit) == limit;
-    }
-
-    private int delete(String which, Object... values) {
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<Void> deleted = pipeline.update(DELETE.formatted(which), values);
+        Pipeline pipeline = new Pipeline();
+        Rows<Void> deleted = pipeline.update(
+            DELETE.formatted("archived_at < statement_timestamp() - make_interval(secs => ?) order by archived_at offset ? limit ?"),
+            seconds, skipped, limit);
         run(pipeline);
-        return deleted.count();
+        return deleted.count() == limit;
     }
 }

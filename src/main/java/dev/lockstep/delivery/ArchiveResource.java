@@ -19,6 +19,9 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -66,13 +69,22 @@ public class ArchiveResource {
             throw new Refusal(ErrorCode.BAD_REQUEST, "transactionId, from and to must not be empty; leave out what you do not filter by");
         }
         Selection selection = selection(queue, transactionId, from, to);
+        return new ArchiveDeletion(selection.queue(), deleteAll(selection));
+    }
+
+    /** Each transaction begins where the one before has ended, because the index keeps what was deleted until vacuum comes. */
+    private long deleteAll(Selection selection) {
         long deleted = 0;
-        int last = MAX_LIMIT;
-        while (last == MAX_LIMIT) {
-            last = transactions.call(() -> archive.deleteSome(caller.get().tenant(), selection, MAX_LIMIT));
-            deleted += last;
+        Selection rest = selection;
+        while (true) {
+            Selection next = rest;
+            List<Instant> some = transactions.call(() -> archive.deleteSome(caller.get().tenant(), next, MAX_LIMIT));
+            deleted += some.size();
+            if (some.size() < MAX_LIMIT) {
+                return deleted;
+            }
+            rest = selection.since(Collections.max(some));
         }
-        return new ArchiveDeletion(selection.queue(), deleted);
     }
 
     private static Selection selection(@Nullable String queue, @Nullable String transactionId, @Nullable String from, @Nullable String to) {

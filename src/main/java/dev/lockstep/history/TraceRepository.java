@@ -67,9 +67,9 @@ public class TraceRepository extends PipelineRepository {
 
     // rows that another node is deleting are skipped
     private static final String DELETE_OLD = """
-        delete from lockstep.trace where id in (
+        delete from lockstep.trace where id = any (array(
             select id from lockstep.trace where created_at < statement_timestamp() - make_interval(secs => ?)
-            order by created_at offset ? limit ? for update skip locked)""";
+            order by created_at offset ? limit ? for update skip locked))""";
 
     private static final String DELETE_OLD_NAMES = """
         delete from lockstep.trace_name n
@@ -86,7 +86,8 @@ public class TraceRepository extends PipelineRepository {
 
     /** Parameters are a tenant and the most rows to delete. */
     public static final String PURGE_TRACES = """
-        delete from lockstep.trace where id in (select id from lockstep.trace where tenant = ? limit ? for update skip locked)""";
+        delete from lockstep.trace where id = any (array(
+            select id from lockstep.trace where tenant = ? limit ? for update skip locked))""";
 
     /**
      * Records a trace.

@@ -53,18 +53,18 @@ public class StepHistoryRepository extends PipelineRepository {
 
     /** Looks at the oldest steps only, so the time needs no index. */
     private static final String DELETE_OLD = """
-        delete from lockstep.recorded_step where id in (
+        delete from lockstep.recorded_step where id = any (array(
             select s.id
             from (select id, created_at from lockstep.recorded_step order by id offset ? limit ? for update skip locked) s
-            where s.created_at < statement_timestamp() - make_interval(secs => ?))""";
+            where s.created_at < statement_timestamp() - make_interval(secs => ?)))""";
 
     /** A page ends early when its steps have more bytes; the step that crosses the limit is included. In memory they take ten times as much. */
     static final long PAGE_BYTES = 1024 * 1024;
 
     /** Parameters are a tenant and the most rows to delete. */
     public static final String PURGE_RECORDED_STEPS = """
-        delete from lockstep.recorded_step where id in (
-            select id from lockstep.recorded_step where tenant = ? limit ? for update skip locked)""";
+        delete from lockstep.recorded_step where id = any (array(
+            select id from lockstep.recorded_step where tenant = ? limit ? for update skip locked))""";
 
     /** @param before how many bytes the newer steps of the page have */
     private record Sized(long id, long before) {

@@ -16,9 +16,9 @@ public class AuditRepository extends PipelineRepository {
         values (?, ?, ?, ?, ?, ?, ?, clock_timestamp())""";
 
     private static final String DELETE_OLD = """
-        delete from lockstep.audit_entry where id in (
+        delete from lockstep.audit_entry where id = any (array(
             select id from lockstep.audit_entry where created_at < statement_timestamp() - make_interval(days => ?::int)
-            order by id offset ? limit ? for update skip locked)""";
+            order by id offset ? limit ? for update skip locked))""";
 
     void add(Caller caller, String address, String action, String subject, int status, String detail) {
         Pipeline pipeline = new Pipeline();
