@@ -2,11 +2,17 @@ package dev.lockstep.group;
 
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.job.PeriodicJob;
+import dev.lockstep.platform.wake.PartitionsReady;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -29,6 +35,7 @@ public class MatchCountJob implements PeriodicJob {
     @Inject
     private Transactions transactions;
 
+    private final Unjudged unjudged = new Unjudged();
     private volatile boolean hasFilters = true;
     private volatile @Nullable Run latest;
 
@@ -50,22 +57,45 @@ public class MatchCountJob implements PeriodicJob {
         }
     }
 
+    void changed(@Observes PartitionsReady ready) {
+        unjudged.add(ready.queueId(), ready.partitionIds());
+    }
+
     @Override
     public void run(Run run) {
         latest = run;
-        hasFilters = transactions.call(counts::hasFilters);
-        if (hasFilters) {
-            catchUp(null, null);
+        Map<Long, String> filtered = transactions.call(counts::filteredQueues);
+        hasFilters = !filtered.isEmpty();
+        Unjudged.Places places = unjudged.take(filtered, System.nanoTime());
+        if (places.queueIds().isEmpty() && places.partitionIds().isEmpty()) {
+            return;
+        }
+        boolean isDone = false;
+        try {
+            List<FilteredPartition> outdated = transactions.call(() -> counts.outdated(places));
+            unjudged.add(new Unjudged.Places(Set.of(), judge(outdated)));
+            isDone = outdated.size() < MatchCountRepository.MAX_PARTITIONS;
+        } finally {
+            if (!isDone) {
+                unjudged.add(places);
+            }
         }
     }
 
     /**
-     * Judges what is new, for about a second at most. Null stands for all. Must not be called inside a transaction.
+     * Judges what is new, for about a second at most. Null stands for all queues. Must not be called inside a transaction.
      *
-     * @return false if the time was not enough
+     * @return false if some messages may still have no verdict
      */
-    public boolean catchUp(@Nullable UUID tenant, @Nullable String queue) {
-        Deque<FilteredPartition> outdated = new ArrayDeque<>(transactions.call(() -> counts.outdated(tenant, queue)));
+    public boolean catchUp(UUID tenant, @Nullable String queue) {
+        List<FilteredPartition> outdated = transactions.call(() -> counts.outdated(tenant, queue));
+        return judge(outdated).isEmpty() && outdated.size() < MatchCountRepository.MAX_PARTITIONS;
+    }
+
+    /** Returns the partitions that are left over. */
+    private Set<Long> judge(List<FilteredPartition> partitions) {
+        Deque<FilteredPartition> outdated = new ArrayDeque<>(partitions);
+        Set<Long> left = new HashSet<>();
         long start = System.nanoTime();
         int returns = 0;
         while (!outdated.isEmpty() && System.nanoTime() - start < TURN_NANOS) {
@@ -76,8 +106,11 @@ public class MatchCountJob implements PeriodicJob {
             } else if (progress == MatchCountRepository.Progress.BUSY && returns++ < MAX_RETURNS) {
                 LockSupport.parkNanos(BUSY_NANOS);
                 outdated.add(next);
+            } else if (progress == MatchCountRepository.Progress.BUSY) {
+                left.add(next.partitionId());
             }
         }
-        return outdated.isEmpty();
+        outdated.forEach(place -> left.add(place.partitionId()));
+        return left;
     }
 }

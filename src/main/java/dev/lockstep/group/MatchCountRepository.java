@@ -1,15 +1,21 @@
 package dev.lockstep.group;
 
 import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 @ApplicationScoped
 public class MatchCountRepository extends PipelineRepository {
+    /** The longest list of outdated partitions. */
+    static final int MAX_PARTITIONS = 1000;
+
     /** What one transaction reads. */
     private static final long MAX_MESSAGES = 2000;
     private static final long MAX_COST = 8L * 1024 * 1024;
@@ -39,8 +48,10 @@ public class MatchCountRepository extends PipelineRepository {
           and (greatest(v.last_end, n.next_read) < p.next_offset or v.first > n.next_read or v.first_end <= n.next_read)
         """.formatted(Backlog.NEXT_READ);
     /** By chance, so that busy partitions do not keep others from their turn. */
-    private static final String SOME = OUTDATED + """
-        and coalesce(q.tenant = ?::uuid, true) and coalesce(q.name = ?::text, true) order by random() limit 1000""";
+    private static final String SOME = OUTDATED + "%s order by random() limit " + MAX_PARTITIONS;
+    private static final String FILTERED = """
+        select queue_id, string_agg(xmin::text, ' ' order by name) as versions from lockstep.consumer_group
+        where message_filter is not null group by queue_id""";
     private static final String ONE = OUTDATED + "and g.queue_id = ? and g.name = ? and p.id = ?";
     private static final String LOCK_GROUP = "select from lockstep.consumer_group where queue_id = ? and name = ? for no key update";
 
@@ -55,15 +66,33 @@ public class MatchCountRepository extends PipelineRepository {
     @Inject
     private MatchRepository matches;
 
-    boolean hasFilters() {
-        return !entities.createQuery("select 1 from ConsumerGroup g where g.messageFilter is not null", Integer.class).setMaxResults(1)
-            .getResultList().isEmpty();
+    /** For each queue with filtered groups, the versions of their rows. */
+    Map<Long, String> filteredQueues() {
+        Map<Long, String> queues = new HashMap<>();
+        Pipeline pipeline = Pipeline.ofSearches();
+        pipeline.query(FILTERED, row -> queues.put(row.getLong("queue_id"), row.getString("versions")));
+        run(pipeline);
+        return queues;
     }
 
-    /** Some of the partitions whose verdicts are not up to date. Null stands for all tenants, and for all queues. */
-    List<FilteredPartition> outdated(@Nullable UUID tenant, @Nullable String queue) {
+    /** Some of the partitions whose verdicts are not up to date. Null stands for all queues. */
+    List<FilteredPartition> outdated(UUID tenant, @Nullable String queue) {
+        return outdated(new Conditions().and("q.tenant = ?", tenant).and("q.name = ?", queue));
+    }
+
+    /** Some of those in these places. */
+    List<FilteredPartition> outdated(Unjudged.Places places) {
+        return Stream.concat(outdatedAmong("g.queue_id", places.queueIds()), outdatedAmong("p.id", places.partitionIds())).toList();
+    }
+
+    private Stream<FilteredPartition> outdatedAmong(String column, Set<Long> ids) {
+        return ids.isEmpty() ? Stream.of()
+            : outdated(new Conditions().and(column + " = any (?)", SqlArray.bigints(List.copyOf(ids)))).stream();
+    }
+
+    private List<FilteredPartition> outdated(Conditions asked) {
         Pipeline pipeline = Pipeline.ofSearches();
-        Rows<FilteredPartition> some = pipeline.query(SOME, MatchCountRepository::place, tenant, queue);
+        Rows<FilteredPartition> some = pipeline.query(SOME.formatted(asked.sql()), MatchCountRepository::place, asked.between(List.of()));
         run(pipeline);
         return some.list();
     }
