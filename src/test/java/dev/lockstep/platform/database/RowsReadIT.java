@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Counts the rows that calls read: they must be few, however large the tables are and however old the oldest snapshot is. */
 @TestMethodOrder(OrderAnnotation.class)
-class RowsReadIT {
+class RowsReadIT implements WhatLiesAround {
     private static TestDatabase database;
     private static ServerProcess server;
     private static Broker broker;
@@ -38,13 +38,29 @@ class RowsReadIT {
     @BeforeAll
     static void start() {
         database = TestDatabase.create("rows-read");
-        server = ServerProcess.named("rows-read").on(database).start();
+        // what the statistics read would count too
+        server = ServerProcess.named("rows-read").on(database).with("LOCKSTEP_METRICS_INTERVAL_S", "3600").start();
         broker = new Broker(server.http());
     }
 
     @AfterAll
     static void stop() {
         server.close();
+    }
+
+    @Override
+    public Broker broker() {
+        return broker;
+    }
+
+    @Override
+    public TestDatabase database() {
+        return database;
+    }
+
+    @Override
+    public void flushCounts() {
+        endSessions();
     }
 
     /** An old snapshot keeps all versions of each row. Calls must find the newest without reading the others. */
