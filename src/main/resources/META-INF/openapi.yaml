@@ -1571,6 +1571,7 @@ components:
               queue: {type: string}
               consumerGroup: {type: string}
               expiryHeader: {type: string, description: Messages with this header are delivered to the group even after they have expired}
+              description: {type: string, maxLength: 1000, description: The console shows it beside the group}
           example: {queue: orders, consumerGroup: billing}
     PullRelease:
       required: true

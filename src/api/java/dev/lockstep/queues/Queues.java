@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public interface Queues {
+    /** The longest description of a group. */
+    int MAX_DESCRIPTION = 1000;
+
     /** The name if Lockstep is deployed as {@code lockstep.war}. */
     String JNDI_NAME = "java:global/lockstep/Queues!dev.lockstep.queues.Queues";
 
@@ -85,9 +88,15 @@ public interface Queues {
      *
      * @param expiryHeader from now on the group gets messages with this header even after they have expired, so that those which its
      *     consumers do not want become no dead letters. Null for none
+     * @param description which messages its consumers want, for the console; at most {@value #MAX_DESCRIPTION} characters. Null for none
      */
-    default Optional<Instant> join(String queue, String group, @Nullable String expiryHeader) {
+    default Optional<Instant> join(String queue, String group, @Nullable String expiryHeader, @Nullable String description) {
         return Optional.empty();
+    }
+
+    /** The same without a description. */
+    default Optional<Instant> join(String queue, String group, @Nullable String expiryHeader) {
+        return join(queue, group, expiryHeader, null);
     }
 
     /** A page of the messages that wait for the consumers without a group, by partition and offset. Empty at the end. */

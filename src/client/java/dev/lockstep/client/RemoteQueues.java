@@ -79,8 +79,9 @@ final class RemoteQueues implements Queues {
     }
 
     @Override
-    public Optional<Instant> join(String queue, String group, @Nullable String expiryHeader) {
-        return postIfKnown("/api/v1/pull/join", body(queue).put("consumerGroup", group).put("expiryHeader", expiryHeader))
+    public Optional<Instant> join(String queue, String group, @Nullable String expiryHeader, @Nullable String description) {
+        return postIfKnown("/api/v1/pull/join",
+            body(queue).put("consumerGroup", group).put("expiryHeader", expiryHeader).put("description", description))
             .map(joined -> StepJson.instant(joined, "startAt"));
     }
 

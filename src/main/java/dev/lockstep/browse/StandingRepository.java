@@ -5,6 +5,7 @@ import dev.lockstep.browse.PartitionViews.GroupView;
 import dev.lockstep.browse.PartitionViews.PartitionView;
 import dev.lockstep.browse.Standing.State;
 import dev.lockstep.group.Backlog;
+import dev.lockstep.group.ExpiryRepository;
 import dev.lockstep.group.FilteredPartition;
 import dev.lockstep.group.MatchRepository;
 import dev.lockstep.group.Retries;
@@ -53,7 +54,7 @@ public class StandingRepository extends PipelineRepository {
     private static final String STANDINGS = """
         select q.tenant, q.id as queue_id, q.name as queue, a.partition_id, p.name as partition, a.consumer_group, g.message_filter,
           g.conflation, m.message_offset as failed_offset, m.transaction_id, m.created_at, coalesce(m.priority, %d) as priority,
-          m.expires_at <= clock_timestamp() as is_expired, m.only_group <> a.consumer_group as is_for_another,
+          %s as is_expired, m.only_group <> a.consumer_group as is_for_another,
           c.scanned is null and (q.ordered or p.name <> 'Default' or g.conflation is true or c.lease_id is not null or x.is_retry)
             as is_in_order,
           x.is_past, x.is_next, x.is_retry, x.leased_until, o.partition_id is not null as is_open,
@@ -82,8 +83,8 @@ public class StandingRepository extends PipelineRepository {
           select coalesce(%s, m.message_offset < n.next_read) as is_past, %s as leased_until,
             c.scanned is null and m.message_offset = n.next_read as is_next,
             coalesce(%s, false) or m.message_offset = n.next_read and %s as is_retry offset 0) x
-        order by a.place""".formatted(Push.DEFAULT_PRIORITY, PartitionBrowseRepository.HELD_UNTIL,
-            Newest.of("lockstep.partition", "id", "a.partition_id"),
+        order by a.place""".formatted(Push.DEFAULT_PRIORITY, ExpiryRepository.hasExpired("clock_timestamp()", "a.consumer_group"),
+            PartitionBrowseRepository.HELD_UNTIL, Newest.of("lockstep.partition", "id", "a.partition_id"),
             Newest.of("lockstep.cursor", "partition_id, consumer_group", "p.id, a.consumer_group"), Backlog.NEXT_READ,
             SharedCursors.hasSettled("c", "m"), SharedCursors.leasedUntil("c", "m", "clock_timestamp()"), Retries.OF_OPEN_MESSAGE,
             Retries.OF_NEXT_MESSAGE);

@@ -46,6 +46,10 @@ public class ConsumerGroup {
         messageFilter = other;
     }
 
+    void description(String text) {
+        description = text;
+    }
+
     void expiryHeader(String name) {
         expiryHeader = name;
     }

@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Reads how a group is registered on a queue, and changes its filter. */
+/** Reads how a group is registered on a queue, and changes its filter and its description. */
 @NullMarked
 @ApplicationScoped
 public class GroupTraitsRepository extends PipelineRepository {
@@ -44,6 +44,11 @@ public class GroupTraitsRepository extends PipelineRepository {
         Pipeline pipeline = new Pipeline();
         groups.register(pipeline, tenant, List.of(registration));
         return find(pipeline, tenant, registration.queue(), registration.group());
+    }
+
+    /** Sets or removes the text that the console shows beside a registered group. */
+    public void describe(UUID tenant, String queue, String group, @Nullable String description) {
+        groups.lockRegistrations(tenant, group, queue).forEach(registration -> registration.description(description));
     }
 
     /** Lets another filter judge what is pushed from now on. False if the group has no filter on the queue. */

@@ -3,6 +3,7 @@ package dev.lockstep.pull;
 import dev.lockstep.group.ExpiryRepository;
 import dev.lockstep.group.GroupRepository;
 import dev.lockstep.group.GroupService;
+import dev.lockstep.group.GroupTraitsRepository;
 import dev.lockstep.group.Registration;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.message.ConfigureRequest;
@@ -53,6 +54,9 @@ public class OpeningService {
     private ExpiryRepository expiry;
 
     @Inject
+    private GroupTraitsRepository traits;
+
+    @Inject
     private GroupService groups;
 
     @Inject
@@ -92,10 +96,15 @@ public class OpeningService {
     }
 
     /** As {@link Queues#join} says. */
-    public Optional<Instant> join(Owned what, @Nullable String expiryHeader) {
+    public Optional<Instant> join(Owned what, @Nullable String expiryHeader, @Nullable String description) {
         if (expiryHeader != null && !MessageHeaders.isName(expiryHeader)) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "expiryHeader is no name of a header");
         }
+        if (description != null && (description.length() > Queues.MAX_DESCRIPTION || Names.fault(description) != null)) {
+            throw new Refusal(ErrorCode.BAD_REQUEST,
+                "description has at most " + Queues.MAX_DESCRIPTION + " characters, and no NUL or half of a surrogate pair");
+        }
+        traits.describe(what.tenant(), what.queue(), what.group(), description);
         return expiry.leaveToConsumers(what.tenant(), what.queue(), what.group(), expiryHeader);
     }
 

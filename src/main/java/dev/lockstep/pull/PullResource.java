@@ -73,7 +73,8 @@ public class PullResource {
     }
 
     public record JoinBody(@NotEmpty(message = NO_QUEUE) String queue,
-            @NotEmpty(message = "consumerGroup is required") String consumerGroup, @Nullable String expiryHeader) {
+            @NotEmpty(message = "consumerGroup is required") String consumerGroup, @Nullable String expiryHeader,
+            @Nullable String description) {
     }
 
     public record ReleaseBody(@Nullable String consumerGroup, @NotNull(message = "leaseId is required") String leaseId,
@@ -116,8 +117,8 @@ public class PullResource {
     @Path("join")
     public Joined join(byte[] body) {
         JoinBody request = requests.readKnown(body, JoinBody.class);
-        return transactions.retry(() -> opening.join(owned(request.queue(), request.consumerGroup()), request.expiryHeader()))
-            .map(start -> new Joined(WireTime.micros(start)))
+        return transactions.retry(() -> opening.join(owned(request.queue(), request.consumerGroup()), request.expiryHeader(),
+            request.description())).map(start -> new Joined(WireTime.micros(start)))
             .orElseThrow(() -> new Refusal(ErrorCode.NOT_FOUND, "the queue has no such group; open it first"));
     }
 

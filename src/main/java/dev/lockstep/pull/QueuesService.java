@@ -105,9 +105,9 @@ public class QueuesService implements Queues {
     }
 
     @Override
-    public Optional<Instant> join(String queue, String group, @Nullable String expiryHeader) {
+    public Optional<Instant> join(String queue, String group, @Nullable String expiryHeader, @Nullable String description) {
         return call(queue, group, () -> transactions.retry(() -> opening.join(new Owned(Caller.DEFAULT_TENANT, queue, group),
-            expiryHeader)));
+            expiryHeader, description)));
     }
 
     @Override

@@ -210,6 +210,14 @@ class MessageStatesIT {
     }
 
     @Test
+    void aGroupHasADescriptionOfLimitedLength() {
+        http.post("/api/v1/pull/open", Map.of("queue", queue, "consumerGroup", "g"));
+        assertEquals(List.of(200, 400, 400), Stream.of("x".repeat(1000), "x".repeat(1001), "a\0").map(text ->
+            http.post("/api/v1/pull/join", Map.of("queue", queue, "consumerGroup", "g", "description", text)).status()).toList());
+        assertEquals("x".repeat(1000), http.get(path + "/states").json().at("/groups/0/description").asText());
+    }
+
+    @Test
     void retriesAndReleasesOneMessageOfAWorkQueue() {
         configure(false);
         push(null, 0, 4, Map.of());

@@ -59,6 +59,14 @@ class SubscriptionsIT extends MessagingCase {
     }
 
     @Test
+    void describesItsGroupByItsSelector() {
+        jms.createSharedDurableConsumer(topic, name + "a", "Kind = 'a'").close();
+        jms.createSharedDurableConsumer(topic, name + "b", "Kind = '\n" + "b".repeat(2000) + "'").close();
+        assertEquals(List.of("selector Kind = 'a'", "selector Kind = ' " + "b".repeat(981) + "…"),
+            broker.http().get("/api/v1/resources/queues/" + stored + "/states").json().findValuesAsText("description"));
+    }
+
+    @Test
     void leavesTheExpiryOfOtherReadersAsItIs() throws Exception {
         JMSConsumer selecting = jms.createConsumer(topic, "Kind = 'a'");
         JMSConsumer local = jms.createConsumer(topic, null, true);

@@ -4,12 +4,14 @@ import dev.lockstep.jms.message.JmsDestination;
 import dev.lockstep.jms.message.MessageMapping;
 import dev.lockstep.jms.message.MessageSelector;
 import dev.lockstep.queues.Head;
+import dev.lockstep.queues.Queues;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.JMSException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a consumer reads: a queue, or a subscription of a topic.
@@ -61,12 +63,23 @@ public record Source(JmsDestination destination, String group, MessageSelector s
         boolean leavesOut = noLocal || selector.text() != null;
         try {
             Optional<Instant> start = provider.call(queues -> queues.join(destination.queue(), group,
-                leavesOut ? MessageMapping.EXPIRATION : null));
+                leavesOut ? MessageMapping.EXPIRATION : null, description()));
             return new Source(destination, group, selector, ofConsumer, ofMessages, start.orElse(since), leavesOut);
         } catch (JMSException e) {
             provider.errands().await(provider.errands().start(this::close));
             throw e;
         }
+    }
+
+    /** The selector, as far as the console can show it. */
+    private @Nullable String description() {
+        String text = selector.text();
+        if (text == null) {
+            return null;
+        }
+        String whole = "selector " + text;
+        return (whole.length() <= Queues.MAX_DESCRIPTION ? whole : whole.substring(0, Queues.MAX_DESCRIPTION - 1) + "…")
+            .replaceAll("[\\p{Cntrl}\\p{Cs}]", " ");
     }
 
     /** Whether a subscription passes over the message without a trace. */
