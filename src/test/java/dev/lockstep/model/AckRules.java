@@ -59,10 +59,21 @@ record AckRules(Reader reader) {
                 return;
             } else if (ack.status() == Status.COMPLETED || givesUp(ack, before)) {
                 settle(task, ack.status() == Status.COMPLETED ? ack : new Ack(Status.DLQ, null, ack.error()));
-            } else if (ack.status() == Status.FAILED) {
-                reader.retries = before;
+            } else {
+                waitBehindDeadLetter(ack, before);
+                return;
             }
         }
+    }
+
+    /** This failure is not counted, and the earlier ones are kept. The message waits as it asks, and perhaps for the back-off. */
+    private void waitBehindDeadLetter(Ack ack, Retries before) {
+        Model queue = reader.queue;
+        boolean fails = ack.status() == Status.FAILED;
+        int failures = fails ? before.failures() : 0;
+        long delay = ack.delay() != null ? ack.delay()
+            : fails && queue.backsOff && queue.either() ? queue.backoff(queue.either() ? failures + 1 : Math.max(1, failures)) : 0;
+        reader.retries = new Retries(failures, delay == 0 ? 0 : queue.now + delay);
     }
 
     /** The result of a handler counts only if it still has its lease. Returns whether it has. */

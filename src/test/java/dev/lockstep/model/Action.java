@@ -84,7 +84,7 @@ enum Action {
             Long ttl = history.features.contains(Feature.EXPIRY) && dice.percent(40) ? dice.duration() : null;
             Integer priority = history.features.contains(Feature.PRIORITIES) && dice.percent(50) ? dice.of(0, 3, 4, 5, 9) : null;
             messages.add(new Message(number, partition, -1, id, id, kind, priority == null ? Message.USUAL_PRIORITY : priority,
-                delay == null ? now : now + delay, ttl == null ? Message.NEVER : now + ttl, Set.of()));
+                delay == null ? now : now + delay, ttl == null ? Message.NEVER : now + ttl, false, Set.of()));
             items.add(fields("queue", history.queue.name, "partition", partition.equals(Model.DEFAULT) ? null : partition,
                 "transactionId", id, "payload", Map.of("number", number, "kind", kind), "headers", Map.of("kind", Integer.toString(kind)),
                 "priority", priority, "delayMs", delay == null ? null : delay * 60_000, "ttlMs", ttl == null ? null : ttl * 60_000));

@@ -5,6 +5,7 @@ import static dev.lockstep.model.Judge.require;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.model.Ack.Status;
 import dev.lockstep.model.Task.Lease;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -17,10 +18,13 @@ final class HandlerRun {
     private static final List<Action> WITHOUT_LOCKS = List.of(Action.PUSH, Action.FILTER);
     private static final List<Action> UNDER_A_LEASE = List.of(Action.PUSH, Action.FILTER, Action.ORDER, Action.SKIP, Action.RELEASE,
         Action.RETENTION);
+    /** A message that a handler gives back may rest for a moment. */
+    private static final Duration PAUSE = Duration.ofSeconds(2);
 
     private final History history;
     private final String group;
     private boolean runs;
+    private boolean hasGivenBack;
 
     HandlerRun(History history, String group) {
         this.history = history;
@@ -44,7 +48,7 @@ final class HandlerRun {
         runs = true;
         try {
             for (int count = 1; runs; count++) {
-                require(!call.isEmpty(), "the handler of %s is not called in %s", group, history.model());
+                require(!call.isEmpty(), "the handler of %s is not called%n%s", group, history.model());
                 call = answer(Got.of(call), count == 1, count == calls, completesAll ? Ack.COMPLETED : anyResult());
             }
         } finally {
@@ -53,6 +57,9 @@ final class HandlerRun {
             }
         }
         require(call.isEmpty(), "the handler is called after its stop: %s", call);
+        if (hasGivenBack) {
+            history.queue.pass(PAUSE, history.model().partitions.keySet());
+        }
         List<String> work = history.queue.committedWork();
         history.tell(model -> require(work.equals(model.work), "handlers have committed %s, not %s", work, model.work));
     }
@@ -74,6 +81,7 @@ final class HandlerRun {
         history.tell(model -> {
             model.readers(group).forEach(reader -> reader.pops.visit());
             model.reader(group, got.partition()).pops.deliver(List.of(got), lease, isFirst);
+            model.readers(group).forEach(reader -> reader.lookedAhead = Math.max(reader.lookedAhead, reader.partition.end - 1));
         });
         boolean holdsLock = history.consumers == History.Consumers.TRANSACTIONAL && !history.model().reader(group, got.partition()).shared;
         if (isLast && history.dice.percent(40)) {
@@ -88,7 +96,7 @@ final class HandlerRun {
 
     /**
      * A seek or a purge takes the message from the handler. If the handler has a lock in place of a lease, that waits for the end of its
-     * transaction, and may come before a failure is recorded.
+     * transaction, and may come before a failure is recorded. Then the failure counts only if the message is the next one again.
      */
     private JsonNode overtake(Got got, Lease lease, Ack result, boolean holdsLock) {
         history.tell(model -> {
@@ -105,6 +113,14 @@ final class HandlerRun {
         }
         JsonNode next = send(result, false);
         call.join();
+        history.tell(model -> {
+            Reader reader = model.reader(group, got.partition());
+            boolean isNextAgain = reader.first() != null && reader.first().offset() == got.offset();
+            if (holdsLock && result.status() != Status.COMPLETED && isNextAgain && model.either()) {
+                reader.pops.deliver(List.of(new Got(got.partition(), got.offset(), got.id(), got.number(), 1)), lease, false);
+                finish(model, got, lease, result);
+            }
+        });
         return next;
     }
 
@@ -116,6 +132,7 @@ final class HandlerRun {
 
     private JsonNode send(Ack result, boolean goesOn) {
         runs = goesOn;
+        hasGivenBack |= result.status() == Status.RETRY;
         // what a handler throws while it stops is no failure
         boolean isThrown = runs && result.status() == Status.FAILED && result.delay() == InsideServer.RETRY_MINUTES;
         history.log("%s: the handler %s%s", group, isThrown ? "throws" : "returns " + result, runs ? "" : ", and stops");

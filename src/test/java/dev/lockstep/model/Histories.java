@@ -72,13 +72,14 @@ final class Histories {
             History history = new History(queue, seed, consumers);
             try {
                 history.run(steps);
+                queue.remove();
                 return Optional.empty();
             } catch (RuntimeException e) {
                 if (!(e instanceof Judge.Disagreement)) {
                     e.printStackTrace();
                 }
-                return Optional.of("-Dmodel.seed=%d -Dmodel.steps=%d with %s:%n%s%nBut: %s%n".formatted(seed, STEPS, consumers, history,
-                    e instanceof Judge.Disagreement ? e.getMessage() : e));
+                return Optional.of("-Dmodel.seed=%d -Dmodel.steps=%d with %s, on the queue %s:%n%s%nBut: %s%n".formatted(seed, STEPS,
+                    consumers, queue.name, history, e instanceof Judge.Disagreement ? e.getMessage() : e));
             }
         }
     }

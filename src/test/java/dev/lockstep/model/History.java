@@ -4,6 +4,7 @@ import static dev.lockstep.model.Judge.require;
 import static dev.lockstep.model.ServedQueue.fields;
 import static dev.lockstep.model.ServedQueue.ok;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -119,7 +120,7 @@ final class History {
 
     void pass(int hours) {
         log("%d h pass, until minute %d", hours, model().now + hours * 60L);
-        queue.pass(hours * 60L, model().partitions.keySet());
+        queue.pass(Duration.ofHours(hours), model().partitions.keySet());
         tell(model -> model.pass(hours * 60L));
     }
 

@@ -13,20 +13,20 @@ import java.util.Set;
  * @param groups those that get it
  */
 record Message(int number, String partition, long offset, String id, String firstId, int kind, int priority, long createdAt, long expiresAt,
-               Set<String> groups) {
+               boolean isReplay, Set<String> groups) {
     static final int USUAL_PRIORITY = 4;
     static final long NEVER = Long.MAX_VALUE;
 
     Message appended(long place, long now) {
-        return new Message(number, partition, place, id, firstId, kind, priority, now, expiresAt, groups);
+        return new Message(number, partition, place, id, firstId, kind, priority, now, expiresAt, isReplay, groups);
     }
 
     Message sentTo(Set<String> receivers) {
-        return new Message(number, partition, offset, id, firstId, kind, priority, createdAt, expiresAt, receivers);
+        return new Message(number, partition, offset, id, firstId, kind, priority, createdAt, expiresAt, isReplay, receivers);
     }
 
     Message replayed(String newId) {
-        return new Message(number, partition, offset, newId, firstId, kind, priority, createdAt, NEVER, groups);
+        return new Message(number, partition, offset, newId, firstId, kind, priority, createdAt, NEVER, true, groups);
     }
 
     @Override

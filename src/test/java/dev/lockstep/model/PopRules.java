@@ -50,11 +50,12 @@ record PopRules(Reader reader) {
         visit();
         List<Task> due = deliverable(false);
         Model.Partition partition = reader.partition;
-        boolean isPlain = reader.queue.maxDeliveries == 0 && partition.stored.values().stream()
+        boolean isPlain = reader.queue.maxDeliveries == 0 && !reader.isRegainingOrder && partition.stored.values().stream()
             .allMatch(message -> message.expiresAt() == Message.NEVER && Collections.frequency(partition.ids, message.id()) == 1);
         require(got.size() >= Math.min(due.size(), isPlain ? batch : 1) && got.size() <= batch, "%s can be delivered", due);
         if (got.isEmpty() && reader.tasks(task -> !reader.shared || !task.wasDelivered).isEmpty()) {
             reader.passed = partition.end;
+            reader.isRegainingOrder = false;
         }
         deliver(got, lease, true);
     }
@@ -62,6 +63,7 @@ record PopRules(Reader reader) {
     /** Leases the first of these messages that can be delivered. */
     void take(List<Long> offsets, List<Got> got, Lease lease) {
         visit();
+        reader.lookedAhead = Math.max(reader.lookedAhead, Collections.max(offsets));
         List<Long> due = next().map(Task::offset).filter(offsets::contains).toList();
         require(got.isEmpty() ? due.isEmpty() : got.size() == 1 && offsets.contains(got.get(0).offset())
             && due.stream().allMatch(offset -> offset >= got.get(0).offset()), "the offsets %s can be taken", due);
@@ -108,6 +110,6 @@ record PopRules(Reader reader) {
     private boolean comesBefore(Task one, Task other) {
         int priority = one.message.priority();
         return priority > other.message.priority() || priority == other.message.priority() && priority == Message.USUAL_PRIORITY
-            && one.lease != null && other.offset() > reader.furthest;
+            && one.lease != null && other.offset() > Math.max(reader.furthest, reader.lookedAhead);
     }
 }

@@ -29,6 +29,10 @@ final class Reader {
     long passed;
     /** The highest offset that the group has got. Until it has got one, the operator's routes may not know it here. */
     long furthest = -1;
+    /** Up to this offset a take or a handler may have set messages aside without delivering them. */
+    long lookedAhead = -1;
+    /** After a queue has got its order back, a pop may get single messages until the group has caught up. */
+    boolean isRegainingOrder;
 
     Reader(Model queue, Model.Partition partition, String group, String name) {
         this.queue = queue;
@@ -83,9 +87,14 @@ final class Reader {
         return queue.letters.unfiled(group, name);
     }
 
-    /** Nothing says whether an id without a lease may mean a message that has expired or is for other groups, so histories do not try. */
+    /**
+     * Whether it is clear which message an id means without a lease. Nothing says whether it may be one that has expired or is for other
+     * groups, nor whether a replay for the group comes before another message with its id.
+     */
     boolean isUnambiguous(String id) {
-        return Stream.concat(unfiled(), ofOthers()).noneMatch(message -> message.id().equals(id));
+        List<Task> named = tasks(task -> task.message.id().equals(id));
+        return Stream.concat(unfiled(), ofOthers()).noneMatch(message -> message.id().equals(id))
+            && (named.size() < 2 || named.stream().noneMatch(task -> task.message.isReplay()));
     }
 
     private Stream<Message> ofOthers() {
@@ -195,6 +204,7 @@ final class Reader {
             task.sureCrashes = 0;
         }
         shared = false;
+        isRegainingOrder = true;
         passed = 0;
     }
 
@@ -250,7 +260,7 @@ final class Reader {
 
     @Override
     public String toString() {
-        return group + " on " + name + (shared ? ", shared" : "") + ", passed " + passed + retries
+        return group + " on " + name + (shared ? ", shared" : isRegainingOrder ? ", in order again" : "") + ", passed " + passed + retries
             + (blamed == null ? "" : " for " + blamed.message) + ": " + open.values();
     }
 }

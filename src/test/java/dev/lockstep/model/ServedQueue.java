@@ -31,7 +31,7 @@ final class ServedQueue implements AutoCloseable {
     /** Updates that make all instants of a queue older, in the order of the server's locks. Later tables and columns are found too. */
     private static final String SHIFTS = """
         select format('update lockstep.%I set %s where %s', table_name,
-            string_agg(format('%1$I = %1$I - interval '':minutes minutes''', column_name), ', ') filter (where data_type like 'timestamp%'),
+            string_agg(format('%1$I = %1$I - interval '':seconds seconds''', column_name), ', ') filter (where data_type like 'timestamp%'),
             case when bool_or(column_name = 'queue_id') then 'queue_id = :queue' else 'partition_id in (:partitions)' end)
         from information_schema.columns
         where table_schema = 'lockstep' and table_name not in ('queue_sample', 'trace', 'message_archive', 'retention_due')
@@ -107,9 +107,9 @@ final class ServedQueue implements AutoCloseable {
     }
 
     /** Makes the queue older. The nodes' caches do not notice, and take up to a second to catch up. */
-    void pass(long minutes, Set<String> partitions) {
+    void pass(Duration time, Set<String> partitions) {
         String ids = partitions.stream().map(this::partitionId).collect(Collectors.joining(", "));
-        rows(shifts().replace(":queue", id).replace(":partitions", ids).replace(":minutes", Long.toString(minutes)));
+        rows(shifts().replace(":queue", id).replace(":partitions", ids).replace(":seconds", Long.toString(time.toSeconds())));
         appendDue();
     }
 
@@ -185,6 +185,9 @@ final class ServedQueue implements AutoCloseable {
     @Override
     public void close() throws SQLException {
         database.close();
+    }
+
+    void remove() {
         delete("resources/queues/" + name);
         delete("resources/queues/" + ledger);
     }
