@@ -15,7 +15,8 @@ final class WriteMessaging {
     }
 
     public static void main(String[] arguments) throws JMSException {
-        try (JMSContext jms = new LockstepConnectionFactory(new LockstepClient(URI.create(arguments[0]))).clientId("shop").createContext()) {
+        try (JMSContext jms =
+            new LockstepConnectionFactory(new LockstepClient(URI.create(arguments[0]))).clientId("shop").createContext()) {
             Queue letters = jms.createQueue("letters");
             jms.createProducer().setProperty("region", "north").setProperty("Weight", 7L).setJMSCorrelationID("c-17").setJMSType("letter")
                 .setJMSReplyTo(jms.createQueue("answers")).setPriority(6).send(letters, "caf\u00e9");
