@@ -13,6 +13,8 @@ import dev.lockstep.testing.Json;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.worker.BesideArchive;
+import dev.lockstep.worker.beside.BesideHandlers;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -39,9 +41,14 @@ class MessageFieldsIT {
     private final TestDatabase database = TestDatabase.ofTestServer();
     private final String queue = Broker.unique("fields");
 
-    @Deployment(testable = false)
+    @Deployment(name = "lockstep", order = 1, testable = false)
     static WebArchive war() {
-        return LockstepArchive.with(NorthHandler.class);
+        return LockstepArchive.with();
+    }
+
+    @Deployment(name = "north", order = 2, testable = false)
+    static WebArchive north() {
+        return BesideArchive.named("north.war").addClasses(BesideHandlers.class, NorthHandler.class);
     }
 
     private void configure(Map<String, Object> options) {

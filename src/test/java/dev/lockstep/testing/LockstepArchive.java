@@ -35,6 +35,11 @@ public final class LockstepArchive {
         return ((WebArchive) COMMON.shallowCopy()).addClasses(classes);
     }
 
+    /** The same with the scripted handlers. Other tests do without them, because they count workers or need the pool for their own. */
+    public static WebArchive withHandlers() {
+        return with().addPackage("dev.lockstep.worker.scripted");
+    }
+
     /** The application with a package added to its WAR as a JAR file. */
     public static Path fileWith(String packageName) {
         Path file = Path.of(System.getProperty("test.build.directory"), "archives", packageName + ".war");

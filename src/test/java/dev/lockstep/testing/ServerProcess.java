@@ -184,7 +184,7 @@ public final class ServerProcess implements AutoCloseable {
     /** Uses a PostgreSQL of its own, which the test may kill. It restarts by itself, as under {@code mvn -Prun}. */
     public ServerProcess withOwnPostgres() {
         postgres = new LocalPostgres(folder.resolve("data"), FreePorts.next(), 150);
-        return on(TestDatabase.of(postgres.start()));
+        return on(TestDatabase.of(postgres.start()).withCheapLogins());
     }
 
     /** Starts the server and waits until it is healthy. */

@@ -22,6 +22,7 @@ final class SharedPostgres {
                 System.getenv("LOCKSTEP_PG_PASSWORD"));
             shared.start();
             Runtime.getRuntime().addShutdownHook(new Thread(shared::close));
+            TestDatabase.of(shared).withCheapLogins();
         }
         return shared;
     }

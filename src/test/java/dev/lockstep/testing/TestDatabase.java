@@ -32,6 +32,8 @@ public final class TestDatabase {
     private final int port;
     private final String name;
     private final String password;
+    /** Only there do queries keep their connection: elsewhere tests count sessions and what they read, or stop the database. */
+    private final boolean shared;
 
     private TestDatabase(int port, String name, String password) {
         this("jdbc:postgresql://localhost:" + port + "/" + name, port, name, password);
@@ -42,6 +44,7 @@ public final class TestDatabase {
         this.port = port;
         this.name = name;
         this.password = password;
+        shared = name.equals("postgres") && Integer.toString(port).equals(System.getenv("LOCKSTEP_PG_PORT"));
     }
 
     /** The database of the server that Arquillian runs. Also for tests inside that server. */
@@ -72,6 +75,12 @@ public final class TestDatabase {
         first.execute("drop database if exists \"" + name + "\" with (force)");
         first.execute("create database \"" + name + "\"");
         return new TestDatabase(first.port, name, first.password);
+    }
+
+    /** Hashes the password once instead of 4096 times, which is most of what a new connection costs. */
+    TestDatabase withCheapLogins() {
+        execute("set scram_iterations = 1; alter role postgres password '" + password + "'");
+        return this;
     }
 
     /** The number of deadlocks in the shared PostgreSQL so far. */
@@ -118,15 +127,30 @@ public final class TestDatabase {
 
     /** Returns the single column of a query as texts. */
     public List<String> texts(String sql, Object... values) {
-        try (Connection connection = open(); PreparedStatement statement = prepare(connection, sql, values);
-             ResultSet result = statement.executeQuery()) {
+        try {
+            if (!shared) {
+                try (Connection connection = open()) {
+                    return texts(connection, sql, values);
+                }
+            }
+            Connection connection = QueryConnections.take(this);
+            try {
+                return texts(connection, sql, values);
+            } finally {
+                QueryConnections.giveBack(this, connection);
+            }
+        } catch (SQLException e) {
+            throw new AssertionError(sql, e);
+        }
+    }
+
+    private static List<String> texts(Connection connection, String sql, Object... values) throws SQLException {
+        try (PreparedStatement statement = prepare(connection, sql, values); ResultSet result = statement.executeQuery()) {
             List<String> texts = new ArrayList<>();
             while (result.next()) {
                 texts.add(result.getString(1));
             }
             return texts;
-        } catch (SQLException e) {
-            throw new AssertionError(sql, e);
         }
     }
 

@@ -35,7 +35,7 @@ class HandlerStepIT {
 
     @Deployment
     static WebArchive war() {
-        return LockstepArchive.with().addPackage("dev.lockstep.worker.scripted");
+        return LockstepArchive.withHandlers();
     }
 
     private void switchTo(String which, boolean on) {

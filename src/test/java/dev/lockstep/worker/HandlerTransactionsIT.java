@@ -29,7 +29,7 @@ class HandlerTransactionsIT {
 
     @Deployment
     static WebArchive war() {
-        return LockstepArchive.with().addPackage("dev.lockstep.worker.scripted");
+        return LockstepArchive.withHandlers();
     }
 
     @BeforeEach

@@ -36,7 +36,7 @@ class HandlerWorkQueuesIT {
 
     @Deployment
     static WebArchive war() {
-        return LockstepArchive.with().addPackage("dev.lockstep.worker.scripted");
+        return LockstepArchive.withHandlers();
     }
 
     private void use(String name) {

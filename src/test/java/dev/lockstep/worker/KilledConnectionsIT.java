@@ -28,7 +28,7 @@ class KilledConnectionsIT {
 
     @Deployment
     static WebArchive war() {
-        return LockstepArchive.with().addPackage("dev.lockstep.worker.scripted");
+        return LockstepArchive.withHandlers();
     }
 
     @ParameterizedTest

@@ -39,7 +39,7 @@ class LeaseRenewalIT {
 
     @Deployment
     static WebArchive war() {
-        return LockstepArchive.with().addPackage("dev.lockstep.worker.scripted");
+        return LockstepArchive.withHandlers();
     }
 
     @Test

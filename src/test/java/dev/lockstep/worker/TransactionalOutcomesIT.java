@@ -31,7 +31,7 @@ class TransactionalOutcomesIT {
 
     @Deployment
     static WebArchive war() {
-        return LockstepArchive.with().addPackage("dev.lockstep.worker.scripted");
+        return LockstepArchive.withHandlers();
     }
 
     @BeforeEach
