@@ -83,6 +83,7 @@
         <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.14.1</version></plugin>
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
+        <plugin><artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version></plugin>
         <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
@@ -250,6 +251,62 @@
         <payara.libraries>${output.directory}/lib</payara.libraries>
       </properties>
       <build>
+        <pluginManagement>
+          <plugins>
+            <!-- for src/test -->
+            <plugin>
+              <artifactId>maven-failsafe-plugin</artifactId>
+              <configuration>
+                <!-- else a copy of the WAR would stay in /tmp for each start of the server -->
+                <argLine>${test.jvm} -Djava.io.tmpdir=${output.directory}/server</argLine>
+                <environmentVariables>
+                  <LOCKSTEP_PG_URL>jdbc:postgresql://localhost:${surefire.forkNumber}${test.ports}3/postgres</LOCKSTEP_PG_URL>
+                </environmentVariables>
+                <systemPropertyVariables>
+                  <test.server>payara</test.server>
+                </systemPropertyVariables>
+              </configuration>
+              <executions>
+                <execution>
+                  <id>default</id>
+                  <configuration>
+                    <classpathDependencyExcludes>
+                      <classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude>
+                      <classpathDependencyExclude>fish.payara.arquillian:arquillian-payara-server-remote</classpathDependencyExclude>
+                    </classpathDependencyExcludes>
+                    <systemPropertyVariables>
+                      <arquillian.xml>arquillian-payara-micro.xml</arquillian.xml>
+                      <test.payara.libraries>${payara.libraries}/lockstep-api.jar:${payara.libraries}/postgresql.jar:${payara.libraries}/jackson-datatype-jsr310.jar:${payara.libraries}/jackson-datatype-jdk8.jar</test.payara.libraries>
+                    </systemPropertyVariables>
+                  </configuration>
+                </execution>
+                <execution>
+                  <id>payara-server</id><goals><goal>integration-test</goal></goals>
+                  <configuration>
+                    <reportNameSuffix>payara-server</reportNameSuffix>
+                    <includes combine.children="append">
+                      <include>CallerEntitiesIT, QuickstartIT, UndoneWorkIT, ApplicationSetupIT, MessagingOnPayara</include>
+                    </includes>
+                    <classpathDependencyExcludes>
+                      <classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude>
+                      <classpathDependencyExclude>fish.payara.arquillian:arquillian-payara-micro-managed</classpathDependencyExclude>
+                    </classpathDependencyExcludes>
+                    <environmentVariables>
+                      <LOCKSTEP_CONTEXT_ROOT>/lockstep</LOCKSTEP_CONTEXT_ROOT>
+                    </environmentVariables>
+                    <systemPropertyVariables>
+                      <arquillian.xml>arquillian-payara-server.xml</arquillian.xml>
+                      <test.payara.home>${output.directory}/payara6</test.payara.home>
+                      <test.payara.libraries>${payara.libraries}</test.payara.libraries>
+                      <test.quickstart.options>-Ppayara -Dpayara.port=${surefire.forkNumber}${test.ports}1 -Dpayara.admin.port=${surefire.forkNumber}${test.ports}2</test.quickstart.options>
+                      <test.server.log>${output.directory}/it-${surefire.forkNumber}/domains/lockstep/logs/server.log</test.server.log>
+                    </systemPropertyVariables>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
         <plugins>
           <plugin>
             <artifactId>maven-dependency-plugin</artifactId>

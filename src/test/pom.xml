@@ -10,11 +10,14 @@
 
   <properties>
     <test.forks>3</test.forks>
+    <test.tier>default</test.tier>
+    <test.wildfly.phase>none</test.wildfly.phase>
     <test.unit.phase>test</test.unit.phase>
     <test.includes>**/*IT.java</test.includes>
     <test.directory>${output.directory}/it-${surefire.forkNumber}</test.directory>
     <!-- the optimising compiler costs a short test run more than it gains -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.jvm>
+    <argLine>${test.jvm}</argLine>
     <maven.main.skip>true</maven.main.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -118,7 +121,6 @@
         <configuration>
           <includes><include>**/*Test.java</include></includes>
           <forkCount>${test.forks}</forkCount>
-          <argLine>${test.jvm}</argLine>
           <basedir>${top.directory}</basedir>
           <workingDirectory>${top.directory}</workingDirectory>
           <reportsDirectory>${output.directory}/surefire-reports</reportsDirectory>
@@ -133,7 +135,7 @@
         <executions>
           <execution>
             <!-- a WildFly as users have it, for OwnWildFlyIT -->
-            <id>wildfly</id><phase>pre-integration-test</phase><goals><goal>unpack</goal></goals>
+            <id>wildfly</id><phase>${test.wildfly.phase}</phase><goals><goal>unpack</goal></goals>
             <configuration>
               <artifactItems>
                 <artifactItem><groupId>org.wildfly</groupId><artifactId>wildfly-dist</artifactId><version>${version.wildfly}</version><type>zip</type></artifactItem>
@@ -145,7 +147,7 @@
         </executions>
       </plugin>
       <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
+        <artifactId>maven-failsafe-plugin</artifactId>
         <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         <configuration>
           <includes><include>${test.includes}</include></includes>
@@ -156,7 +158,6 @@
           <properties>
             <configurationParameters>junit.jupiter.extensions.autodetection.enabled = true</configurationParameters>
           </properties>
-          <argLine>${test.jvm}</argLine>
           <basedir>${top.directory}</basedir>
           <workingDirectory>${top.directory}</workingDirectory>
           <reportsDirectory>${output.directory}/failsafe-reports</reportsDirectory>
@@ -169,6 +170,7 @@
             <LOCKSTEP_PG_PASSWORD>${test.postgres.password}</LOCKSTEP_PG_PASSWORD>
           </environmentVariables>
           <systemPropertyVariables>
+            <test.tier>${test.tier}</test.tier>
             <test.server.home>${server.directory}</test.server.home>
             <test.wildfly.home>${output.directory}/wildfly-${version.wildfly}</test.wildfly.home>
             <test.server.base>${output.directory}/it-${surefire.forkNumber}/server</test.server.base>
@@ -188,15 +190,36 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>skipped</id><phase>post-integration-test</phase><goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments><argument>../build/SkippedTests.java</argument><argument>${output.directory}</argument></arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <!-- `mvn verify -Pfull`: also the tests that are marked @FullTier -->
+    <profile>
+      <id>full</id>
+      <activation><property><name>it.test</name></property></activation>
+      <properties><test.tier>full</test.tier><test.wildfly.phase>pre-integration-test</test.wildfly.phase></properties>
+    </profile>
+    <!-- another name for `mvn verify` -->
+    <profile><id>quick</id></profile>
     <!-- `mvn -Pbench verify`: the benchmark and nothing else (docs/benchmark.md) -->
     <profile>
       <id>bench</id>
       <properties>
         <test.jvm/>
+        <test.wildfly.phase>pre-integration-test</test.wildfly.phase>
         <test.unit.phase>none</test.unit.phase>
         <test.includes>dev/lockstep/bench/Benchmark.java</test.includes>
         <test.directory>${output.directory}</test.directory>
@@ -228,16 +251,13 @@
       <id>citus</id>
       <properties><test.forks>1</test.forks><test.unit.phase>none</test.unit.phase><test.includes>**/*OnCitus.java</test.includes></properties>
     </profile>
-    <!-- `mvn -Pquick verify`: what to run before each commit: all unit tests, and the integration tests that touch most -->
-    <profile>
-      <id>quick</id>
-      <properties><test.includes>HttpCasesIT, ExampleStepIT, JavaCallerIT, TransactionalOutcomesIT</test.includes></properties>
-    </profile>
-    <!-- `mvn verify -Ppayara`: on Payara Micro, then on Payara Server -->
+    <!-- `mvn verify -Ppayara`: on Payara Micro, then on Payara Server. The top POM has the settings of both. -->
     <profile>
       <id>payara</id>
       <properties>
         <test.forks>1</test.forks>
+        <test.tier>full</test.tier>
+        <test.wildfly.phase>none</test.wildfly.phase>
         <!-- the classes are the ones that the build without this profile tests -->
         <test.unit.phase>none</test.unit.phase>
         <test.includes>
@@ -253,61 +273,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution><id>wildfly</id><phase>none</phase></execution>
-              <execution><id>payara-server</id><phase>pre-integration-test</phase></execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <!-- else a copy of the WAR would stay in /tmp for each start of the server -->
-              <argLine>${test.jvm} -Djava.io.tmpdir=${output.directory}/server</argLine>
-              <environmentVariables>
-                <LOCKSTEP_PG_URL>jdbc:postgresql://localhost:${surefire.forkNumber}${test.ports}3/postgres</LOCKSTEP_PG_URL>
-              </environmentVariables>
-              <systemPropertyVariables>
-                <test.server>payara</test.server>
-              </systemPropertyVariables>
-            </configuration>
-            <executions>
-              <execution>
-                <id>default</id>
-                <configuration>
-                  <classpathDependencyExcludes>
-                    <classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude>
-                    <classpathDependencyExclude>fish.payara.arquillian:arquillian-payara-server-remote</classpathDependencyExclude>
-                  </classpathDependencyExcludes>
-                  <systemPropertyVariables>
-                    <arquillian.xml>arquillian-payara-micro.xml</arquillian.xml>
-                    <test.payara.libraries>${payara.libraries}/lockstep-api.jar:${payara.libraries}/postgresql.jar:${payara.libraries}/jackson-datatype-jsr310.jar:${payara.libraries}/jackson-datatype-jdk8.jar</test.payara.libraries>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-              <execution>
-                <id>payara-server</id><goals><goal>integration-test</goal></goals>
-                <configuration>
-                  <reportNameSuffix>payara-server</reportNameSuffix>
-                  <includes combine.children="append">
-                    <include>CallerEntitiesIT, QuickstartIT, UndoneWorkIT, ApplicationSetupIT, MessagingOnPayara</include>
-                  </includes>
-                  <classpathDependencyExcludes>
-                    <classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude>
-                    <classpathDependencyExclude>fish.payara.arquillian:arquillian-payara-micro-managed</classpathDependencyExclude>
-                  </classpathDependencyExcludes>
-                  <environmentVariables>
-                    <LOCKSTEP_CONTEXT_ROOT>/lockstep</LOCKSTEP_CONTEXT_ROOT>
-                  </environmentVariables>
-                  <systemPropertyVariables>
-                    <arquillian.xml>arquillian-payara-server.xml</arquillian.xml>
-                    <test.payara.home>${output.directory}/payara6</test.payara.home>
-                    <test.payara.libraries>${payara.libraries}</test.payara.libraries>
-                    <test.quickstart.options>-Ppayara -Dpayara.port=${surefire.forkNumber}${test.ports}1 -Dpayara.admin.port=${surefire.forkNumber}${test.ports}2</test.quickstart.options>
-                    <test.server.log>${output.directory}/it-${surefire.forkNumber}/domains/lockstep/logs/server.log</test.server.log>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-            </executions>
+            <executions><execution><id>payara-server</id><phase>pre-integration-test</phase></execution></executions>
           </plugin>
         </plugins>
       </build>

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.platform.BuildVersion;
 import dev.lockstep.testing.Folders;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.ShortRun;
 import java.io.IOException;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * so that nothing is installed into the local repository.
  */
 @ArquillianTest
+@FullTier(Cost.DEPLOYMENTS)
 class QuickstartIT {
     private static final String BUILD = """
         <project xmlns="http://maven.apache.org/POM/4.0.0">

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.SmallDisk;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server with a budget, a reserve, defaults for queues and expiry of copies. */
+@FullTier(Cost.STARTS)
 class StorageIT implements OperatedServer {
     private static SmallDisk disk;
     private static ServerProcess server;

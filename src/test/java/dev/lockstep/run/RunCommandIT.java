@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Folders;
 import dev.lockstep.testing.FreePorts;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.ShortRun;
 import java.io.IOException;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * Runs {@code mvn -Prun} from the point where Maven has built everything. It is started like a background job of a script, with SIGINT
  * ignored.
  */
+@FullTier(Cost.STARTS)
 class RunCommandIT {
     private static final Duration START_LIMIT = Duration.ofSeconds(300);
     private static final Duration STOP_LIMIT = Duration.ofSeconds(90);

@@ -14,6 +14,8 @@ import dev.lockstep.jms.PatientBean;
 import dev.lockstep.jms.RemoteBean;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.FreePorts;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.worker.BesideArchive;
@@ -36,6 +38,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A WildFly as it is distributed, with an application at its root path. It gets Lockstep as the README says, then becomes Lockstep's own. */
+@FullTier(Cost.STARTS)
 class OwnWildFlyIT {
     private static final String DEFAULT_DATABASE = "jdbc:h2:mem:test";
     private static final String ADDITIVE = script("lockstep.cli");

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.lockstep.testing.Folders;
 import dev.lockstep.testing.FreePorts;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +33,7 @@ import org.postgresql.ds.PGSimpleDataSource;
  * Dumps and restores Lockstep's schema with {@code pg_dump} and {@code psql}. The embedded PostgreSQL lacks these programs, so this runs the
  * system's own PostgreSQL. Skipped if none is installed.
  */
+@FullTier(Cost.STARTS)
 class BackupIT {
     private static final Path INSTALLED = Path.of("/usr/lib/postgresql");
     private static final String ROWS = """

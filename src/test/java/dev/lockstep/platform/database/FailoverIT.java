@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.PostgresCluster;
 import dev.lockstep.testing.ServerProcess;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The database fails over while clients work. The server keeps running and finds the new primary. */
+@FullTier(Cost.STARTS)
 class FailoverIT {
     private static final Duration START_LIMIT = Duration.ofSeconds(300);
     private static final Duration LIMIT = Duration.ofSeconds(60);

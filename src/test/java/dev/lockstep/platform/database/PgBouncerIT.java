@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.FreePorts;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.StepRequest;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Runs the server behind PgBouncer in transaction mode. Skipped if PgBouncer is not installed. */
+@FullTier(Cost.STARTS)
 class PgBouncerIT {
     private static final Path PROGRAM = Path.of(System.getenv().getOrDefault("PGBOUNCER", "/usr/sbin/pgbouncer"));
     private static final int STEPS = 200;
