@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
+import dev.lockstep.testing.Json;
+import dev.lockstep.testing.TestDatabase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -197,6 +199,28 @@ interface QueueStates {
         browser().awaitText(".consumers", queue + " → north");
         broker.push(List.of(Map.of("queue", queue, "payload", 1, "headers", Map.of("region", "north"))));
         assertEquals(200, waiting.join().status());
+    }
+
+    /** The test writes what another node would report. */
+    @Test
+    default void showsTheHandlersOfOtherNodes() {
+        String queue = Broker.unique("handled");
+        Broker.ofTestServer().push(queue, "p", "m", 1);
+        List<Map<String, Object>> handlers = Stream.of(queue, queue + "-other").map(name -> Map.<String, Object>of("queue", name,
+            "consumerGroup", "billing", "handler", "shop.BillingBean", "mode", "transactional", "concurrency", 4, "started", true,
+            "running", 1, "messages", List.of())).toList();
+        pop(queue, "billing&where=data%3D2", 1);
+        TestDatabase.ofTestServer().execute("insert into lockstep.worker_node (node, handlers, reported_at) values (?, ?, now())", queue,
+            Json.write(handlers));
+        try {
+            browser().wide("light");
+            browser().open("#/queues/" + queue + "?state=running");
+            assertEquals("BillingBean billing " + queue + " 1 of 4 running", texts(".consumers tbody :is(th > span, td)"));
+            browser().awaitText(".of-state", "in their transactions");
+            browser().picture("consumers");
+        } finally {
+            TestDatabase.ofTestServer().execute("delete from lockstep.worker_node where node = ?", queue);
+        }
     }
 
     @Test
