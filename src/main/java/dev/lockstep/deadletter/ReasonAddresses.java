@@ -1,10 +1,15 @@
 package dev.lockstep.deadletter;
 
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Takes e-mail addresses out of reasons. The column {@code reason} of a dead letter still has them. */
 @NullMarked
 final class ReasonAddresses {
+    private static final String MARK = "<email>";
+    /** Where reasons are cut. */
+    private static final int LENGTH = 120;
+
     /** Numbers and ids in an address have been replaced before. */
     private static final String ADDRESS = "(?:[[:alnum:]._+-]|<(?:n|id|date)>)+@(?:(?:[[:alnum:]-]|<(?:n|id)>)+\\.)+[[:alpha:]]{2,}";
 
@@ -17,9 +22,21 @@ final class ReasonAddresses {
     /** The reason of the dead letter {@code d}. */
     static final String SQL = """
         case when strpos(left(d.error, 1000), '@') > 0
-          then left(regexp_replace(case when length(d.reason) < 120 then d.reason else %s end, '%s', '<email>', 'g'), 120)
-          else d.reason end""".formatted(UNCUT, ADDRESS);
+          then left(regexp_replace(case when length(d.reason) < %1$d then d.reason else %2$s end, '%3$s', '%4$s', 'g'), %1$d)
+          else d.reason end""".formatted(LENGTH, UNCUT, ADDRESS, MARK);
 
     private ReasonAddresses() {
+    }
+
+    /**
+     * How the column begins for the dead letters that have this reason by {@link #SQL} alone, which is slow. Null if none can: the reason
+     * has no address, and is not cut where one might begin.
+     */
+    static @Nullable String start(String reason) {
+        if (reason.contains(MARK)) {
+            return reason.substring(0, reason.indexOf(MARK));
+        }
+        return reason.codePointCount(0, reason.length()) < LENGTH ? null
+            : reason.substring(0, reason.offsetByCodePoints(0, LENGTH - MARK.length()));
     }
 }

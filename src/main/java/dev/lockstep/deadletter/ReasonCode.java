@@ -23,7 +23,7 @@ final class ReasonCode {
     static final String SQL = "substring(left(d.error, 1000) from '(?i)" + BEFORE + "([0-9]+)\\y')";
 
     /** A reason with its e-mail address still selects that one. */
-    private static final String IS = "(d.reason = ? or " + ReasonAddresses.SQL + " = ?)";
+    private static final String IS = "(d.reason = ? or starts_with(d.reason, ?::text) and " + ReasonAddresses.SQL + " = ?)";
 
     private ReasonCode() {
     }
@@ -38,10 +38,10 @@ final class ReasonCode {
         Matcher code = CODE.matcher(reason);
         if (code.find()) {
             String stored = reason.substring(0, code.start(2)) + NUMBER + reason.substring(code.end(2));
-            conditions.and("(" + IS + " or " + IS + " and strpos(d.error, ?) > 0 and " + SQL + " = ?)", reason, reason, stored, stored,
-                code.group(2), code.group(2));
+            conditions.and("(" + IS + " or " + IS + " and strpos(d.error, ?) > 0 and " + SQL + " = ?)", reason,
+                ReasonAddresses.start(reason), reason, stored, ReasonAddresses.start(stored), stored, code.group(2), code.group(2));
         } else {
-            conditions.and(IS, reason, reason);
+            conditions.and(IS, reason, ReasonAddresses.start(reason), reason);
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.lockstep.deadletter.DeadLetterReasons.Reason;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DeadLetterReasonsTest {
@@ -27,6 +28,12 @@ class DeadLetterReasonsTest {
         assertEquals(new Reason("no customer <n>", 3, "2026-12-16T07:00:00.000Z", "2026-12-17T08:00:00.000Z",
             List.of(new Place("orders", "billing", 2), new Place("receipts", "billing", 1)), "no customer 815",
             List.of(new Day("2026-12-16", 2), new Day("2026-12-17", 1)), "no customer <n>"), first);
+    }
+
+    @Test
+    void looksForAddressesOnlyWhereAReasonMayHaveOne() {
+        assertEquals(Arrays.asList(null, null, "no ", "x".repeat(113)),
+            Stream.of("timeout", "x".repeat(119), "no <email> here", "x".repeat(116) + "<ema").map(ReasonAddresses::start).toList());
     }
 
     @Test
