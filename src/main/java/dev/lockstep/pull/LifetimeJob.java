@@ -49,7 +49,6 @@ public class LifetimeJob implements PeriodicJob {
             ended.stream().takeWhile(any -> run.continues()).forEach(what -> close(what, run));
         }
 
-        transactions.call(lifetimes::adopt);
         reachedAt = System.nanoTime();
     }
 

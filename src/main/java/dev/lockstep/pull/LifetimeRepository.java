@@ -48,15 +48,6 @@ public class LifetimeRepository extends PipelineRepository {
         }
     }
 
-    /** Gives a lifetime to what has a reserved name and none: a push or a pop has created it again after its deletion. */
-    int adopt() {
-        Pipeline pipeline = new Pipeline();
-        Rows<Void> queues = pipeline.update(ADOPT_QUEUES);
-        Rows<Void> groups = pipeline.update(ADOPT_GROUPS);
-        run(pipeline);
-        return queues.count() + groups.count();
-    }
-
     void begin(Owned what, int seconds) {
         changes(BEGIN, what.group(), seconds, what.tenant(), what.queue());
     }
@@ -71,9 +62,14 @@ public class LifetimeRepository extends PipelineRepository {
         return changes(END, what.tenant(), what.queue(), what.group(), early);
     }
 
-    /** Some lifetimes that have ended, and were not longer than this. */
+    /**
+     * Some lifetimes that have ended, and were not longer than this. The same round trip gives one to what has a reserved name and none,
+     * because a push or a pop has created it again after its deletion.
+     */
     List<Owned> ended(long maxSeconds) {
         Pipeline pipeline = new Pipeline();
+        pipeline.update(ADOPT_QUEUES);
+        pipeline.update(ADOPT_GROUPS);
         Rows<Owned> ended = pipeline.query(ENDED, row -> new Owned(Columns.uuid(row, "tenant"), row.getString("queue"),
             row.getString("name")), maxSeconds);
         run(pipeline);
