@@ -58,7 +58,7 @@ class StateRowsReadIT {
     @Inject
     private Transactions transactions;
 
-    @Resource(lookup = "java:/jdbc/lockstep")
+    @Resource(lookup = "java:comp/env/jdbc/lockstep")
     private DataSource database;
 
     @Deployment
