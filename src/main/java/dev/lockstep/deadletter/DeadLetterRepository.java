@@ -183,9 +183,9 @@ public class DeadLetterRepository extends PipelineRepository {
     public record Stored(UUID id, String queue, String partition, String group, String transactionId, UUID traceId, String producerSub,
                          String payload, String headers, Short priority, String replayOf) {
         /** A replayed message does not expire, and begins a new trace context. */
-        MessageAttributes attributes(boolean keepsTransactionId) {
+        MessageAttributes attributes(boolean isForItsGroup) {
             return new MessageAttributes(traceId, producerSub, null, headers, priority == null ? null : Long.valueOf(priority), null, null,
-                null, replayOf == null && !keepsTransactionId ? transactionId : replayOf);
+                null, replayOf == null && !isForItsGroup ? transactionId : replayOf, isForItsGroup ? group : null);
         }
     }
 

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.lockstep.deadletter.DeadLetterRepository.Stored;
 import dev.lockstep.delivery.cursor.CursorRepository;
 import dev.lockstep.delivery.cursor.DeadLetterWriteRepository;
-import dev.lockstep.message.MessageRepository;
+import dev.lockstep.message.Appends;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.message.NewMessage.Encryption;
+import dev.lockstep.message.Origin;
 import dev.lockstep.message.PushDecision;
 import dev.lockstep.message.PushDecision.Status;
-import dev.lockstep.message.PushNotifier;
 import dev.lockstep.message.PushState;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.configuration.Setting;
@@ -25,9 +25,7 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -45,16 +43,14 @@ public class ReplayService {
     private static final String TIMER = "__timer__";
 
     @Inject
+    private Appends appends;
+    @Inject
     private DeadLetterWriteRepository deletions;
 
     @Inject
     private DeadLetterRepository deadLetters;
     @Inject
-    private MessageRepository messages;
-    @Inject
     private CursorRepository cursors;
-    @Inject
-    private PushNotifier notifier;
     @Inject
     private Settings settings;
 
@@ -116,37 +112,22 @@ public class ReplayService {
         }
         List<NewMessage> again = found.stream().map(deadLetter -> message(deadLetter, target, onlyGroup != null)).toList();
         again.forEach(this::requireStorable);
-        Pipeline loading = new Pipeline();
-        Supplier<PushState> state = messages.lockAndLoad(loading, caller.tenant(), again);
-        messages.run(loading);
-        // the first message with the transactionId may still be there
-        PushState loaded = onlyGroup == null ? state.get() : new PushState(state.get().partitions(), Map.of());
-        PushDecision decision = PushDecision.of(again, loaded);
-        if (decision.results().stream().anyMatch(pushed -> pushed.status() == Status.REPEAT)) {
-            throw new Refusal(ErrorCode.CONFLICT, "dead letters with the same transactionId must be replayed one by one");
-        }
-        List<Replay> replays = IntStream.range(0, found.size()).mapToObj(i -> Replay.of(found.get(i), decision.results().get(i))).toList();
+        Origin origin = onlyGroup == null ? Origin.REPLAY : Origin.REPLAY_FOR_GROUP;
+        PushState locked = appends.lock(origin, caller.tenant(), again);
+        Pipeline writing = new Pipeline();
+        List<PushDecision.Result> pushed = appends.write(writing, origin, caller.tenant(), List.of(again), locked);
+        List<Replay> replays = IntStream.range(0, found.size()).mapToObj(i -> Replay.of(found.get(i), pushed.get(i))).toList();
         // a concurrent replay may have been faster: then this one rolls back, or found the other's message and must not call it a duplicate
         if (!deletions.delete(replays.stream().filter(Replay::dlqRowRemoved).map(Replay::dlqId).toList())
                 || replays.stream().anyMatch(replay -> !replay.dlqRowRemoved() && !deadLetters.exists(replay.dlqId()))) {
             throw gone();
         }
-        if (replays.stream().anyMatch(Replay::dlqRowRemoved)) {
-            store(caller, decision, loaded, onlyGroup);
-        }
-        return replays;
-    }
-
-    private void store(Caller caller, PushDecision decision, PushState loaded, String onlyGroup) {
-        Pipeline writing = new Pipeline();
-        messages.write(writing, caller.tenant(), decision, onlyGroup);
         if (onlyGroup != null) {
-            cursors.pass(writing, decision.results().stream().collect(Collectors.groupingBy(
-                pushed -> loaded.partitions().get(pushed.message().target()).id(),
-                Collectors.summarizingLong(pushed -> pushed.original().offset()))), onlyGroup);
+            cursors.pass(writing, pushed.stream().collect(Collectors.groupingBy(one -> locked.partitions().get(one.message().target()).id(),
+                Collectors.summarizingLong(one -> one.original().offset()))), onlyGroup);
         }
-        messages.run(writing);
-        notifier.notifyAfterCommit(caller.tenant(), decision);
+        deadLetters.run(writing);
+        return replays;
     }
 
     /** For all groups, the transactionId names the dead letter, so that a second replay is a duplicate. */

@@ -36,9 +36,9 @@ final class AppendRepository {
      */
     private static final String APPEND = """
         insert into lockstep.message (partition_id, message_offset, created_at, message_id, transaction_id, payload, encrypted, limit_key,
-          only_group, :attributes)
+          :attributes)
         select a.partition_id, a.message_offset, timestamptz 'epoch' + a.created_at * interval '1 microsecond', a.message_id,
-          a.transaction_id, convert_from(a.payload, 'UTF8'), a.encrypted, a.limit_key, ?::text, :values
+          a.transaction_id, convert_from(a.payload, 'UTF8'), a.encrypted, a.limit_key, :values
         from unnest(?, ?, ?, ?, ?, ?, ?, ?, :parameters)
           as a (partition_id, message_offset, created_at, message_id, transaction_id, payload, encrypted, limit_key, :attributes)""";
     private static final String APPEND_BASIC = AttributesRepository.BASIC.in(APPEND);
@@ -66,10 +66,10 @@ final class AppendRepository {
     private AppendRepository() {
     }
 
-    /** Adds the statements. Messages for one group alone have its name. */
-    static void add(Pipeline pipeline, UUID tenant, PushDecision decision, @Nullable String onlyGroup, PayloadCipher cipher) {
+    /** Adds the statements. */
+    static void add(Pipeline pipeline, UUID tenant, PushDecision decision, PayloadCipher cipher) {
         if (!decision.appends().isEmpty() && !decision.isAppended()) {
-            append(pipeline, tenant, decision, onlyGroup, cipher);
+            append(pipeline, tenant, decision, cipher);
         }
         List<Long> withTtl = decision.appends().stream().filter(append -> append.message().attributes().ttlMillis() != null)
             .map(append -> append.partition().id()).distinct().toList();
@@ -82,20 +82,20 @@ final class AppendRepository {
         }
     }
 
-    private static void append(Pipeline pipeline, UUID tenant, PushDecision decision, @Nullable String onlyGroup, PayloadCipher cipher) {
+    private static void append(Pipeline pipeline, UUID tenant, PushDecision decision, PayloadCipher cipher) {
         List<Append> appends = decision.appends();
         List<StoredPayload> payloads = appends.stream()
             .map(append -> append.message().storedPayload(tenant, append.messageId(), append.partition().encrypts(), cipher)).toList();
         List<byte[]> texts = payloads.stream().map(StoredPayload::utf8).toList();
         Map<Long, Long> largest = largest(appends, texts);
-        pipeline.update(GROW, onlyGroup != null,
+        pipeline.update(GROW, appends.get(0).message().attributes().onlyGroup() != null,
             SqlArray.bigints(decision.tails(), Tail::partitionId), SqlArray.bigints(decision.tails(), Tail::nextOffset),
             SqlArray.bigints(decision.tails(), Tail::lastCreatedAt),
             SqlArray.bigints(decision.tails(), tail -> largest.get(tail.partitionId())));
         List<NewMessage> messages = appends.stream().map(Append::message).toList();
         boolean areBasic = messages.stream().allMatch(message -> message.attributes().isBasic());
         AttributesRepository attributes = areBasic ? AttributesRepository.BASIC : AttributesRepository.STORED;
-        pipeline.update(areBasic ? APPEND_BASIC : APPEND_ANY, attributes.parameters(messages, onlyGroup,
+        pipeline.update(areBasic ? APPEND_BASIC : APPEND_ANY, attributes.parameters(messages,
             SqlArray.bigints(appends, append -> append.partition().id()), SqlArray.bigints(appends, Append::offset),
             SqlArray.bigints(appends, Append::createdAt), SqlArray.uuids(appends, Append::messageId),
             SqlArray.texts(appends, Append::transactionId), SqlArray.bytes(texts, text -> text),

@@ -46,7 +46,8 @@ public final class AttributesRepository {
     /** Those of the table {@code message}. */
     static final AttributesRepository STORED = PUSHED.and(
         Attribute.of("pushed_at", all -> SqlArray.instants(all, MessageAttributes::pushedAt)),
-        Attribute.of("replay_of", all -> SqlArray.texts(all, MessageAttributes::replayOf)));
+        Attribute.of("replay_of", all -> SqlArray.texts(all, MessageAttributes::replayOf)),
+        Attribute.of("only_group", all -> SqlArray.texts(all, MessageAttributes::onlyGroup)));
 
     /** Those of buffered and delayed messages. */
     static final AttributesRepository WAITING = PUSHED.and(
@@ -92,7 +93,7 @@ public final class AttributesRepository {
     private static MessageAttributes read(ResultSet row, @Nullable Long priority, @Nullable Long ttl, @Nullable Long delay,
                                           @Nullable Instant pushedAt) throws SQLException {
         return new MessageAttributes(Columns.uuid(row, "trace_id"), row.getString("producer_sub"),
-            TraceContext.ofText(row.getString("trace_context")), row.getString("headers"), priority, ttl, delay, pushedAt, null);
+            TraceContext.ofText(row.getString("trace_context")), row.getString("headers"), priority, ttl, delay, pushedAt, null, null);
     }
 
     /** Reads a buffered or delayed message. The row has the database's clock as {@code now}. */

@@ -47,27 +47,25 @@ public class BufferedMessageRepository extends PipelineRepository {
             from t where t.tenant is not null)
         select tenant from t where tenant is not null""";
 
-    /** The first rows of a selection that together have at most so many bytes of payload, but at least one row. */
-    private static final String BATCH = """
+    private static final String FIRST_PARTITIONS = """
+        select distinct b.queue_name, b.partition_name
+        from (select b.queue_name, b.partition_name from lockstep.buffered_message b
+              where b.tenant::text = ?::text
+                and not exists (select from unnest(?, ?) as x (queue_name, partition_name)
+                                where x.queue_name = b.queue_name and x.partition_name = b.partition_name)
+              order by b.id
+              limit ?) b""";
+
+    /** The first rows of some partitions that together have at most so many bytes of payload, but at least one row. */
+    private static final String NEXT = """
         select *, statement_timestamp() as now
         from (select s.*, sum(octet_length(s.payload)) over (order by s.id) as bytes, row_number() over (order by s.id) as place
-              from (%s) s) counted
+              from unnest(?, ?) as a (queue_name, partition_name)
+              cross join lateral (select b.* from lockstep.buffered_message b
+                                  where b.tenant = ? and b.queue_name = a.queue_name and b.partition_name = a.partition_name
+                                  order by b.id limit ?) s) counted
         where place = 1 or bytes <= ?
         order by id""";
-
-    private static final String NEXT = BATCH.formatted("""
-        select b.* from lockstep.buffered_message b
-        where b.tenant::text = ?::text
-          and not exists (select from unnest(?, ?) as x (queue_name, partition_name)
-                          where x.queue_name = b.queue_name and x.partition_name = b.partition_name)
-        order by b.id
-        limit ?""");
-
-    private static final String NEXT_OF_PARTITION = BATCH.formatted("""
-        select b.* from lockstep.buffered_message b
-        where b.tenant = ? and b.queue_name = ? and b.partition_name = ?
-        order by b.id
-        limit ?""");
 
     private static final String STILL_THERE = "select count(*) as n from lockstep.buffered_message where id = any (?)";
     private static final String DELETE = "delete from lockstep.buffered_message where id = any (?)";
@@ -126,16 +124,20 @@ public class BufferedMessageRepository extends PipelineRepository {
         return pipeline.query(TAKE_TOKEN, row -> row.getBoolean("is_on"));
     }
 
-    /** Adds the statement that reads a tenant's first messages, without those of some partitions. */
-    Rows<Buffered> next(Pipeline pipeline, UUID tenant, Collection<PartitionName> skipped) {
-        return pipeline.query(NEXT, BufferedMessageRepository::buffered, tenant, SqlArray.texts(skipped, PartitionName::queue),
-            SqlArray.texts(skipped, PartitionName::partition), MAX_MESSAGES, MAX_BYTES);
+    /** The partitions of a tenant's first messages, without some. */
+    List<PartitionName> firstPartitions(UUID tenant, Collection<PartitionName> skipped) {
+        Pipeline pipeline = new Pipeline();
+        Rows<PartitionName> first = pipeline.query(FIRST_PARTITIONS,
+            row -> new PartitionName(row.getString("queue_name"), row.getString("partition_name")), tenant,
+            SqlArray.texts(skipped, PartitionName::queue), SqlArray.texts(skipped, PartitionName::partition), MAX_MESSAGES);
+        run(pipeline);
+        return first.list();
     }
 
-    /** Adds the statement that reads the first messages of one partition. */
-    Rows<Buffered> nextOf(Pipeline pipeline, UUID tenant, PartitionName partition) {
-        return pipeline.query(NEXT_OF_PARTITION, BufferedMessageRepository::buffered, tenant, partition.queue(), partition.partition(),
-            MAX_MESSAGES, MAX_BYTES);
+    /** Adds the statement that reads the first messages of some partitions. */
+    Rows<Buffered> next(Pipeline pipeline, UUID tenant, List<PartitionName> partitions) {
+        return pipeline.query(NEXT, BufferedMessageRepository::buffered, SqlArray.texts(partitions, PartitionName::queue),
+            SqlArray.texts(partitions, PartitionName::partition), tenant, Math.max(1, MAX_MESSAGES / partitions.size()), MAX_BYTES);
     }
 
     private static Buffered buffered(ResultSet row) throws SQLException {

@@ -6,6 +6,7 @@ import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.job.PeriodicJob;
+import dev.lockstep.platform.job.PeriodicJob.Run;
 import dev.lockstep.platform.job.Polled;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
@@ -19,13 +20,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Appends the delayed messages that are due, then sleeps until the next one is. If a transaction fails, each of its partitions gets its
- * own. One that fails again is left alone for a moment, so it does not stop the others.
- */
+/** Appends the delayed messages that are due, then sleeps until the next one is. A partition that fails is left alone for a moment. */
 @NullMarked
 @ApplicationScoped
-public class DelayedMessageJob implements PeriodicJob, Polled {
+public class DelayedMessageJob implements PeriodicJob, Polled, DueMessages.Source<Upcoming> {
     private static final long MAX_PAUSE_MILLIS = 60_000;
     private static final long RETRY_MILLIS = 2000;
     /** Time measured twice differs by less. */
@@ -42,6 +40,7 @@ public class DelayedMessageJob implements PeriodicJob, Polled {
     private final Map<Long, Long> skippedUntil = new ConcurrentHashMap<>();
     private volatile long wakesAt = System.nanoTime();
     private volatile long pauseMillis = RETRY_MILLIS;
+    private volatile long untilNextMillis;
     private volatile @Nullable Run latest;
 
     @Override
@@ -77,8 +76,8 @@ public class DelayedMessageJob implements PeriodicJob, Polled {
         latest = run;
         pauseMillis = RETRY_MILLIS; // if this run fails
         wakesAt = after(MAX_PAUSE_MILLIS); // so that what is pushed during this run starts another
-        long untilNext = appendAll(run);
-        pauseMillis = Math.min(untilNext, skippedUntil.isEmpty() ? MAX_PAUSE_MILLIS : RETRY_MILLIS);
+        DueMessages.appendAll(this, run);
+        pauseMillis = Math.min(untilNextMillis, skippedUntil.isEmpty() ? MAX_PAUSE_MILLIS : RETRY_MILLIS);
         wakesAt = after(pauseMillis);
     }
 
@@ -86,42 +85,30 @@ public class DelayedMessageJob implements PeriodicJob, Polled {
         return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
-    /** Returns the milliseconds until the next message is due. */
-    private long appendAll(Run run) {
-        while (run.continues()) {
-            skippedUntil.values().removeIf(until -> until - System.nanoTime() <= 0);
-            List<Upcoming> first = transactions.call(this::first);
-            if (first.isEmpty() || first.get(0).millis() > 0) {
-                return first.isEmpty() ? MAX_PAUSE_MILLIS : first.get(0).millis();
-            }
-            first.stream().filter(one -> one.millis() <= 0).collect(Collectors.groupingBy(Upcoming::tenant)).values()
-                .forEach(ofTenant -> append(ofTenant, run));
-        }
-        return MAX_PAUSE_MILLIS;
+    @Override
+    public List<List<Upcoming>> due() {
+        skippedUntil.values().removeIf(until -> until - System.nanoTime() <= 0);
+        List<Upcoming> first = transactions.call(() -> {
+            Pipeline pipeline = new Pipeline();
+            Rows<Upcoming> rows = repository.first(pipeline, DelayedMessageRepository.MAX_MESSAGES, List.copyOf(skippedUntil.keySet()));
+            repository.run(pipeline);
+            return rows.list();
+        });
+        untilNextMillis = first.isEmpty() ? MAX_PAUSE_MILLIS : Math.max(0, first.get(0).millis());
+        return List.copyOf(first.stream().filter(one -> one.millis() <= 0).collect(Collectors.groupingBy(Upcoming::tenant)).values());
     }
 
-    private List<Upcoming> first() {
-        Pipeline pipeline = new Pipeline();
-        Rows<Upcoming> first = repository.first(pipeline, DelayedMessageRepository.MAX_MESSAGES, List.copyOf(skippedUntil.keySet()));
-        repository.run(pipeline);
-        return first.list();
+    @Override
+    public boolean append(List<Upcoming> due) {
+        transactions.retry(() -> service.append(due.get(0).tenant(), due.stream().map(Upcoming::name).toList()));
+        return true;
     }
 
-    private void append(List<Upcoming> due, Run run) {
-        try {
-            transactions.retry(() -> service.append(due.get(0).tenant(), due.stream().map(Upcoming::name).toList()));
-        } catch (RuntimeException e) {
-            if (DatabaseFailure.of(e).isOutage()) {
-                throw e;
-            }
-            if (due.size() > 1) {
-                due.forEach(one -> append(List.of(one), run));
-                return;
-            }
-            skippedUntil.put(due.get(0).partitionId(), after(RETRY_MILLIS));
-            if (DatabaseFailure.of(e) != DatabaseFailure.LOCKED) {
-                run.failed("delayed messages of queue " + due.get(0).name().queue() + " could not be stored", e);
-            }
+    @Override
+    public void setAside(List<Upcoming> due, RuntimeException failure, Run run) {
+        skippedUntil.put(due.get(0).partitionId(), after(RETRY_MILLIS));
+        if (DatabaseFailure.of(failure) != DatabaseFailure.LOCKED) {
+            run.failed("delayed messages of queue " + due.get(0).name().queue() + " could not be stored", failure);
         }
     }
 }

@@ -77,7 +77,7 @@ public class DelayedMessageRepository extends PipelineRepository {
     private static final String CANCEL = "delete from lockstep.delayed_message" + ONE;
 
     /** A partition whose first delayed message is due in so many milliseconds. */
-    record Upcoming(long partitionId, UUID tenant, PartitionName name, long millis) {
+    public record Upcoming(long partitionId, UUID tenant, PartitionName name, long millis) {
     }
 
     /** A message whose delay has ended. */

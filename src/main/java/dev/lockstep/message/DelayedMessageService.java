@@ -24,11 +24,11 @@ public class DelayedMessageService {
     private static final Duration LOCK_WAIT = Duration.ofMillis(500);
 
     @Inject
+    private Appends appends;
+    @Inject
     private DelayedMessageRepository delayed;
     @Inject
     private MessageRepository messages;
-    @Inject
-    private PushNotifier notifier;
 
     @Inject
     private AfterCommit afterCommit;
@@ -39,12 +39,10 @@ public class DelayedMessageService {
         locking.waitAtMost(LOCK_WAIT);
         PushState locked = messages.lockExisting(locking, tenant, partitions);
         List<DelayedMessageRepository.Due> due = delayed.due(locked);
-        PushDecision decision = PushDecision.ofDue(due.stream().map(DelayedMessageRepository.Due::message).toList(), locked);
         Pipeline writing = new Pipeline();
-        messages.write(writing, tenant, decision);
+        appends.write(writing, Origin.DELAY, tenant, List.of(due.stream().map(DelayedMessageRepository.Due::message).toList()), locked);
         delayed.delete(writing, due);
         delayed.run(writing);
-        notifier.notifyAfterCommit(tenant, decision);
         return due.size();
     }
 

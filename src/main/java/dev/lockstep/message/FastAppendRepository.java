@@ -8,7 +8,6 @@ import dev.lockstep.platform.database.Rows;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,8 +22,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class FastAppendRepository extends PipelineRepository {
-    /** Options that have a say before a message is stored. */
-    private static final Set<String> DECIDING_OPTIONS = Set.of("encryptionEnabled", "limitKey", "maxBacklog");
+    /** Options that have no say before a message is stored. A queue with any other takes the general way. */
+    private static final Set<String> KNOWN_OPTIONS = Set.of("leaseTime", "retryLimit", "deadLetterQueue", "dlqAfterMaxRetries",
+        "dedupWindowSeconds", "delayedProcessing", "windowBuffer", "retentionEnabled", "retentionSeconds", "completedRetentionSeconds",
+        "maxWaitTimeSeconds", "priority", "retryDelay", "ttl", "maxSize", "minPopWaitTime", "retentionSinkHold",
+        "retentionSinkHoldMaxSeconds", "maxDeliveries", "maxLeased", "rateLimit", "rateInterval", "sharedLimits", "ordered", "retryBackoff",
+        "keepWithoutReaders");
     /** A larger message may be refused, and gains nothing. */
     private static final int MAX_CHARACTERS = 65_536;
 
@@ -43,9 +46,14 @@ public class FastAppendRepository extends PipelineRepository {
     private MessageRepository messages;
 
     /** Like {@link MessageRepository#lockAndLoad}, but the message may be stored when the pipeline has run. The state tells. */
-    public Supplier<PushState> appendOrLoad(Pipeline pipeline, UUID tenant, NewMessage message) {
+    Supplier<PushState> appendOrLoad(Pipeline pipeline, UUID tenant, List<NewMessage> all) {
+        if (all.size() > 1 || !planner.prefersFunctions()) {
+            pipeline.expectAnother();
+            return messages.lockAndLoad(pipeline, tenant, all);
+        }
+        NewMessage message = all.get(0);
         Version queue = queues.lastSeen(tenant, message.queue()).orElse(null);
-        if (queue == null || !Collections.disjoint(DECIDING_OPTIONS, queue.setOptions()) || !isPlain(message)) {
+        if (queue == null || !knows(queue.setOptions()) || !isPlain(message)) {
             return load(pipeline, tenant, message);
         }
         long random = MessageIds.random();
@@ -62,6 +70,11 @@ public class FastAppendRepository extends PipelineRepository {
             run(general);
             return state.get();
         });
+    }
+
+    /** Whether a queue that has set these options can be appended to by the function. */
+    static boolean knows(List<String> options) {
+        return KNOWN_OPTIONS.containsAll(options);
     }
 
     private static boolean isPlain(NewMessage message) {

@@ -1,16 +1,13 @@
 package dev.lockstep.message;
 
-import dev.lockstep.message.PushState.LockedPartition;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /** Tells which queues have reached their {@code maxBacklog}. It counts in the caller's transaction, once a second for each queue. */
@@ -43,25 +40,7 @@ public class FullQueues {
 
     private final Map<Long, Count> counts = new ConcurrentHashMap<>();
 
-    /**
-     * The refusal {@code queue_full} for the first of these messages whose queue is full.
-     *
-     * @param isAcked whether the call also acks a message of a queue. That queue takes any push, or its consumers could never empty it
-     */
-    public Optional<Refusal> refusal(List<NewMessage> messages, PushState state, Predicate<String> isAcked) {
-        for (Map.Entry<PartitionName, LockedPartition> locked : state.partitions().entrySet()) {
-            LockedPartition partition = locked.getValue();
-            String queue = locked.getKey().queue();
-            if (partition.maxBacklog() > 0 && !isAcked.test(queue) && messages.stream().anyMatch(one -> one.queue().equals(queue))) {
-                Optional<Refusal> refusal = refusal(new Bound(partition.queueId(), queue, partition.maxBacklog()));
-                if (refusal.isPresent()) {
-                    return refusal;
-                }
-            }
-        }
-        return Optional.empty();
-    }
-
+    /** The refusal {@code queue_full}, if the queue is. */
     Optional<Refusal> refusal(Bound bound) {
         Count count = counts.get(bound.queueId());
         if (count == null || count.isStale()) {

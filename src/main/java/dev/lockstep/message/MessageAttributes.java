@@ -18,28 +18,29 @@ import org.jspecify.annotations.Nullable;
  * @param delayMillis from that moment until it is due; null if it is due
  * @param pushedAt null unless it has waited outside its partition
  * @param replayOf the transactionId that it had first; null unless it is a replay under a new one
+ * @param onlyGroup the one group that gets it; null for all. Later pushes of its transactionId are no duplicates of it
  */
 @NullMarked
 public record MessageAttributes(@Nullable UUID traceId, @Nullable String producerSub, @Nullable TraceContext trace,
                                 @Nullable String headers, @Nullable Long priority, @Nullable Long ttlMillis, @Nullable Long delayMillis,
-                                @Nullable Instant pushedAt, @Nullable String replayOf) {
+                                @Nullable Instant pushedAt, @Nullable String replayOf, @Nullable String onlyGroup) {
     public static final MessageAttributes NONE = of(null, null);
 
     /** Those of a timer's message. */
     public static MessageAttributes of(@Nullable String producerSub, @Nullable String headers) {
-        return new MessageAttributes(null, producerSub, null, headers, null, null, null, null, null);
+        return new MessageAttributes(null, producerSub, null, headers, null, null, null, null, null, null);
     }
 
     static MessageAttributes of(Push push, @Nullable String producerSub, @Nullable TraceContext trace) {
         return new MessageAttributes(push.traceId(), producerSub, trace, MessageHeaders.text(push.headers()),
             push.priority() == Push.DEFAULT_PRIORITY ? null : Long.valueOf(push.priority()),
             push.ttl() == null ? null : Long.valueOf(push.ttl().toMillis()),
-            push.delay().isZero() ? null : Long.valueOf(push.delay().plusNanos(999_999).toMillis()), null, null);
+            push.delay().isZero() ? null : Long.valueOf(push.delay().plusNanos(999_999).toMillis()), null, null, null);
     }
 
     /** Whether it has no more than most messages have. */
     boolean isBasic() {
-        return isKnownToFormat2() && pushedAt == null && replayOf == null;
+        return isKnownToFormat2() && pushedAt == null && replayOf == null && onlyGroup == null;
     }
 
     /** Whether nodes of data format 2 deliver it as it was meant. */

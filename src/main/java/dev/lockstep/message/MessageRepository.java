@@ -105,7 +105,7 @@ public class MessageRepository extends PipelineRepository {
      * @return the state, once the pipeline has run. If a queue or a partition is missing, reading the state creates it, in one more round
      *     trip.
      */
-    public Supplier<PushState> lockAndLoad(Pipeline pipeline, UUID tenant, List<NewMessage> messages) {
+    Supplier<PushState> lockAndLoad(Pipeline pipeline, UUID tenant, List<NewMessage> messages) {
         List<PartitionName> targets = targets(messages);
         return load(pipeline, tenant, messages, targets, () -> createAndLoad(tenant, messages, targets));
     }
@@ -136,7 +136,7 @@ public class MessageRepository extends PipelineRepository {
     }
 
     /** The same for a batch: it skips partitions that are missing or locked by another transaction, and so waits for nothing. */
-    public Supplier<PushState> lockFreeAndLoad(Pipeline pipeline, UUID tenant, List<NewMessage> messages) {
+    Supplier<PushState> lockFreeAndLoad(Pipeline pipeline, UUID tenant, List<NewMessage> messages) {
         List<PartitionName> targets = targets(messages);
         Rows<PartitionRow> locked = pipeline.query(LOCK_FREE_PARTITIONS, MessageRepository::partition, queues(targets), partitions(targets),
             tenant);
@@ -164,7 +164,7 @@ public class MessageRepository extends PipelineRepository {
     }
 
     /** Adds the statements that create missing queues and partitions. */
-    public void create(Pipeline pipeline, UUID tenant, List<PartitionName> targets) {
+    private void create(Pipeline pipeline, UUID tenant, List<PartitionName> targets) {
         createQueues(pipeline, tenant, targets.stream().map(PartitionName::queue).distinct().toList());
         createPartitions(pipeline, tenant, targets);
     }
@@ -183,18 +183,13 @@ public class MessageRepository extends PipelineRepository {
     }
 
     /** Adds the statements that store what was decided. */
-    public void write(Pipeline pipeline, UUID tenant, PushDecision decision) {
-        write(pipeline, tenant, decision, null);
-    }
-
-    /** The same for messages that one group alone gets. Later pushes of their transactionIds are no duplicates of them. */
-    public void write(Pipeline pipeline, UUID tenant, PushDecision decision, String onlyGroup) {
+    void write(Pipeline pipeline, UUID tenant, PushDecision decision) {
         if (!decision.delayed().isEmpty()) {
             olderNodes.requireNone(OlderFormat.TWO, "delayMs");
             DelayedMessageRepository.add(pipeline, tenant, decision.delayed(), cipher);
         }
         requireKnownToAllNodes(decision.appends().stream().map(Append::message).toList());
-        AppendRepository.add(pipeline, tenant, decision, onlyGroup, cipher);
+        AppendRepository.add(pipeline, tenant, decision, cipher);
     }
 
     /** Refuses messages with attributes that older nodes would lose. */

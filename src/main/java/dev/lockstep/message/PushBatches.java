@@ -45,7 +45,7 @@ public class PushBatches {
     }
 
     private List<ItemResponse> alone(PushCall call) {
-        List<ItemResponse> responses = calls.commit(call, () -> pushes.push(call));
+        List<ItemResponse> responses = calls.commit(call, () -> pushes.push(Origin.PUSH, call));
         known.add(call.tenant(), call.fitting());
         return responses;
     }

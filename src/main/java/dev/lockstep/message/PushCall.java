@@ -9,8 +9,8 @@ import dev.lockstep.platform.trace.TraceContext;
 import dev.lockstep.step.Push;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
@@ -75,13 +75,13 @@ public record PushCall(UUID tenant, List<NewMessage> messages, Set<PartitionName
     /**
      * The response to each item.
      *
-     * @param results of the messages that fit, by identity
+     * @param results those of the messages that fit are next
      */
-    List<ItemResponse> responses(Map<NewMessage, Result> results) {
+    List<ItemResponse> responses(Iterator<Result> results) {
         List<ItemResponse> responses = new ArrayList<>();
         for (NewMessage message : messages) {
-            Result result = results.get(message);
-            responses.add(result == null ? ItemResponse.tooLarge(responses.size(), message) : ItemResponse.of(responses.size(), result));
+            responses.add(!tooLarge.isEmpty() && tooLarge.contains(message.target()) ? ItemResponse.tooLarge(responses.size(), message)
+                : ItemResponse.of(responses.size(), results.next()));
         }
         return responses;
     }

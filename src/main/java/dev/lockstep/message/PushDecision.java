@@ -128,27 +128,22 @@ public final class PushDecision {
 
     /** Decides several calls that are stored in one transaction, one after the other. */
     public static PushDecision ofCalls(List<List<NewMessage>> calls, PushState state) {
+        return ofCalls(calls, state, true);
+    }
+
+    static PushDecision ofCalls(List<List<NewMessage>> calls, PushState state, boolean deduplicates) {
         PushDecision decision = new PushDecision(state);
         for (int call = 0; call < calls.size(); call++) {
             for (NewMessage message : calls.get(call)) {
-                decision.decide(message, call, state);
+                decision.decide(message, call, state, deduplicates);
             }
         }
         return decision;
     }
 
-    /** Appends messages whose delay has ended. None of them is a duplicate. */
-    static PushDecision ofDue(List<NewMessage> messages, PushState state) {
-        PushDecision decision = new PushDecision(state);
-        for (NewMessage message : messages) {
-            decision.results.add(new Result(message, Status.QUEUED, decision.append(message, state.partitions().get(message.target()), 0)));
-        }
-        return decision;
-    }
-
-    private void decide(NewMessage message, int call, PushState state) {
+    private void decide(NewMessage message, int call, PushState state, boolean deduplicates) {
         LockedPartition partition = state.partitions().get(message.target());
-        if (message.transactionId() == null) {
+        if (message.transactionId() == null || !deduplicates) {
             results.add(new Result(message, Status.QUEUED, append(message, partition, call)));
             return;
         }

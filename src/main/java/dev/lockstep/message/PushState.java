@@ -5,9 +5,7 @@ import dev.lockstep.step.Push;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
 /**
  * What a push is decided on, loaded under the locks of its partitions.
@@ -15,10 +13,12 @@ import java.util.stream.Collectors;
  * @param appendedWith the random part of its id, if the push's only message has been appended to this state already; else null
  */
 public record PushState(Map<PartitionName, LockedPartition> partitions, Map<StoredKey, Original> stored, Long appendedWith) {
+    /** During push maintenance nothing is locked, and every message is buffered. */
+    static final PushState MAINTENANCE = new PushState(Map.of(), Map.of());
+
     public PushState(Map<PartitionName, LockedPartition> partitions, Map<StoredKey, Original> stored) {
         this(partitions, stored, null);
     }
-
     /**
      * A partition that this transaction has locked, so that no other transaction appends to it.
      *
@@ -48,13 +48,13 @@ public record PushState(Map<PartitionName, LockedPartition> partitions, Map<Stor
 
     /** Whether the partitions of all these messages are locked. */
     public boolean holds(List<NewMessage> messages) {
-        return messages.stream().allMatch(message -> partitions.containsKey(message.target()));
+        return isMaintenance() || messages.stream().allMatch(message -> partitions.containsKey(message.target()));
     }
 
     /** What the sender of these messages is told: that a priority has no effect where it pushes. */
     public List<String> warnings(List<NewMessage> messages) {
-        return messages.stream().filter(message -> message.attributes().priority() != null).map(this::warningOfPriority)
-            .flatMap(Optional::stream).distinct().toList();
+        return messages.stream().filter(message -> message.attributes().priority() != null && !isMaintenance())
+            .map(this::warningOfPriority).flatMap(Optional::stream).distinct().toList();
     }
 
     private Optional<String> warningOfPriority(NewMessage message) {
@@ -66,9 +66,23 @@ public record PushState(Map<PartitionName, LockedPartition> partitions, Map<Stor
             : Optional.of("priority has no effect in named partitions of the queue " + queue + ", which keep their order");
     }
 
-    /** The names of the queues that encrypt payloads. */
-    Set<String> encryptingQueues() {
-        return partitions.entrySet().stream().filter(entry -> entry.getValue().encrypts()).map(entry -> entry.getKey().queue())
-            .collect(Collectors.toSet());
+    boolean isMaintenance() {
+        return this == MAINTENANCE;
+    }
+
+    boolean buffersAny() {
+        return isMaintenance() || partitions.values().stream().anyMatch(LockedPartition::isBuffered);
+    }
+
+    /** Whether a push of this message has to wait in the buffer. */
+    boolean buffers(NewMessage message) {
+        return isMaintenance() || partitions.get(message.target()).isBuffered();
+    }
+
+    /** Those of the messages' queues that have a {@code maxBacklog}. */
+    List<FullQueues.Bound> bounds(List<NewMessage> messages) {
+        return partitions.entrySet().stream()
+            .filter(one -> one.getValue().maxBacklog() > 0 && messages.stream().anyMatch(message -> message.target().equals(one.getKey())))
+            .map(one -> new FullQueues.Bound(one.getValue().queueId(), one.getKey().queue(), one.getValue().maxBacklog())).toList();
     }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.schedule;
 
 import dev.lockstep.message.NewMessage;
+import dev.lockstep.message.Origin;
 import dev.lockstep.message.PushCall;
 import dev.lockstep.message.PushResponses.ItemResponse;
 import dev.lockstep.message.PushService;
@@ -166,7 +167,7 @@ public class ScheduleService {
     }
 
     private List<ItemResponse> push(UUID tenant, List<NewMessage> messages) {
-        List<ItemResponse> pushed = pushes.pushDue(new PushCall(tenant, messages,
+        List<ItemResponse> pushed = pushes.push(Origin.SCHEDULE, new PushCall(tenant, messages,
             NewMessage.partitionsOver(settings.number(Setting.ENTRY_MAX_BYTES), messages), null));
         pushed.stream().filter(message -> message.error() != null).findFirst().ifPresent(refused -> {
             throw new Refusal(ErrorCode.TOO_LARGE, refused.error());

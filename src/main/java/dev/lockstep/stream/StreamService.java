@@ -4,11 +4,9 @@ import dev.lockstep.delivery.cursor.AckNotifier;
 import dev.lockstep.delivery.cursor.AckState;
 import dev.lockstep.delivery.cursor.AckState.AckedPartition;
 import dev.lockstep.delivery.cursor.CursorRepository;
-import dev.lockstep.message.FullQueues;
-import dev.lockstep.message.MessageRepository;
+import dev.lockstep.message.Appends;
 import dev.lockstep.message.NewMessage;
-import dev.lockstep.message.PushDecision;
-import dev.lockstep.message.PushNotifier;
+import dev.lockstep.message.Origin;
 import dev.lockstep.message.PushResponses.ItemResponse;
 import dev.lockstep.message.PushState;
 import dev.lockstep.message.QueueRepository;
@@ -43,21 +41,17 @@ import java.util.stream.Collectors;
 @TransactionAttribute(TransactionAttributeType.REQUIRED)
 public class StreamService {
     @Inject
+    private Appends appends;
+    @Inject
     private StreamRepository streams;
     @Inject
     private CursorRepository cursors;
     @Inject
-    private MessageRepository messages;
-    @Inject
     private QueueRepository queues;
-    @Inject
-    private PushNotifier pushNotifier;
     @Inject
     private AckNotifier ackNotifier;
     @Inject
     private Settings settings;
-    @Inject
-    private FullQueues full;
 
     /** What a registration found. */
     public enum Outcome {
@@ -117,7 +111,7 @@ public class StreamService {
         Supplier<AckState> cursor = cursors.lockAndLoad(load, List.of(cycle.ack()));
         Rows<Long> partition = streams.keepPartition(load, cycle.partitionId());
         Rows<Long> closable = cycle.isFlush() ? streams.countClosable(load, cycle.queryId(), cycle.partitionId(), deleted) : Rows.none();
-        Supplier<PushState> partitions = pushed.isEmpty() ? null : messages.lockAndLoad(load, tenant, pushed);
+        Supplier<PushState> partitions = pushed.isEmpty() ? null : appends.lock(load, Origin.STREAM, tenant, pushed, Appends.Locking.WAIT);
         streams.run(load);
 
         AckState state = cursor.get();
@@ -130,18 +124,27 @@ public class StreamService {
         if (!decision.applies()) {
             return CycleResponse.passedBy(cycle, source.queue());
         }
-        PushDecision pushes = pushed.isEmpty() ? null : decide(pushed, partitions.get(), source.queue());
-        write(tenant, cycle, decision, pushes);
+        Pipeline write = new Pipeline();
+        cursors.write(write, List.of(decision.cursors()), decision.acks());
+        streams.write(write, cycle);
+        List<ItemResponse> responses = pushed.isEmpty() ? List.of() : append(write, tenant, pushed, partitions.get(), source.queue());
+        streams.run(write);
+        if (decision.acks().isEmpty() && decision.response() != null && decision.response().count() > 0) {
+            ackNotifier.countCompletedAfterCommit();
+        }
         ackNotifier.notifyAfterCommit(decision.acks(), List.of(decision.cursors()), state.partitions());
-        return CycleResponse.applied(cycle, source.queue(), pushes == null ? List.of() : responses(pushes), decision.response());
+        return CycleResponse.applied(cycle, source.queue(), responses, decision.response());
     }
 
-    private PushDecision decide(List<NewMessage> pushed, PushState state, String source) {
-        full.refusal(pushed, state, source::equals).ifPresent(refusal -> {
+    private List<ItemResponse> append(Pipeline write, UUID tenant, List<NewMessage> pushed, PushState state, String source) {
+        appends.refusal(Origin.STREAM, tenant, pushed, state, source::equals).ifPresent(refusal -> {
             throw refusal;
         });
         state.warnings(pushed).forEach(Warnings::add);
-        return PushDecision.of(pushed, state);
+        List<ItemResponse> responses = new ArrayList<>();
+        appends.write(write, Origin.STREAM, tenant, List.of(pushed), state)
+            .forEach(result -> responses.add(ItemResponse.of(responses.size(), result)));
+        return responses;
     }
 
     private static void requireOrder(boolean isOrdered) {
@@ -152,25 +155,5 @@ public class StreamService {
 
     static Refusal notFound() {
         return new Refusal(ErrorCode.NOT_FOUND, "there is no such query or partition; a reset gives a query a new id");
-    }
-
-    private void write(UUID tenant, Cycle cycle, CycleDecision decision, PushDecision pushes) {
-        Pipeline write = new Pipeline();
-        cursors.write(write, List.of(decision.cursors()), decision.acks());
-        streams.write(write, cycle);
-        if (pushes != null) {
-            messages.write(write, tenant, pushes);
-            pushNotifier.notifyAfterCommit(tenant, pushes);
-        }
-        streams.run(write);
-        if (decision.acks().isEmpty() && decision.response() != null && decision.response().count() > 0) {
-            ackNotifier.countCompletedAfterCommit();
-        }
-    }
-
-    private static List<ItemResponse> responses(PushDecision pushes) {
-        List<ItemResponse> responses = new ArrayList<>();
-        pushes.results().forEach(result -> responses.add(ItemResponse.of(responses.size(), result)));
-        return responses;
     }
 }

@@ -1,5 +1,7 @@
 package dev.lockstep.timer;
 
+import dev.lockstep.message.DueMessages;
+import dev.lockstep.message.DueMessages.Scope;
 import dev.lockstep.message.PartitionName;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.configuration.Setting;
@@ -10,6 +12,7 @@ import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.job.PeriodicJob;
+import dev.lockstep.platform.job.PeriodicJob.Run;
 import dev.lockstep.platform.job.Polled;
 import dev.lockstep.platform.maintenance.Switch;
 import dev.lockstep.platform.maintenance.Switches;
@@ -31,19 +34,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Fires all timers that are due, in transactions of limited size. If one fails, the timers of each partition are fired in a transaction of
- * their own, and one by one if that fails too, so a bad timer does not stop the others.
+ * Fires all timers that are due, in transactions of limited size. If one fails, {@link DueMessages} tries the timers of each partition
+ * alone, and then each timer.
  *
  * <p>It runs in the timeouts of {@link TimerClock}. The thread of the job takes what is overdue when it is found, and long backlogs.
  */
 @ApplicationScoped
-public class TimerFiring implements PeriodicJob, Polled {
+public class TimerFiring implements PeriodicJob, Polled, DueMessages.Source<Due> {
     private static final Duration SAFETY_NET = Duration.ofSeconds(10);
     /** Ends only if no timeout comes: EJB timers follow the server's clock, which may be set back. */
     private static final Duration PAUSE = SAFETY_NET.multipliedBy(2);
@@ -109,24 +111,6 @@ public class TimerFiring implements PeriodicJob, Polled {
         }
     }
 
-    /** Which timers a failure concerns. */
-    enum Scope {
-        /** All: the database is unavailable or full. */
-        DATABASE,
-        /** Those of the transaction, for a moment: something that they need is locked. */
-        MOMENT,
-        /** Those of the transaction, or one of them. */
-        TIMER;
-
-        static Scope of(Throwable failure) {
-            return switch (DatabaseFailure.of(failure)) {
-                case DISCONNECTED, POOL_EXHAUSTED, DISK_FULL, OUTCOME_UNKNOWN -> DATABASE;
-                case CONTENTION, LOCKED, DEADLINE, MEMORY_EXHAUSTED -> MOMENT;
-                case NONE -> TIMER;
-            };
-        }
-    }
-
     @PostConstruct
     void configure() {
         retries = new Retries(settings.number(Setting.TIMER_BACKOFF_MIN_MS), settings.number(Setting.TIMER_BACKOFF_MAX_MS),
@@ -152,30 +136,25 @@ public class TimerFiring implements PeriodicJob, Polled {
     public void run(Run run) {
         latest = run;
         pause = Duration.ofMillis(retries.transientMillis()); // if this run fails
-        if (switches.isOn(Switch.TIMERS_FIRE)) {
-            fireAll(run);
+        if (isOn() && !DueMessages.appendAll(this, run)) {
+            // another server, or a call that changes them, has locked the timers that are due
+            clock.ringBy(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.number(Setting.TIMER_TICK_MS)));
         }
         pause = PAUSE;
     }
 
-    private void fireAll(Run run) {
+    @Override
+    public boolean isOn() {
+        return switches.isOn(Switch.TIMERS_FIRE);
+    }
+
+    @Override
+    public List<List<Due>> due() {
         Found found = search();
-        while (!found.due().isEmpty()) {
-            int fired = 0;
-            for (List<Due> timers : divide(found.due())) {
-                if (!run.continues() || !switches.isOn(Switch.TIMERS_FIRE)) {
-                    return;
-                }
-                fired += fire(timers, run);
-            }
-            if (fired == 0) {
-                // another server, or a call that changes them, has locked the timers that are due
-                clock.ringBy(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.number(Setting.TIMER_TICK_MS)));
-                return;
-            }
-            found = search();
+        if (found.due().isEmpty()) {
+            ringForNext(found);
         }
-        ringForNext(found);
+        return divide(found.due());
     }
 
     private void ringForNext(Found found) {
@@ -191,7 +170,7 @@ public class TimerFiring implements PeriodicJob, Polled {
         return () -> {
             Found found = search.get();
             if (!found.due().isEmpty()) {
-                if (switches.isOn(Switch.TIMERS_FIRE)) {
+                if (isOn()) {
                     runNow();
                 }
             } else {
@@ -239,39 +218,34 @@ public class TimerFiring implements PeriodicJob, Polled {
         return lists;
     }
 
-    private int fire(List<Due> due, Run run) {
-        UUID tenant = due.get(0).tenant();
-        List<TimerKey> keys = due.stream().map(Due::key).toList();
-        try {
-            return count(transactions.retry(() -> service.fire(tenant, keys)));
-        } catch (RuntimeException e) {
-            throwIfDatabaseFailed(e);
-            List<DueTimer> locked = transactions.call(() -> repository.lock(tenant, keys));
-            Map<PartitionName, List<DueTimer>> byPartition =
-                locked.stream().collect(Collectors.groupingBy(DueTimer::destination, LinkedHashMap::new, Collectors.toList()));
-            byPartition.values().forEach(timers -> fireTogether(timers, run));
-            return locked.size();
-        }
-    }
-
-    private int count(List<DueTimer> fired) {
+    @Override
+    public boolean append(List<Due> due) {
+        List<DueTimer> fired = transactions.retry(() -> service.fire(due.get(0).tenant(), due.stream().map(Due::key).toList()));
         metrics.countFired(fired);
-        return fired.size();
+        return !fired.isEmpty();
     }
 
-    private void fireTogether(List<DueTimer> timers, Run run) {
-        try {
-            count(transactions.retry(() -> service.fire(timers.get(0).tenant(), TimerFiringRepository.keys(timers))));
-        } catch (RuntimeException e) {
-            throwIfDatabaseFailed(e);
-            if (Scope.of(e) == Scope.MOMENT) {
-                transactions.call(() -> repository.postpone(timers, retries.transientMillis()));
-            } else if (timers.size() > 1) {
-                timers.forEach(timer -> fireTogether(List.of(timer), run));
-            } else {
-                retryOrGiveUp(timers.get(0), run, e);
-            }
+    /** By partition, and then one by one unless a lock is the cause. */
+    @Override
+    public List<List<Due>> split(List<Due> due, Scope scope) {
+        Map<TimerKey, PartitionName> destinations = stillDue(due).stream().collect(Collectors.toMap(DueTimer::key, DueTimer::destination));
+        List<List<Due>> byPartition = List.copyOf(due.stream().filter(one -> destinations.containsKey(one.key()))
+            .collect(Collectors.groupingBy(one -> destinations.get(one.key()), LinkedHashMap::new, Collectors.toList())).values());
+        return byPartition.size() != 1 || scope == Scope.MOMENT ? byPartition : byPartition.get(0).stream().map(List::of).toList();
+    }
+
+    @Override
+    public void setAside(List<Due> due, RuntimeException failure, Run run) {
+        List<DueTimer> timers = stillDue(due);
+        if (Scope.of(failure) == Scope.MESSAGE && due.size() == 1) {
+            timers.forEach(timer -> retryOrGiveUp(timer, run, failure));
+        } else if (!timers.isEmpty()) {
+            transactions.call(() -> repository.postpone(timers, retries.transientMillis()));
         }
+    }
+
+    private List<DueTimer> stillDue(List<Due> due) {
+        return transactions.call(() -> repository.lock(due.get(0).tenant(), due.stream().map(Due::key).toList()));
     }
 
     private void retryOrGiveUp(DueTimer timer, Run run, RuntimeException failure) {
@@ -284,18 +258,14 @@ public class TimerFiring implements PeriodicJob, Polled {
                 }
                 return;
             } catch (RuntimeException e) {
-                throwIfDatabaseFailed(e);
+                if (Scope.of(e) == Scope.DATABASE) {
+                    throw e;
+                }
                 run.failed(name + " could not become a dead letter", e);
             }
         }
         transactions.call(() -> repository.countFailure(timer, error(failure), retries.millisAfter(timer.attempts())));
         metrics.count(TimerMetrics.Failure.RETRIED);
-    }
-
-    private static void throwIfDatabaseFailed(RuntimeException e) {
-        if (Scope.of(e) == Scope.DATABASE) {
-            throw e;
-        }
     }
 
     /** What is stored with the timer: a code and a message. The database's own message is left out, because it may quote data. */

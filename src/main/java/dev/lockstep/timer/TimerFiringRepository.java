@@ -112,7 +112,7 @@ public class TimerFiringRepository extends PipelineRepository {
      *
      * @param bytes of the payload
      */
-    record Due(UUID tenant, TimerKey key, Instant dueAt, long bytes) {
+    public record Due(UUID tenant, TimerKey key, Instant dueAt, long bytes) {
     }
 
     /**

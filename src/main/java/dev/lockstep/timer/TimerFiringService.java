@@ -1,9 +1,8 @@
 package dev.lockstep.timer;
 
-import dev.lockstep.message.MessageRepository;
+import dev.lockstep.message.Appends;
 import dev.lockstep.message.NewMessage;
-import dev.lockstep.message.PushDecision;
-import dev.lockstep.message.PushNotifier;
+import dev.lockstep.message.Origin;
 import dev.lockstep.message.PushState;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.timer.TimerFiringRepository.DueTimer;
@@ -13,7 +12,6 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Supplier;
 
 /**
  * Fires timers: pushes their messages and deletes them in one transaction (contract section D.4). A message whose transactionId is in the
@@ -23,11 +21,9 @@ import java.util.function.Supplier;
 @TransactionAttribute(TransactionAttributeType.REQUIRED)
 public class TimerFiringService {
     @Inject
+    private Appends appends;
+    @Inject
     private TimerFiringRepository timers;
-    @Inject
-    private MessageRepository messages;
-    @Inject
-    private PushNotifier notifier;
 
     /** Fires those of a tenant's timers that are still due and that nothing else locks, and returns them. */
     public List<DueTimer> fire(UUID tenant, List<TimerKey> keys) {
@@ -36,15 +32,10 @@ public class TimerFiringService {
             return locked;
         }
         List<NewMessage> pushed = locked.stream().map(DueTimer::message).toList();
-        Pipeline loading = new Pipeline();
-        Supplier<PushState> state = messages.lockAndLoad(loading, tenant, pushed);
-        timers.run(loading);
-        PushDecision decision = PushDecision.of(pushed, state.get());
         Pipeline writing = new Pipeline();
-        messages.write(writing, tenant, decision);
+        appends.write(writing, Origin.TIMER, tenant, List.of(pushed), appends.lock(Origin.TIMER, tenant, pushed));
         timers.delete(writing, locked);
         timers.run(writing);
-        notifier.notifyAfterCommit(tenant, decision);
         return locked;
     }
 
@@ -58,11 +49,9 @@ public class TimerFiringService {
         if (locked.isEmpty() || !locked.get(0).messageId().equals(failed.messageId())) {
             return false;
         }
-        Pipeline loading = new Pipeline();
-        Supplier<PushState> state = messages.lockAndLoad(loading, failed.tenant(), List.of(locked.get(0).message()));
-        timers.run(loading);
+        PushState state = appends.lock(Origin.TIMER, failed.tenant(), List.of(locked.get(0).message()));
         Pipeline writing = new Pipeline();
-        timers.deadLetter(writing, locked.get(0), state.get().partitions().get(failed.destination()), error);
+        timers.deadLetter(writing, locked.get(0), state.partitions().get(failed.destination()), error);
         timers.run(writing);
         return true;
     }

@@ -5,6 +5,7 @@ import dev.lockstep.delivery.StepPop;
 import dev.lockstep.delivery.cursor.OpenAcks;
 import dev.lockstep.kv.KvKey;
 import dev.lockstep.message.NewMessage;
+import dev.lockstep.message.Origin;
 import dev.lockstep.platform.idempotency.IdempotencyKey;
 import dev.lockstep.platform.idempotency.KeyedCall;
 import dev.lockstep.platform.security.Caller;
@@ -63,6 +64,15 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
     /** The step of several calls of a handler, whose messages continue a trace each. */
     public StepCall withMessages(List<NewMessage> traced) {
         return new StepCall(caller, step, acks, traced, pop, key, handler);
+    }
+
+    Origin origin() {
+        return handler == null && acks.isEmpty() && step.positions().isEmpty() ? Origin.STEP : Origin.SETTLING_STEP;
+    }
+
+    /** Whether it brings new messages, now or by a timer. */
+    boolean addsMessages() {
+        return !messages.isEmpty() || step.timers().stream().anyMatch(Timer.Schedule.class::isInstance);
     }
 
     boolean isOnePush() {

@@ -8,9 +8,11 @@ import dev.lockstep.group.Registration;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.kv.KvRepository;
 import dev.lockstep.kv.KvState;
-import dev.lockstep.message.FastAppendRepository;
+import dev.lockstep.message.Appends;
+import dev.lockstep.message.Appends.Locking;
 import dev.lockstep.message.MessageRepository;
 import dev.lockstep.message.NewMessage;
+import dev.lockstep.message.Origin;
 import dev.lockstep.message.PartitionName;
 import dev.lockstep.message.PushState;
 import dev.lockstep.platform.configuration.Setting;
@@ -52,6 +54,8 @@ public class StepRepository extends PipelineRepository {
         order by a.place""".formatted(Newest.of("lockstep.partition", "queue_id, name", "q.id, a.partition"));
 
     @Inject
+    private Appends appends;
+    @Inject
     private KvRepository kv;
     @Inject
     private TimerRepository timers;
@@ -59,8 +63,6 @@ public class StepRepository extends PipelineRepository {
     private CursorRepository cursors;
     @Inject
     private MessageRepository messages;
-    @Inject
-    private FastAppendRepository fast;
     @Inject
     private GroupRepository groups;
     @Inject
@@ -119,10 +121,10 @@ public class StepRepository extends PipelineRepository {
 
     /** Like {@link #lockAndLoad}, for a step that is applied next, or else rolled back. A single push may be appended at once. */
     State begin(Pipeline pipeline, StepCall call) {
-        if (!call.isOnePush() || !planner.prefersFunctions()) {
+        if (!call.isOnePush()) {
             return lockAndLoad(pipeline, call);
         }
-        Supplier<PushState> partition = fast.appendOrLoad(pipeline, call.tenant(), call.messages().get(0));
+        Supplier<PushState> partition = appends.lock(pipeline, call.origin(), call.tenant(), call.messages(), Locking.WAIT_FOR_LAST_WRITE);
         run(pipeline);
         return new State(null, Set.of(), null, List.of(), partition);
     }
@@ -138,7 +140,8 @@ public class StepRepository extends PipelineRepository {
         Supplier<KvState> keys = keys(pipeline, tenant, call.step().keys());
         Supplier<Set<String>> encryptingQueues = timers(pipeline, tenant, call.step().timers());
         Rows<Target> targets = positions.isEmpty() ? Rows.none() : resolve(pipeline, tenant, positions);
-        Supplier<PushState> partitions = call.messages().isEmpty() ? null : messages.lockAndLoad(pipeline, tenant, call.messages());
+        Supplier<PushState> partitions = call.messages().isEmpty() ? null
+            : appends.lock(pipeline, call.origin(), tenant, call.messages(), Locking.WAIT);
         run(pipeline);
         return new State(keys.get(), encryptingQueues.get(), held.get(), targets.list(), partitions);
     }
@@ -160,7 +163,7 @@ public class StepRepository extends PipelineRepository {
         Supplier<KvState> keys = keys(pipeline, tenant, allKeys);
         Supplier<Set<String>> encryptingQueues = timers(pipeline, tenant, allTimers);
         Supplier<AckState> held = acks.isEmpty() ? () -> null : cursors.lockFreeAndLoad(pipeline, acks);
-        Supplier<PushState> partitions = pushed.isEmpty() ? null : messages.lockFreeAndLoad(pipeline, tenant, pushed);
+        Supplier<PushState> partitions = pushed.isEmpty() ? null : appends.lock(pipeline, Origin.STEP, tenant, pushed, Locking.SKIP);
         run(pipeline);
         return new State(keys.get(), encryptingQueues.get(), held.get(), List.of(), partitions);
     }

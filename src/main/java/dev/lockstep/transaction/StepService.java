@@ -11,10 +11,10 @@ import dev.lockstep.delivery.cursor.CursorRepository;
 import dev.lockstep.kv.KvDecision;
 import dev.lockstep.kv.KvKey;
 import dev.lockstep.kv.KvRepository;
-import dev.lockstep.message.FullQueues;
-import dev.lockstep.message.MessageRepository;
+import dev.lockstep.message.Appends;
+import dev.lockstep.message.Origin;
 import dev.lockstep.message.PushDecision;
-import dev.lockstep.message.PushNotifier;
+import dev.lockstep.message.PushState;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.NativeQueryRepository;
@@ -26,7 +26,6 @@ import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.step.StepResult;
 import dev.lockstep.step.StepResult.TimerSet;
 import dev.lockstep.step.Timer;
-import dev.lockstep.storage.Storage;
 import dev.lockstep.timer.TimerRepository;
 import dev.lockstep.transaction.StepRepository.State;
 import jakarta.ejb.Stateless;
@@ -51,17 +50,15 @@ import java.util.function.Supplier;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRED)
 public class StepService {
-    @Inject
-    private Storage storage;
 
+    @Inject
+    private Appends appends;
     @Inject
     private StepRepository steps;
     @Inject
     private NativeQueryRepository jpa;
     @Inject
     private CursorRepository cursors;
-    @Inject
-    private MessageRepository messages;
     @Inject
     private PopService pops;
     @Inject
@@ -71,8 +68,6 @@ public class StepService {
     @Inject
     private TimerRepository timers;
     @Inject
-    private PushNotifier pushNotifier;
-    @Inject
     private AckNotifier ackNotifier;
     @Inject
     private AfterCommit afterCommit;
@@ -80,8 +75,6 @@ public class StepService {
     private StepHistoryRepository history;
     @Inject
     private Settings settings;
-    @Inject
-    private FullQueues full;
 
     /**
      * Applies a step in the current transaction, or in a new one if there is none.
@@ -151,23 +144,13 @@ public class StepService {
     /** A full queue comes last, so that a step that was applied before learns that. */
     private StepDecision decide(StepCall call, State state) {
         StepDecision decision = StepDecision.of(call, state, settings.number(Setting.ENTRY_MAX_BYTES));
-        if (!call.messages().isEmpty()) {
-            full.refusal(call.messages(), state.pushes(), queue -> acks(call, state, queue)).ifPresent(refusal -> {
+        if (call.addsMessages()) {
+            PushState locked = call.messages().isEmpty() ? new PushState(Map.of(), Map.of()) : state.pushes();
+            appends.refusal(call.origin(), call.tenant(), call.messages(), locked, queue -> acks(call, state, queue)).ifPresent(refusal -> {
                 throw new StepRefusedException(refusal.code().wireName(), refusal.getMessage());
             });
         }
-        if (onlyAdds(call)) {
-            storage.refusal().ifPresent(why -> {
-                throw new StepRefusedException(ErrorCode.STORAGE_FULL.wireName(), why);
-            });
-        }
         return decision;
-    }
-
-    /** Whether the step brings new messages and settles none. Consumers must go on when storage is full, or nothing could be deleted. */
-    private static boolean onlyAdds(StepCall call) {
-        return call.handler() == null && call.held().isEmpty() && call.acks().isEmpty() && call.step().positions().isEmpty()
-            && (!call.messages().isEmpty() || call.step().timers().stream().anyMatch(Timer.Schedule.class::isInstance));
     }
 
     private static boolean acks(StepCall call, State state, String queue) {
@@ -232,13 +215,8 @@ public class StepService {
     /** Adds the messages of the steps, and returns one result for each. */
     private List<PushDecision.Result> append(Pipeline pipeline, List<StepCall> calls, State state) {
         List<StepCall> pushing = calls.stream().filter(call -> !call.messages().isEmpty()).toList();
-        if (pushing.isEmpty()) {
-            return List.of();
-        }
-        PushDecision decision = PushDecision.ofCalls(pushing.stream().map(StepCall::messages).toList(), state.pushes());
-        messages.write(pipeline, calls.get(0).tenant(), decision);
-        pushNotifier.notifyAfterCommit(calls.get(0).tenant(), decision);
-        return decision.results();
+        return pushing.isEmpty() ? List.of()
+            : appends.write(pipeline, Origin.STEP, calls.get(0).tenant(), pushing.stream().map(StepCall::messages).toList(), state.pushes());
     }
 
     private void notifyAfterCommit(List<StepDecision> decisions, State state) {

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.message.DueMessages.Scope;
 import dev.lockstep.platform.database.DatabaseException;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.timer.TimerFiring.Retries;
-import dev.lockstep.timer.TimerFiring.Scope;
 import dev.lockstep.timer.TimerFiringRepository.Due;
 import jakarta.ejb.EJBException;
 import java.sql.SQLException;
@@ -43,8 +43,8 @@ class TimerFiringTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"40P01, MOMENT", "55P03, MOMENT", "57014, MOMENT", "08006, DATABASE", "57P01, DATABASE", "53100, DATABASE", "22021, TIMER",
-        "23514, TIMER", "P0001, TIMER"})
+    @CsvSource({"40P01, MOMENT", "55P03, MOMENT", "57014, MOMENT", "08006, DATABASE", "57P01, DATABASE", "53100, DATABASE", "22021, MESSAGE",
+        "23514, MESSAGE", "P0001, MESSAGE"})
     void theSqlStateSaysWhatAFailureConcerns(String state, Scope scope) {
         assertEquals(scope, Scope.of(new DatabaseException(new SQLException("x", state))));
     }
