@@ -2,8 +2,8 @@ package dev.lockstep.deadletter;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.lockstep.deadletter.DeadLetterRepository.Stored;
-import dev.lockstep.delivery.cursor.CursorRepository;
 import dev.lockstep.delivery.cursor.DeadLetterWriteRepository;
+import dev.lockstep.delivery.cursor.PassRepository;
 import dev.lockstep.message.Appends;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.message.NewMessage.Encryption;
@@ -50,7 +50,7 @@ public class ReplayService {
     @Inject
     private DeadLetterRepository deadLetters;
     @Inject
-    private CursorRepository cursors;
+    private PassRepository cursors;
     @Inject
     private Settings settings;
 
@@ -123,7 +123,8 @@ public class ReplayService {
             throw gone();
         }
         if (onlyGroup != null) {
-            cursors.pass(writing, pushed.stream().collect(Collectors.groupingBy(one -> locked.partitions().get(one.message().target()).id(),
+            cursors.passOfGroup(writing, pushed.stream().collect(Collectors.groupingBy(
+                one -> locked.partitions().get(one.message().target()).id(),
                 Collectors.summarizingLong(one -> one.original().offset()))), onlyGroup);
         }
         deadLetters.run(writing);

@@ -28,17 +28,16 @@ import org.jspecify.annotations.Nullable;
  * @param measured null if the next messages are too small to be measured
  * @param notForGroup which of the next {@link #LOOK_AHEAD} messages another group alone gets; null if there are none up to the end
  * @param cap null if the queue does not limit deliveries without an ack
- * @param limits null if the queue has none
  * @param limitValue what the next message counts for if a field of the payload decides that, empty without the field
  * @param sharing null if the partition is read in order
  * @param sieve null if the group has no filter and none of the messages expires
  */
 @NullMarked
 record Candidate(long partitionId, String partition, long queueId, String queue, UUID tenant, long logStart, long nextOffset,
-                 Instant lastCreatedAt, long leaseSeconds, boolean registered, boolean hasCursor, boolean locked, long nextRead,
+                 Instant lastCreatedAt, DeliveryRule rule, boolean registered, boolean hasCursor, boolean locked, long nextRead,
                  long ripeEnd, @Nullable Instant ripeAt, @Nullable Instant quietAt, boolean conflation, boolean isAging,
                  @Nullable Lease lease, @Nullable Instant notBefore, @Nullable Long attemptOffset, int attemptCount, long largestMessage,
-                 @Nullable Measured measured, @Nullable List<Long> notForGroup, @Nullable DeliveryCap cap, @Nullable Limits limits,
+                 @Nullable Measured measured, @Nullable List<Long> notForGroup, @Nullable DeliveryCap cap,
                  @Nullable String limitValue, @Nullable Sharing sharing, @Nullable Sieve sieve) {
     /** What a message needs besides its payload and its transactionId. */
     static final int BYTES_PER_MESSAGE = 512;
@@ -51,14 +50,18 @@ record Candidate(long partitionId, String partition, long queueId, String queue,
 
     /** Whether {@link FastClaimRepository} is worth a try for its next message. */
     boolean isPlain() {
-        return ripeAt == null && quietAt == null && !conflation && !isAging && cap == null && limits == null && sharing == null
-            && filter() == null;
+        return ripeAt == null && quietAt == null && !conflation && !isAging && !rule.countsDeliveries() && sharing == null && filter() == null;
     }
 
     Candidate with(Sieve sifted) {
-        return new Candidate(partitionId, partition, queueId, queue, tenant, logStart, nextOffset, lastCreatedAt, leaseSeconds,
+        return new Candidate(partitionId, partition, queueId, queue, tenant, logStart, nextOffset, lastCreatedAt, rule,
             registered, hasCursor, locked, nextRead, ripeEnd, ripeAt, quietAt, conflation, isAging, lease, notBefore, attemptOffset,
-            attemptCount, largestMessage, measured, notForGroup, cap, limits, limitValue, sharing, sifted);
+            attemptCount, largestMessage, measured, notForGroup, cap, limitValue, sharing, sifted);
+    }
+
+    /** Null if the queue has none. */
+    @Nullable Limits limits() {
+        return rule.limits();
     }
 
     /** The stored form of the group's filter; null without one. */
@@ -101,7 +104,7 @@ record Candidate(long partitionId, String partition, long queueId, String queue,
 
     /** What its next messages count for when the group gets them. The queue has limits. */
     Limits.Key limitKey(String group) {
-        return Objects.requireNonNull(limits).key(queueId, partition, limitValue, group);
+        return Objects.requireNonNull(limits()).key(queueId, partition, limitValue, group);
     }
 
     /** The next offset that is for the group; that after the last one looked at if none is. */

@@ -13,10 +13,8 @@ import dev.lockstep.platform.database.RareNeeds;
 import dev.lockstep.platform.database.RowReader;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
-import dev.lockstep.platform.security.PayloadCipher;
 import dev.lockstep.step.Ack;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -34,6 +32,10 @@ public class CandidateRepository extends PipelineRepository {
     private static final String PARTITION = Newest.of("lockstep.partition", "id", "a.partition_id");
     private static final String CURSOR = Cursors.narrow("partition_id", "committed", "lease_end", "lease_until", "attempt_offset",
         "expired_offset", "expired_count", "last_consumed_at", "scanned", "next_due");
+
+    /** Until when the cursor {@code a} is reserved; null if it is not. */
+    private static final String RESERVED_UNTIL = """
+        (select r.until from lockstep.reservation r where r.partition_id = a.partition_id and r.consumer_group = a.consumer_group)""";
 
     private static final String BY_ID = "select ?::text, i.id from unnest(?) as i (id)";
     private static final String BY_NAME = """
@@ -97,11 +99,7 @@ public class CandidateRepository extends PipelineRepository {
              order by m.message_offset limit 1)"""),
         new Rare("next_since", "timestamptz", "q.max_deliveries > 0", """
             greatest(c.last_consumed_at, (select m.created_at from lockstep.message m
-                where m.partition_id = p.id and m.message_offset = greatest(s.next_read, p.log_start)))"""),
-        new Rare("encrypted_message", "text[]",
-            "q.max_deliveries <= coalesce(c.expired_count, 0) + 1 and q.max_deliveries > 0 and c.lease_until <= clock_timestamp()", """
-            (select array[m.message_id::text, m.payload] from lockstep.message m
-             where m.partition_id = p.id and m.message_offset = c.lease_end and m.encrypted)"""));
+                where m.partition_id = p.id and m.message_offset = greatest(s.next_read, p.log_start)))"""));
 
     /**
      * Reads the candidates: what is in them, what delays them, and where the group starts on those without a cursor. The registration
@@ -155,7 +153,7 @@ public class CandidateRepository extends PipelineRepository {
         }
 
         private static String candidates(String chosen, boolean withRare) {
-            return CANDIDATES.formatted(ReservationRepository.UNTIL,
+            return CANDIDATES.formatted(RESERVED_UNTIL,
                 RARE.stream().map(rare -> rare.column(withRare)).collect(Collectors.joining(",\n")),
                 RARE.stream().map(Rare::condition).collect(Collectors.joining(" or ")), chosen, PARTITION, CURSOR);
         }
@@ -175,8 +173,6 @@ public class CandidateRepository extends PipelineRepository {
     private record LockedCursor(long partitionId, long committed, Lease lease, Instant notBefore, Long attemptOffset, int attemptCount) {
     }
 
-    @Inject
-    private PayloadCipher cipher;
     private final RareNeeds<Reader> rare = new RareNeeds<>();
 
     /**
@@ -276,16 +272,16 @@ public class CandidateRepository extends PipelineRepository {
         String filter = row.getString("message_filter");
         return new Candidate(row.getLong("id"), row.getString("name"), row.getLong("queue_id"), row.getString("queue"),
             Columns.uuid(row, "tenant"), row.getLong("log_start"), row.getLong("next_offset"), Columns.instant(row, "last_created_at"),
-            row.getLong("lease_time"), !mustBeRegistered || row.getBoolean("registered"), isLocked || row.getBoolean("has_cursor"),
+            rule(row), !mustBeRegistered || row.getBoolean("registered"), isLocked || row.getBoolean("has_cursor"),
             isLocked, isLocked ? locked.committed() + 1 : row.getLong("next_read"), endsAtKey ? Math.min(row.getLong("ripe_end"), Long.parseLong(run.get(1))) : row.getLong("ripe_end"),
             Columns.instant(row, "ripe_at"), Columns.instant(row, "quiet_at"), row.getBoolean("conflation"), row.getBoolean("is_aging"),
             isLocked ? locked.lease() : null,
             isLocked ? ClaimDecision.latest(locked.notBefore(), Columns.instant(row, "reserved_until")) : null,
             isLocked ? locked.attemptOffset() : null, isLocked ? locked.attemptCount() : 0,
             row.getLong("largest_message"), filter == null ? measured(row) : null,
-            filter == null ? Columns.longs(row, "not_for_group") : null, isLocked ? cap(row) : null, limits(row),
+            filter == null ? Columns.longs(row, "not_for_group") : null, isLocked ? cap(row) : null,
             run == null ? null : run.get(0), sharing(row, askedAt),
-            Sieve.of(filter, row.getBoolean("may_expire"), row.getBoolean("has_gaps"), row.getBoolean("dead_letter_queue")));
+            Sieve.of(filter, row.getBoolean("may_expire"), row.getBoolean("has_gaps")));
     }
 
     /** A group that was conflating before its queue became a work queue goes on so. */
@@ -295,27 +291,21 @@ public class CandidateRepository extends PipelineRepository {
         }
         Instant nextDue = Columns.instant(row, "next_due");
         return new Sharing(row.getBoolean("is_shared"), nextDue, nextDue != null && !nextDue.isAfter(Columns.instant(row, "now")),
-            !row.getBoolean("is_to_share"), row.getBoolean("may_be_removed"), row.getLong("max_deliveries") > 0, askedAt);
+            !row.getBoolean("is_to_share"), row.getBoolean("may_be_removed"), askedAt);
     }
 
-    private static Limits limits(ResultSet row) throws SQLException {
+    private static DeliveryRule rule(ResultSet row) throws SQLException {
         long maxLeased = row.getLong("max_leased");
         long rate = row.getLong("rate_limit");
-        return maxLeased == 0 && rate == 0 ? null
+        Limits limits = maxLeased == 0 && rate == 0 ? null
             : new Limits(maxLeased, rate, row.getLong("rate_interval"), row.getString("limit_key"), row.getBoolean("shared_limits"));
+        return new DeliveryRule(row.getLong("lease_time"), row.getLong("max_deliveries"), row.getBoolean("dead_letter_queue"), limits);
     }
 
-    private DeliveryCap cap(ResultSet row) throws SQLException {
-        long max = row.getLong("max_deliveries");
-        if (max == 0) {
-            return null;
-        }
+    private static DeliveryCap cap(ResultSet row) throws SQLException {
         Long offset = Columns.longOrNull(row, "expired_offset");
-        List<String> encrypted = Columns.texts(row, "encrypted_message");
-        String payload = encrypted == null ? null : cipher.decryptJson(encrypted.get(1), new PayloadCipher.Place(Columns.uuid(row, "tenant"),
-            row.getString("queue"), row.getString("name"), UUID.fromString(encrypted.get(0))));
-        return new DeliveryCap(max, row.getBoolean("dead_letter_queue"), offset == null ? -1 : offset,
-            offset == null ? 0 : row.getInt("expired_count"), Columns.instant(row, "next_since"), payload);
+        return row.getLong("max_deliveries") == 0 ? null
+            : new DeliveryCap(offset == null ? -1 : offset, offset == null ? 0 : row.getInt("expired_count"), Columns.instant(row, "next_since"));
     }
 
     private static Measured measured(ResultSet row) throws SQLException {

@@ -1,7 +1,8 @@
 package dev.lockstep.delivery;
 
+import dev.lockstep.delivery.DeliveryRule.Facts;
+import dev.lockstep.delivery.DeliveryRule.Verdict;
 import dev.lockstep.delivery.cursor.CursorKey;
-import dev.lockstep.delivery.cursor.LeaseId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -144,16 +145,15 @@ final class ClaimDecision {
     }
 
     /** Leaves that partition to other pops if its cursor would have to be waited for. */
-    ClaimDecision withoutWaiting() {
+    void withoutWaiting() {
         if (shared != null && shared.hasCursor() && !shared.locked()) {
             leave(shared.partitionId());
             shared = null;
         }
-        return this;
     }
 
     long leaseSeconds(Candidate candidate) {
-        return Math.min(Math.max(1, request.leaseSeconds() > 0 ? request.leaseSeconds() : candidate.leaseSeconds()), LeaseId.MAX_SECONDS);
+        return candidate.rule().leaseSeconds(request.leaseSeconds());
     }
 
     /** Reduces the claims to what the limits of their queues allow. */
@@ -287,14 +287,14 @@ final class ClaimDecision {
             return;
         }
         Instant claimableAt = claimableAt(candidate, start);
-        if (claimableAt != null && claimableAt.isAfter(now)) {
+        if (waits(candidate, claimableAt, now)) {
             later.add(new Later(candidate.partitionId(), Duration.between(now, claimableAt)));
         } else if (isFull() || claims.size() >= request.partitions()) {
             untouched.add(candidate.partitionId());
         } else if (candidate.sieve() == null) {
-            claim(candidate, start, Math.min(end, candidate.ripeEnd()) - 1);
+            claim(candidate, start, Math.min(end, candidate.ripeEnd()) - 1, now);
         } else if (start < candidate.sieve().end()) {
-            claim(candidate, start, Math.min(Math.min(end, candidate.ripeEnd()), candidate.sieve().end()) - 1);
+            claim(candidate, start, Math.min(Math.min(end, candidate.ripeEnd()), candidate.sieve().end()) - 1, now);
         } else {
             if (start > next) {
                 passed.add(new Passed(candidate, start - 1));
@@ -310,7 +310,7 @@ final class ClaimDecision {
             return;
         }
         Instant at = latest(dueAt, candidate.quietAt());
-        if (at.isAfter(now)) {
+        if (waits(candidate, at, now)) {
             later.add(new Later(candidate.partitionId(), Duration.between(now, at)));
         } else if (isFull() || !claims.isEmpty()) {
             untouched.add(candidate.partitionId());
@@ -319,6 +319,10 @@ final class ClaimDecision {
             long one = candidate.largestMessage() + BYTES_OF_GENERATED_ID + Candidate.BYTES_PER_MESSAGE;
             bytes = Math.max(one, Math.min(one * budget, MAX_BATCHED_BYTES));
         }
+    }
+
+    private static boolean waits(Candidate candidate, Instant dueAt, Instant now) {
+        return candidate.rule().judge(new Facts(true, false, dueAt, null), now) == Verdict.WAIT;
     }
 
     private static Instant claimableAt(Candidate candidate, long start) {
@@ -333,27 +337,29 @@ final class ClaimDecision {
     }
 
     /** @param last the last offset that may be claimed */
-    private void claim(Candidate candidate, long start, long last) {
+    private void claim(Candidate candidate, long start, long last, Instant now) {
         if (last < start) {
             later.add(new Later(candidate.partitionId(), BUSY));
             return;
         }
-        DeliveryCap cap = candidate.cap();
-        if (cap != null && candidate.lease() != null) {
-            long first = candidate.conflation() ? last : start;
-            cap = cap.after(candidate.lease(), first);
-            expired.add(new Expired(candidate, cap, cap.isReached(first)));
-            if (cap.isReached(first)) {
-                later.add(new Later(candidate.partitionId(), Duration.ZERO));
-                return;
-            }
+        long first = candidate.conflation() ? last : start;
+        boolean hasExpired = candidate.cap() != null && candidate.lease() != null;
+        DeliveryCap cap = hasExpired ? candidate.cap().after(candidate.lease(), first) : candidate.cap();
+        Integer expiries = cap == null || !cap.isolates(start) ? null : (Integer) (hasExpired && first == cap.offset() ? cap.expired() : 0);
+        Verdict verdict = candidate.rule().judge(new Facts(true, false, null, expiries), now);
+        if (hasExpired) {
+            expired.add(new Expired(candidate, cap, verdict.isGivenUp()));
         }
-        boolean isAlone = cap != null && cap.isolates(start);
+        if (verdict.isGivenUp()) {
+            later.add(new Later(candidate.partitionId(), Duration.ZERO));
+            return;
+        }
+        boolean isAlone = verdict == Verdict.DELIVER_ALONE;
         if (isAlone && !claims.isEmpty()) {
             untouched.add(candidate.partitionId());
             return;
         }
-        long most = isAlone ? 1 : budget;
+        long most = candidate.rule().most(budget, verdict);
         long messages = candidate.measured() == null ? most : Math.min(most, Math.max(1, candidate.measured().messages()));
         if (candidate.filter() != null) {
             // matches are not measured
@@ -361,7 +367,7 @@ final class ClaimDecision {
         }
         boolean again = candidate.attemptOffset() != null && candidate.attemptOffset() == start;
         int attempt = request.autoAck() || !again ? 1 : candidate.attemptCount() + 1;
-        Claim all = new Claim(candidate, start, last, candidate.conflation() ? last : start, attempt, leaseSeconds(candidate));
+        Claim all = new Claim(candidate, start, last, first, attempt, leaseSeconds(candidate));
         if (candidate.filter() != null && !candidate.sieve().matches().contains(all.deliverFrom())) {
             // retention has removed the first match since it was found
             later.add(new Later(candidate.partitionId(), BUSY));
@@ -380,10 +386,5 @@ final class ClaimDecision {
         bytes += more;
         claims.add(claim);
         budget = isAlone ? 0 : budget - claim.messages();
-    }
-
-    /** How many messages it makes dead letters, because their leases have expired too often. */
-    long deadLettered() {
-        return expired().stream().filter(one -> one.givenUp() && one.cap().deadLetters()).count();
     }
 }

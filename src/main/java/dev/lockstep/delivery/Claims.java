@@ -1,5 +1,9 @@
 package dev.lockstep.delivery;
 
+import dev.lockstep.delivery.cursor.CursorKey;
+import dev.lockstep.delivery.cursor.CursorWrites.Move;
+import dev.lockstep.delivery.cursor.CursorWrites.NewCursor;
+import dev.lockstep.delivery.cursor.CursorWrites.NewLease;
 import dev.lockstep.delivery.cursor.LeaseId;
 import dev.lockstep.message.MessageAttributes;
 import dev.lockstep.platform.database.SqlArray;
@@ -88,33 +92,42 @@ final class Claims {
             .map(Candidate::partitionId).toList();
     }
 
-    /** Whether there are claims on partitions on which the group has a cursor, or has none. */
-    boolean any(boolean hasCursor) {
-        return claims.stream().anyMatch(leased -> leased.claim().candidate().hasCursor() == hasCursor);
-    }
-
     /** Whether the statement may have to wait: for a transaction that creates the same cursor, or removes messages of a partition. */
     boolean mayWait() {
         return !toKeep().isEmpty();
     }
 
-    /** The parameters of all claiming statements, for partitions on which the group has a cursor, or has none. */
-    Object[] parameters(boolean hasCursor) {
-        List<LeasedClaim> some = claims.stream().filter(leased -> leased.claim().candidate().hasCursor() == hasCursor).toList();
-        List<Claim> all = some.stream().map(LeasedClaim::claim).toList();
-        return new Object[] {common.group(), SqlArray.bigints(all, Claim::partitionId), SqlArray.bigints(all, Claim::start),
-            SqlArray.bigints(all, Claim::end), SqlArray.bigints(all, claim -> (long) claim.attempt()),
-            SqlArray.bigints(all, Claim::leaseSeconds),
-            SqlArray.booleans(all.stream().map(claim -> claim.candidate().isAging()).toList()), SqlArray.uuids(some, LeasedClaim::token)};
+    /** The leases on partitions where the group has a cursor. @param areHeld whether they last as long as this transaction */
+    List<NewLease> leases(boolean areHeld) {
+        return of(true).map(leased -> lease(leased, areHeld)).toList();
     }
 
-    /** The claims that may have messages between their first and their last one that are not for the group. */
-    List<Claim> withGaps() {
-        return claims.stream().map(LeasedClaim::claim).filter(Claim::mayHaveGaps).toList();
+    /** How these cursors move if the delivery settles its messages. */
+    List<Move> moves() {
+        return of(true).map(LeasedClaim::claim).map(claim -> Move.to(cursor(claim), claim.end(), claim.end() - claim.start() + 1)).toList();
     }
 
-    String group() {
-        return common.group();
+    /** The cursors of the other partitions. */
+    List<NewCursor> newCursors() {
+        return of(false).map(leased -> {
+            Claim claim = leased.claim();
+            return settlesAtOnce() ? new NewCursor(cursor(claim), claim.end(), null, claim.end() - claim.start() + 1, null)
+                : new NewCursor(cursor(claim), claim.start() - 1, null, 0, lease(leased, false));
+        }).toList();
+    }
+
+    private Stream<LeasedClaim> of(boolean hasCursor) {
+        return claims.stream().filter(leased -> leased.claim().candidate().hasCursor() == hasCursor);
+    }
+
+    private NewLease lease(LeasedClaim leased, boolean isHeld) {
+        Claim claim = leased.claim();
+        return new NewLease(cursor(claim), leased.token(), claim.start(), claim.end(), claim.attempt(),
+            isHeld ? null : Long.valueOf(claim.leaseSeconds()), claim.candidate().isAging(), claim.mayHaveGaps() ? claim.matches() : List.of());
+    }
+
+    private CursorKey cursor(Claim claim) {
+        return new CursorKey(claim.partitionId(), common.group());
     }
 
     /** The partitions of all claims, and their first and last messages. */

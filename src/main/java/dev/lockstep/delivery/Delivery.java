@@ -19,7 +19,7 @@ public record Delivery(List<PoppedMessage> messages, List<Claim> claims, ClaimDe
     }
 
     /** The delivery of a pop that had no candidates. */
-    static Delivery nothing(PopRequest request) {
+    public static Delivery nothing(PopRequest request) {
         return nothing(new ClaimDecision(request));
     }
 

@@ -5,30 +5,22 @@ import dev.lockstep.delivery.cursor.LeaseId;
 import java.time.Instant;
 
 /**
- * A queue's {@code maxDeliveries}, and what a group's cursor knows of deliveries that ended in neither an ack nor a failure, because the
+ * For a queue with {@code maxDeliveries}: what a group's cursor knows of deliveries that ended in neither an ack nor a failure, because the
  * lease expired: the consumer may have crashed.
  *
  * <p>If the consumer had several messages, nobody can tell which one it worked on. So none of them counts, and from then on they are
  * delivered one at a time. Only the expired lease of a single message counts against it.
  *
- * @param max how many such deliveries make a message a dead letter, at least 1
- * @param deadLetters whether the queue keeps dead letters; otherwise the message is dropped
  * @param offset the last message of the last lease that expired, -1 without one
  * @param expired how often the lease of this message alone has expired
  * @param nextSince when the group's next message became the next one, or was pushed if that was later
- * @param decryptedPayload of the last message of the expired lease, if it is stored encrypted and may become a dead letter; otherwise null
  */
-record DeliveryCap(long max, boolean deadLetters, long offset, int expired, Instant nextSince, String decryptedPayload) {
+record DeliveryCap(long offset, int expired, Instant nextSince) {
     /** What is known now that this lease has expired. @param first the first message that is delivered next */
     DeliveryCap after(Lease lease, long first) {
         int before = lease.end() == offset ? expired : 0;
         boolean wasAlone = first == lease.end() && !LeaseId.hasSeveralPartitions(lease.token());
-        return new DeliveryCap(max, deadLetters, lease.end(), wasAlone ? before + 1 : before, nextSince, decryptedPayload);
-    }
-
-    /** Whether this message has used up its deliveries. */
-    boolean isReached(long message) {
-        return message == offset && expired >= max;
+        return new DeliveryCap(lease.end(), wasAlone ? before + 1 : before, nextSince);
     }
 
     /** Whether this message has to be delivered alone. */

@@ -53,7 +53,7 @@ public class FastClaimRepository extends PipelineRepository {
     }
 
     /** Holds the next message of a partition until this transaction ends. Empty if the general claim has to look, which must follow. */
-    Optional<WorkQueue.HoldAttempt> holdNext(UUID tenant, String queue, String group, long partitionId) {
+    Optional<HeldMessage> holdNext(UUID tenant, String queue, String group, long partitionId) {
         if (!planner.makesSettings()) {
             return Optional.empty();
         }
@@ -63,11 +63,11 @@ public class FastClaimRepository extends PipelineRepository {
             planner.share();
         } else {
             Pipeline beforeGeneralClaim = new Pipeline();
-            version.ifPresent(tried -> beforeGeneralClaim.command(HeldRepository.END_GUARD));
+            version.ifPresent(tried -> HeldRepository.endGuard(beforeGeneralClaim));
             queues.renew(beforeGeneralClaim, tenant, queue);
             runWithNext(beforeGeneralClaim);
         }
-        return held.map(WorkQueue.HoldAttempt::of);
+        return held;
     }
 
     private Optional<HeldMessage> take(UUID tenant, String queue, Version version, CursorKey cursor) {
@@ -76,12 +76,12 @@ public class FastClaimRepository extends PipelineRepository {
         Pipeline pipeline = new Pipeline();
         Rows<HeldMessage> held = pipeline.call(TAKE_NEXT, row -> {
             String partition = row.getString("partition");
-            MessageRow message = PopRepository.message(row,
+            MessageRow message = ClaimedMessageRepository.message(row,
                 (id, payload) -> cipher.decryptJson(payload, new PayloadCipher.Place(tenant, queue, partition, id)));
             long offset = message.offset();
-            return new HeldMessage(message.popped(queue, partition, 1, lease.text(), cursor.group()), cursor.group(), cursor.partitionId(),
-                lease.token(), new HeldMessage.Origin(offset - 1, offset, row.getLong("next_offset") - offset - 1, true),
-                row.getString("session"), null);
+            HeldMessage.Taken taken = new HeldMessage.Taken(message.popped(queue, partition, 1, lease.text(), cursor.group()), cursor,
+                lease.token(), offset - 1, offset, row.getLong("next_offset") - offset - 1);
+            return new HeldMessage.Locked(taken, row.getString("session"), true, null);
         }, cursor.partitionId(), version.queueId(), version.place(), version.writer(), cursor.partitionId(), cursor.group(),
             retention == null ? null : Long.toString(retention - AGING_SECONDS));
         pipeline.command(HeldRepository.GUARD);

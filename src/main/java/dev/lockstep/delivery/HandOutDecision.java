@@ -1,6 +1,6 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.cursor.FailureRepository;
+import dev.lockstep.delivery.DeliveryRule.Verdict;
 import dev.lockstep.step.Push;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
@@ -53,16 +54,16 @@ final class HandOutDecision {
      * @param expiries null as long as no lease of it has expired; otherwise how many did that had no other message
      * @param limitValue what it counts for if limits go by a field
      */
-    record Item(Source source, long offset, int priority, Instant dueAt, boolean isWanted, boolean isExpired, boolean isEncrypted,
+    record Item(Source source, long offset, int priority, Instant dueAt, boolean isWanted, boolean isExpired,
                 long bytes, String limitValue, int attempts, @Nullable Integer expiries) {
         Item unwanted() {
-            return new Item(source, offset, priority, dueAt, false, isExpired, isEncrypted, bytes, limitValue, attempts, expiries);
+            return new Item(source, offset, priority, dueAt, false, isExpired, bytes, limitValue, attempts, expiries);
         }
 
         /** The same while a consumer has it or is settling it, so that it is neither due nor given up. */
         Item leasedAt(Instant now) {
             Instant until = ClaimDecision.latest(dueAt, now.plus(ClaimDecision.BUSY));
-            return new Item(source, offset, priority, until, true, false, isEncrypted, bytes, limitValue, attempts, null);
+            return new Item(source, offset, priority, until, true, false, bytes, limitValue, attempts, null);
         }
     }
 
@@ -72,17 +73,9 @@ final class HandOutDecision {
      * @param scanned up to where the items have all messages with a priority of their own
      * @param ahead how many messages behind the cursor had become open before
      * @param hasAllNext whether they also have all others up to there
-     * @param maxDeliveries 0 for any number
      */
-    record State(Instant now, long committed, long scanned, long ahead, boolean hasAllNext, long maxDeliveries, Order order,
+    record State(Instant now, long committed, long scanned, long ahead, boolean hasAllNext, DeliveryRule rule, Order order,
                  List<Item> items) {
-    }
-
-    /** A message that becomes a dead letter, or is dropped if the queue keeps none. */
-    record GivenUp(long offset, boolean isEncrypted, int attempts, boolean isExpired, String why) {
-        static GivenUp expired(long offset, boolean isEncrypted, int attempts) {
-            return new GivenUp(offset, isEncrypted, attempts, true, FailureRepository.expired(attempts > 0));
-        }
     }
 
     private final State state;
@@ -119,7 +112,7 @@ final class HandOutDecision {
             if (item.source() == Source.RANKED) {
                 ranked.add(item);
             }
-            if (!item.dueAt().isAfter(state.now())) {
+            if (judge(item) != Verdict.WAIT) {
                 waiting.add(item);
             }
         }
@@ -127,16 +120,15 @@ final class HandOutDecision {
 
     /** Whether the message is settled without a delivery. */
     private boolean drops(Item item) {
-        Integer expiries = item.expiries();
-        if (item.isWanted() && item.isExpired()) {
-            givenUp.add(GivenUp.expired(item.offset(), item.isEncrypted(), item.attempts()));
-        } else if (item.isWanted() && state.maxDeliveries() > 0 && expiries != null && expiries >= state.maxDeliveries()) {
-            givenUp.add(new GivenUp(item.offset(), item.isEncrypted(), item.attempts(), false,
-                FailureRepository.NO_ACK.formatted(expiries)));
-        } else if (item.isWanted()) {
-            return false;
+        Verdict verdict = judge(item);
+        if (verdict.isGivenUp()) {
+            givenUp.add(new GivenUp(item.offset(), verdict, item.attempts(), Objects.requireNonNullElse(item.expiries(), 0)));
         }
-        return dropped.add(item);
+        return verdict.isDropped() && dropped.add(item);
+    }
+
+    private Verdict judge(Item item) {
+        return state.rule().judge(new DeliveryRule.Facts(item.isWanted(), item.isExpired(), item.dueAt(), item.expiries()), state.now());
     }
 
     /** Hands out nothing but the first of these messages that waits. */
@@ -158,7 +150,7 @@ final class HandOutDecision {
             committed = Math.max(committed, state.scanned());
             ahead = 0;
         }
-        Optional<Item> usual = Optional.ofNullable(next.peekFirst()).filter(item -> !item.dueAt().isAfter(state.now()));
+        Optional<Item> usual = Optional.ofNullable(next.peekFirst()).filter(item -> judge(item) != Verdict.WAIT);
         boolean mayHaveUnread = next.isEmpty() && !state.hasAllNext();
         Optional<Item> open = Optional.ofNullable(waiting.peek());
         List<Long> chosen = chosenOffsets;
@@ -206,10 +198,11 @@ final class HandOutDecision {
     List<Item> take(long messages, long bytes, Predicate<Item> allowed) {
         List<Item> taken = new ArrayList<>();
         long left = bytes;
-        for (Optional<Item> first = first(); first.filter(allowed).isPresent() && taken.size() < messages; first = first()) {
+        long most = first().map(item -> state.rule().most(messages, judge(item))).orElse(0L);
+        for (Optional<Item> first = first(); first.filter(allowed).isPresent() && taken.size() < most; first = first()) {
             Item item = first.orElseThrow();
             left -= item.bytes() + Candidate.BYTES_PER_MESSAGE;
-            if (!taken.isEmpty() && (left < 0 || isSuspect(item) || isSuspect(taken.get(0)))) {
+            if (!taken.isEmpty() && (left < 0 || judge(item) == Verdict.DELIVER_ALONE)) {
                 break;
             }
             if (item.source() == Source.NEXT) {
@@ -221,10 +214,6 @@ final class HandOutDecision {
             hasHandedOut = true;
         }
         return taken;
-    }
-
-    private boolean isSuspect(Item item) {
-        return state.maxDeliveries() > 0 && item.expiries() != null;
     }
 
     /** When the next message behind the cursor may be delivered, if it was read. */

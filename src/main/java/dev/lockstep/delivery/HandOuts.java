@@ -4,10 +4,9 @@ import dev.lockstep.delivery.Claims.MessageRow;
 import dev.lockstep.delivery.HandOutDecision.Item;
 import dev.lockstep.delivery.HandOutRepository.Share;
 import dev.lockstep.delivery.SharedCursorRepository.Locked;
-import dev.lockstep.delivery.cursor.AckNotifier;
 import dev.lockstep.delivery.cursor.CursorKey;
 import dev.lockstep.delivery.cursor.LeaseId;
-import dev.lockstep.delivery.cursor.OpenMessageRepository;
+import dev.lockstep.delivery.cursor.OpenMessageWriteRepository;
 import dev.lockstep.group.MatchRepository;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
@@ -34,13 +33,15 @@ import org.jspecify.annotations.NullMarked;
 @ApplicationScoped
 public class HandOuts {
     @Inject
+    private GiveUpRepository giveUps;
+    @Inject
+    private ClaimedMessageRepository claimed;
+    @Inject
     private SharedCursorRepository cursors;
     @Inject
     private HandOutRepository messages;
     @Inject
     private LimitRepository limits;
-    @Inject
-    private AckNotifier notifier;
     @Inject
     private MatchRepository matches;
 
@@ -73,7 +74,7 @@ public class HandOuts {
         }
         if (locked.isPresent()) {
             Pipeline pipeline = new Pipeline();
-            OpenMessageRepository.unshare(pipeline, cursor);
+            OpenMessageWriteRepository.unshare(pipeline, cursor);
             messages.run(pipeline);
         }
         pops.forEach(pop -> pop.lookAgain(Duration.ZERO));
@@ -83,16 +84,13 @@ public class HandOuts {
     private List<Delivery> serve(List<ClaimDecision> pops, CursorKey cursor, Locked locked, HandOutDecision decision, boolean together) {
         Candidate partition = pops.get(0).shared();
         Optional<Allowance> allowance = decision.first().filter(first -> partition.limits() != null)
-            .map(first -> limits.lock(limitKey(partition, cursor, first), partition.limits(), together));
+            .map(first -> limitKey(partition, cursor, first))
+            .map(key -> limits.lock(Map.of(key, Objects.requireNonNull(partition.limits())), together).get(key));
         List<Share> shares = pops.stream().map(pop -> take(pop, cursor, decision, allowance)).toList();
-        notifier.countExpiredAfterCommit(decision.givenUp().stream().filter(HandOutDecision.GivenUp::isExpired).count());
-        if (locked.deadLetters()) {
-            messages.giveUp(partition, cursor, decision.givenUp());
-            notifier.countDeadLettersAfterCommit(decision.givenUp().size());
-        }
+        giveUps.giveUp(partition, cursor.group(), decision.givenUp());
         Pipeline pipeline = new Pipeline();
         Rows<Optional<Instant>> nextDue = messages.write(pipeline, cursor, locked, decision, shares);
-        Rows<MessageRow> rows = messages.read(pipeline, partition,
+        Rows<MessageRow> rows = claimed.read(pipeline, partition,
             shares.stream().flatMap(share -> share.items().stream()).map(Item::offset).toList());
         LimitRepository.write(pipeline, allowance.stream().toList());
         messages.run(pipeline);

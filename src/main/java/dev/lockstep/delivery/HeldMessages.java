@@ -4,8 +4,11 @@ import dev.lockstep.delivery.ClaimDecision.Candidates;
 import dev.lockstep.delivery.HeldMessage.LeasedBatch;
 import dev.lockstep.delivery.WorkQueue.HoldAttempt;
 import dev.lockstep.delivery.cursor.AckNotifier;
+import dev.lockstep.delivery.cursor.CursorLockRepository;
+import dev.lockstep.delivery.cursor.CursorWriteRepository;
 import dev.lockstep.platform.database.BeforeCommit;
 import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.wake.AfterCommit;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
@@ -55,9 +58,9 @@ public class HeldMessages {
     public HoldAttempt hold(WorkQueue queue, long partitionId, int most) {
         PopRequest request = queue.request().withBatch(most);
         if (most == 1 && queue.isPlain() && request.where() == null) {
-            Optional<HoldAttempt> next = fast.holdNext(queue.caller().tenant(), queue.name(), request.group(), partitionId);
+            Optional<HeldMessage> next = fast.holdNext(queue.caller().tenant(), queue.name(), request.group(), partitionId);
             if (next.isPresent()) {
-                return next.get();
+                return HoldAttempt.of(List.of(next.get()));
             }
         }
         Supplier<Candidates> load = () -> partitions.lockById(queue.caller().tenant(), List.of(request), List.of(partitionId));
@@ -78,18 +81,27 @@ public class HeldMessages {
             return HoldAttempt.MUST_LEASE;
         }
         boolean holdable = decision.claims().stream().anyMatch(claim -> claim.candidate().hasCursor());
+        Pipeline pipeline = new Pipeline();
         if (holdable && decision.passed().isEmpty()) {
-            return HoldAttempt.of(pops.hold(decision), request.group());
+            Supplier<List<Delivery>> claimed = pops.claim(pipeline, Claims.of(List.of(decision)), true);
+            String session = held.beginHandler(pipeline);
+            Delivery delivery = claimed.get().get(0);
+            return HoldAttempt.of(delivery.messages().stream()
+                .<HeldMessage>map(message -> new HeldMessage.Locked(HeldMessage.Taken.of(delivery, message), session, false, null)).toList());
         }
-        pops.move(decision);
-        notifier.countDeadLettersAfterCommit(decision.deadLettered());
+        pops.move(pipeline, List.of(decision));
+        held.run(pipeline);
         return holdable ? HoldAttempt.MOVED : HoldAttempt.of(decision);
     }
 
     /** The same with a message that this worker has leased. On a queue with limits the lease must be live: another may have the place. */
     public HoldAttempt hold(LeasedBatch lease) {
-        HeldMessage leased = lease.messages().get(0);
-        return HoldAttempt.of(held.hold(leased, lease.isLimited()).map(leased::in).orElse(null));
+        HeldMessage.Taken taken = lease.messages().get(0).taken();
+        Pipeline pipeline = new Pipeline();
+        CursorLockRepository.lock(pipeline, List.of(taken.cursor()));
+        Rows<Instant> kept = CursorWriteRepository.extend(pipeline, List.of(taken.cursor()), taken.token(), null, lease.isLimited());
+        String session = held.beginHandler(pipeline);
+        return HoldAttempt.of(kept.count() == 0 ? List.of() : List.of(new HeldMessage.Locked(taken, session, false, lease)));
     }
 
     /** Prepares the transaction for messages that a shared cursor has handed out. Returns the settings of its session. */
@@ -99,12 +111,12 @@ public class HeldMessages {
 
     /** Keeps other consumers from a message that another transaction holds, and is about to roll back. */
     public void reserve(HeldMessage message) {
-        reservations.reserve(message);
+        reservations.reserve(message.taken());
     }
 
     /** Holds a message again whose transaction has rolled back, at the same attempt. False if somebody else has had it since. */
     public boolean takeBack(HeldMessage message) {
-        return message.isShared() || reservations.takeBack(message);
+        return message.isShared() || reservations.takeBack(message.taken());
     }
 
     /**
@@ -115,7 +127,7 @@ public class HeldMessages {
      */
     public BooleanSupplier complete(Pipeline pipeline, List<HeldMessage> all) {
         HeldMessage message = all.get(all.size() - 1);
-        Supplier<Optional<String>> session = held.complete(pipeline, all);
+        Supplier<Optional<String>> session = message.complete(pipeline, all, held.hasFunctions());
         afterCommit.run(() -> all.forEach(one -> notifier.countCompleted()));
         if (message.lease() != null && message.lease().holdsOthersBack()) {
             afterCommit.fire(List.of(message.lease().released()));
@@ -131,6 +143,6 @@ public class HeldMessages {
 
     /** Adds the statement that copies the message to the archive. */
     public void archive(Pipeline pipeline, HeldMessage message) {
-        held.archive(pipeline, message);
+        HeldRepository.archive(pipeline, message.taken().cursor(), message.message().offset());
     }
 }

@@ -1,14 +1,11 @@
 package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.cursor.CursorKey;
-import dev.lockstep.delivery.cursor.CursorRepository;
-import dev.lockstep.delivery.cursor.Cursors;
 import dev.lockstep.delivery.cursor.LeaseId;
-import dev.lockstep.delivery.cursor.OpenMessageRepository;
+import dev.lockstep.delivery.cursor.OpenMessageWriteRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.Planner;
 import dev.lockstep.platform.database.RowReader;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
@@ -17,11 +14,9 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Supplier;
 
-/** Settles, renews and releases the messages that workers of this server hold. */
+/** Guards the transactions of handlers and their database sessions, and renews their leases. */
 @ApplicationScoped
 public class HeldRepository extends PipelineRepository {
     /** Set after the claim. Without it PostgreSQL would free the cursor's lock as soon as a statement of the handler fails. */
@@ -36,48 +31,11 @@ public class HeldRepository extends PipelineRepository {
 
     /** Makes a COMMIT fail that the handler sends itself. After its own ROLLBACK there is nothing to close. */
     static final String GUARD = "declare lockstep_guard cursor with hold for select lockstep.refuse_commit()";
-    static final String END_GUARD = "close lockstep_guard";
+    private static final String END_GUARD = "close lockstep_guard";
 
     private static final String CLOSE_ONE = "select " + SESSION + " where lockstep.close_open_message(?, ?, ?, ?)";
 
-    private static final String CREATE_CURSORS = """
-        insert into lockstep.cursor (consumer_group, partition_id, committed)
-        select ?, a.partition_id, a.committed
-        from unnest(?, ?) as a (partition_id, committed)
-        where lockstep.keep_partition(a.partition_id)
-        order by a.partition_id""";
-
-    private static final String WANTED = "(select ?::bigint as partition_id, ?::text as consumer_group) a cross join lateral "
-        + Cursors.PLACE + " newest";
-
-    /** The cursor is locked. Unless the lease must be live, it may have expired if no other consumer has the message since. */
-    private static final String HOLD = """
-        update lockstep.cursor c
-        set lease_until = 'infinity'
-        from %s
-        where c.ctid = newest.place and c.lease_id = ? and (not ? or c.lease_until > statement_timestamp())""".formatted(WANTED);
-
-    /** The claim has locked the cursor. Changes no row if this transaction does not hold the message: the handler may have ended it. */
-    private static final String COMPLETE = """
-        update lockstep.cursor c
-        set total_consumed = c.total_consumed + a.last - c.committed, committed = a.last,
-            lease_id = null, lease_start = null, lease_end = null, lease_until = null, lease_acquired_at = null,
-            retries_used = 0, not_before = null, last_consumed_at = statement_timestamp()
-        from (select ?::bigint as partition_id, ?::text as consumer_group, ?::bigint as last, %s offset 0) a
-        cross join lateral %s newest
-        where c.ctid = newest.place and c.lease_id = ? and c.lease_until = 'infinity'
-        returning a.session""".formatted(SESSION, Cursors.PLACE);
-
     private static final String ARCHIVE = "select lockstep.archive_message(?, ?, ?)";
-
-    /** The cursor is locked. Does not count the attempt, and keeps what was settled under the lease. A lost lease delays nobody. */
-    private static final String RELEASE = """
-        update lockstep.cursor c
-        set lease_id = null, lease_start = null, lease_end = null, lease_until = null, lease_acquired_at = null,
-            attempt_count = greatest(0, c.attempt_count - 1),
-            not_before = (select statement_timestamp() + nullif(?::bigint, 0) * interval '1 millisecond')
-        from %s
-        where c.ctid = newest.place and c.lease_id = ?""".formatted(WANTED);
 
     /** In lock order, like all statements that lock cursors. */
     private static final String RENEW = """
@@ -88,70 +46,52 @@ public class HeldRepository extends PipelineRepository {
               offset 0) r
         where r.is_live is not null""";
 
-    private record Renewal(UUID token, boolean isLive) {
-    }
+    private static final RowReader<String> SETTINGS = row -> row.getString("session");
 
-    /** Adds the statement that creates the cursors of a group that is new on partitions, before their first messages. */
-    static void createCursors(Pipeline pipeline, String group, List<Candidate> partitions) {
-        pipeline.update(CREATE_CURSORS, group, SqlArray.bigints(partitions, Candidate::partitionId),
-            SqlArray.bigints(partitions, partition -> partition.nextRead() - 1));
+    private record Renewal(UUID token, boolean isLive) {
     }
 
     /** Begins the transaction of a handler whose messages only their lease holds. Returns the settings of the session. */
     String guard() {
         Pipeline pipeline = Pipeline.ofCommand(GUARD);
-        Rows<String> session = pipeline.query("select " + SESSION, row -> row.getString("session"));
+        Rows<String> session = pipeline.query("select " + SESSION, SETTINGS);
         run(pipeline);
         planner.share();
         return session.list().get(0);
     }
 
-    /** Adds what follows the claim for a handler, and returns the settings of the session. */
-    static Rows<String> beginHandler(Pipeline pipeline, Planner planner) {
-        Rows<String> session = pipeline.query("select " + SESSION, row -> row.getString("session"));
-        planner.restoration().ifPresent(sql -> pipeline.query(sql, row -> null));
-        pipeline.update(SAVEPOINT);
-        return session;
-    }
-
-    /** Holds a leased message until this transaction ends. Returns the settings of the session; empty if the lease is lost. */
-    Optional<String> hold(HeldMessage leased, boolean mustBeLive) {
-        Pipeline pipeline = new Pipeline();
-        CursorRepository.lock(pipeline, List.of(leased.cursor()));
-        Rows<Void> held = pipeline.update(HOLD, leased.partitionId(), leased.group(), leased.token(), mustBeLive);
-        Rows<String> session = beginHandler(pipeline, planner);
-        run(pipeline);
+    /** Runs the statements of a claim, and behind them what a handler needs. Returns the settings of the session. */
+    String beginHandler(Pipeline claim) {
+        Rows<String> session = claim.query("select " + SESSION, SETTINGS);
+        planner.restoration().ifPresent(sql -> claim.query(sql, row -> null));
+        claim.update(SAVEPOINT);
+        run(claim);
         planner.share();
-        return held.count() == 1 ? session.first() : Optional.empty();
+        return session.list().get(0);
     }
 
-    /**
-     * Adds the statements that settle a handler's messages and let its transaction commit.
-     *
-     * @return once the pipeline has run, the settings of the session; empty unless the worker still had all of the messages
-     */
-    Supplier<Optional<String>> complete(Pipeline pipeline, List<HeldMessage> all) {
-        HeldMessage last = all.get(all.size() - 1);
-        RowReader<String> settings = row -> row.getString("session");
-        if (!last.isShared() && !last.origin().isSettled()) {
-            return pipeline.query(COMPLETE, settings, last.partitionId(), last.group(), last.message().offset(), last.token())::first;
-        }
+    boolean hasFunctions() {
+        return planner.makesSettings();
+    }
+
+    /** Adds the statement that lets the handler's transaction commit. */
+    static void endGuard(Pipeline pipeline) {
         pipeline.command(END_GUARD);
-        if (last.isShared() && all.size() == 1 && planner.makesSettings()) {
-            return pipeline.call(CLOSE_ONE, settings, last.partitionId(), last.group(), last.message().offset(), last.token())::first;
-        }
-        Rows<String> session = pipeline.call("select " + SESSION, settings);
-        if (!last.isShared()) {
-            return session::first;
-        }
-        Rows<Void> closed = OpenMessageRepository.complete(pipeline, all.stream().map(HeldMessage::cursor).toList(),
-            all.stream().map(one -> one.message().offset()).toList(), all.stream().map(HeldMessage::token).toList());
-        return () -> session.first().filter(any -> closed.count() == all.size());
     }
 
-    /** Adds the statement that copies the message to the archive. */
-    void archive(Pipeline pipeline, HeldMessage held) {
-        pipeline.query(ARCHIVE, row -> null, held.partitionId(), held.message().offset(), held.group());
+    /** Adds the statement that reads the settings of the session. */
+    static Rows<String> session(Pipeline pipeline) {
+        return pipeline.call("select " + SESSION, SETTINGS);
+    }
+
+    /** The same after it has settled a message of a work queue. It has no row if the message has lost this lease. */
+    static Rows<String> closeByFunction(Pipeline pipeline, CursorKey cursor, long offset, UUID token) {
+        return pipeline.call(CLOSE_ONE, SETTINGS, cursor.partitionId(), cursor.group(), offset, token);
+    }
+
+    /** Adds the statement that copies a message to the archive. */
+    static void archive(Pipeline pipeline, CursorKey cursor, long offset) {
+        pipeline.query(ARCHIVE, row -> null, cursor.partitionId(), offset, cursor.group());
     }
 
     /** Whether each lease was live, and is renewed. A lease whose cursor is locked is missing. */
@@ -160,7 +100,7 @@ public class HeldRepository extends PipelineRepository {
         // the lease of a cursor has gone to its messages if the queue has become a work queue
         leases.stream().filter(lease -> lease.isOfOpenMessages() || !live.getOrDefault(lease.token(), true)).forEach(lease -> {
             Pipeline pipeline = new Pipeline();
-            Rows<Instant> end = OpenMessageRepository.extend(pipeline, null, new LeaseId(lease.token(), List.of(lease.partitionId())),
+            Rows<Instant> end = OpenMessageWriteRepository.extend(pipeline, null, new LeaseId(lease.token(), List.of(lease.partitionId())),
                 lease.seconds());
             run(pipeline);
             live.put(lease.token(), end.count() > 0);
@@ -177,15 +117,6 @@ public class HeldRepository extends PipelineRepository {
         Map<UUID, Boolean> live = new HashMap<>();
         renewals.list().forEach(renewal -> live.put(renewal.token(), renewal.isLive()));
         return live;
-    }
-
-    /** @param delayMillis before the next delivery of the partition */
-    void release(RunningLease lease, List<Long> offsets, long delayMillis) {
-        Pipeline pipeline = new Pipeline();
-        CursorRepository.lock(pipeline, List.of(new CursorKey(lease.partitionId(), lease.group())));
-        pipeline.update(RELEASE, delayMillis, lease.partitionId(), lease.group(), lease.token());
-        OpenMessageRepository.release(pipeline, new CursorKey(lease.partitionId(), lease.group()), lease.token(), offsets, delayMillis);
-        run(pipeline);
     }
 
     /** Resets the session's settings and drops its temporary tables, so that the next user of the connection does not meet them. */

@@ -1,7 +1,7 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.cursor.LeaseId;
 import dev.lockstep.delivery.HeldMessage.LeasedBatch;
+import dev.lockstep.delivery.cursor.LeaseId;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.wake.AfterCommit;
 import jakarta.ejb.Stateless;
@@ -42,7 +42,9 @@ public class LeaseService {
 
     /** The same. On a work queue, other messages than these keep the lease. */
     public void release(LeasedBatch batch, List<HeldMessage> messages, long delayMillis) {
-        held.release(batch.lease(), messages.stream().map(one -> one.message().offset()).toList(), delayMillis);
+        Pipeline pipeline = new Pipeline();
+        messages.get(0).undo(pipeline, messages, delayMillis);
+        held.run(pipeline);
         afterCommit.fire(List.of(batch.released()));
     }
 
@@ -59,7 +61,7 @@ public class LeaseService {
     public void createCursors(WorkQueue queue, long partitionId) {
         List<Long> ids = Stream.concat(Stream.of(partitionId), queue.upcoming(partitionId).stream()).distinct().toList();
         Pipeline pipeline = new Pipeline();
-        HeldRepository.createCursors(pipeline, queue.request().group(),
+        PopRepository.createCursors(pipeline, queue.request().group(),
             partitions.lockById(queue.caller().tenant(), List.of(queue.request()), ids).byId().values().stream()
                 .filter(partition -> partition.registered() && !partition.hasCursor() && partition.nextRead() < partition.nextOffset()).toList());
         held.run(pipeline);

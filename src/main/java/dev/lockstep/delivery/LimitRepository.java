@@ -118,33 +118,11 @@ public class LimitRepository extends PipelineRepository {
     }
 
     /**
-     * Reduces the claims to what the limits of their queues allow, and locks these limits.
+     * Locks limits, and returns what each allows. That has to be passed to {@link #write}.
      *
      * @param together whether the pops wait for locks no longer than a moment
-     * @return what is still allowed; to be passed to {@link #write}
      */
-    Collection<Allowance> apply(List<ClaimDecision> decisions, boolean together) {
-        Map<Limits.Key, Limits> limits = new LinkedHashMap<>();
-        for (ClaimDecision decision : decisions) {
-            // what is settled at once does not count as leased
-            decision.claims().stream().map(Claim::candidate)
-                .filter(candidate -> candidate.limits() != null && (candidate.limits().rate() > 0 || !decision.request().autoAck()))
-                .forEach(candidate -> limits.put(candidate.limitKey(decision.request().group()), candidate.limits()));
-        }
-        if (limits.isEmpty()) {
-            return List.of();
-        }
-        Map<Limits.Key, Allowance> allowances = lock(limits, together);
-        decisions.forEach(decision -> decision.limit(allowances));
-        return allowances.values();
-    }
-
-    /** Locks one limit, and returns what it allows. */
-    Allowance lock(Limits.Key key, Limits limits, boolean together) {
-        return lock(Map.of(key, limits), together).get(key);
-    }
-
-    private Map<Limits.Key, Allowance> lock(Map<Limits.Key, Limits> limits, boolean together) {
+    Map<Limits.Key, Allowance> lock(Map<Limits.Key, Limits> limits, boolean together) {
         List<Limits.Key> keys = List.copyOf(limits.keySet());
         SqlArray queues = SqlArray.bigints(keys, Limits.Key::queueId);
         SqlArray groups = SqlArray.texts(keys, Limits.Key::group);

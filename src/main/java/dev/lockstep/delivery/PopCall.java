@@ -21,10 +21,21 @@ public final class PopCall implements BatchedCall {
                         String where) {
     }
 
+    /** Where it claims. */
+    sealed interface Target {
+    }
+
+    /** The partitions that the readiness index has found. The function returns further ones, at most so many. */
+    record Ready(List<Long> partitionIds, IntFunction<List<Long>> more) implements Target {
+    }
+
+    /** One partition by its name, which creates no queue and no group. @param offsets if not empty, only one of these messages */
+    record Named(PopTarget partition, List<Long> offsets) implements Target {
+    }
+
     private final UUID tenant;
     private final PopRequest request;
-    private final List<Long> partitionIds;
-    private final IntFunction<List<Long>> more;
+    private final Target target;
     private Set<Long> shared = Set.of();
 
     /**
@@ -32,12 +43,27 @@ public final class PopCall implements BatchedCall {
      * @param more returns further partitions, at most so many, none if there are none. It is asked if the first ones are not enough.
      */
     PopCall(UUID tenant, PopRequest request, List<Long> partitionIds, IntFunction<List<Long>> more) {
-        this.tenant = tenant;
-        this.request = request;
-        this.partitionIds = new ArrayList<>(partitionIds);
-        this.more = more;
+        this(tenant, request, new Ready(new ArrayList<>(partitionIds), more));
     }
 
+    PopCall(UUID tenant, PopRequest request, Target target) {
+        this.tenant = tenant;
+        this.request = request;
+        this.target = target;
+    }
+
+    static PopCall named(UUID tenant, PopRequest request, PopTarget partition) {
+        return new PopCall(tenant, request, new Named(partition, List.of()));
+    }
+
+    Target target() {
+        return target;
+    }
+
+    /** Whether there is anything that it may claim from. */
+    boolean mayClaim() {
+        return target instanceof Named || !partitionIds().isEmpty();
+    }
     /** Says which of its partitions other calls of a batch may have too. */
     PopCall sharing(Set<Long> ids) {
         shared = ids;
@@ -54,24 +80,27 @@ public final class PopCall implements BatchedCall {
 
     /** The partitions that the call may claim from, those of {@link #more} included. */
     List<Long> partitionIds() {
-        return partitionIds;
+        return target instanceof Ready ready ? ready.partitionIds() : List.of();
     }
 
     /** Adds further partitions to the call, at most so many, and returns them. */
     List<Long> more(int limit) {
-        List<Long> added = more.apply(limit);
-        partitionIds.addAll(added);
+        if (!(target instanceof Ready ready)) {
+            return List.of();
+        }
+        List<Long> added = ready.more().apply(limit);
+        ready.partitionIds().addAll(added);
         return added;
     }
 
     /** Whether the pop asks for few enough messages for a batch. */
     boolean fitsBatch() {
-        return request.batch() <= MAX_BATCHED_MESSAGES;
+        return target instanceof Ready && request.batch() <= MAX_BATCHED_MESSAGES;
     }
 
     @Override
     public List<Long> conflicts() {
-        return shared.isEmpty() ? partitionIds : partitionIds.stream().filter(id -> !shared.contains(id)).toList();
+        return shared.isEmpty() ? partitionIds() : partitionIds().stream().filter(id -> !shared.contains(id)).toList();
     }
 
     @Override
@@ -81,6 +110,7 @@ public final class PopCall implements BatchedCall {
 
     @Override
     public Object kind() {
-        return new Kind(tenant, request.group(), request.autoAck(), request.subscription(), request.conflation(), request.where());
+        return target instanceof Named ? this
+            : new Kind(tenant, request.group(), request.autoAck(), request.subscription(), request.conflation(), request.where());
     }
 }

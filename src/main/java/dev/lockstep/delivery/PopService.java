@@ -1,19 +1,16 @@
 package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.ClaimDecision.Candidates;
-import dev.lockstep.delivery.cursor.AckNotifier;
 import dev.lockstep.group.GrouplessRepository;
 import dev.lockstep.pause.Pauses;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.json.CallMemory;
-import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.step.Ack;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,17 +23,40 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
 
 /** The transactions in which pops claim messages and release what was not delivered. */
+@NullMarked
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRED)
 public class PopService {
     /** Partitions that a call adds at once, at most. */
     private static final int MAX_ADDED = 64;
+
     /** How often a call adds partitions: its batch holds its locks, and other nodes may have emptied all the partitions that are left. */
     private static final int MAX_ROUNDS = 10;
+
+    /** What else is in the transaction of a pop. That decides which locks it may wait for. */
+    public enum Company {
+        NONE,
+        /** A batch waits for locks no longer than a moment. */
+        POPS,
+        /** A step has locked partitions, which come after cursors, so its pop waits for no cursor. */
+        STEP,
+        /** Both of the above. */
+        STEPS;
+
+        boolean isBatch() {
+            return this == POPS || this == STEPS;
+        }
+
+        boolean holdsPartitions() {
+            return this == STEP || this == STEPS;
+        }
+    }
 
     @Inject
     private CandidateRepository partitions;
@@ -50,69 +70,73 @@ public class PopService {
     private AfterCommit afterCommit;
     @Inject
     private Pauses pauses;
-    @Inject
-    private AckNotifier notifier;
-
-    /** Claims for one call. The caller must release this thread's {@link CallMemory} when it no longer needs the messages. */
-    public Delivery claim(PopCall call) {
-        return claim(decide(List.of(call)).get(0));
-    }
-
-    private Delivery claim(ClaimDecision decision) {
-        CallMemory.takeForMessages(decision.bytes());
-        return claim(List.of(decision), false).get(0);
-    }
-
-    private List<Delivery> claim(List<ClaimDecision> decisions, boolean together) {
-        notifier.countDeadLettersAfterCommit(decisions.stream().mapToLong(ClaimDecision::deadLettered).sum());
-        Map<ClaimDecision, Delivery> handedOut = new IdentityHashMap<>();
-        decisions.stream().filter(decision -> decision.shared() != null)
-            .collect(Collectors.groupingBy(decision -> decision.shared().partitionId(), TreeMap::new, Collectors.toList())).values()
-            .forEach(some -> handOuts.serve(some, together).forEach(delivery -> handedOut.put(delivery.decision(), delivery)));
-        return pops.claim(decisions, together).stream().map(delivery -> handedOut.getOrDefault(delivery.decision(), delivery)).toList();
-    }
 
     /**
-     * Claims for several calls of one kind, for each what it would claim alone. Waits for locks no longer than a moment.
+     * Claims for each call what it would claim alone. A single call takes this thread's {@link CallMemory}, which its caller must release.
      *
-     * @param calls no two of which have the same partition
-     * @return empty for a call whose messages are too large for this transaction
+     * @param calls no two of which have the same ordered partition
+     * @return for each call; empty if its messages are too large to share this transaction
      */
-    public List<Optional<Delivery>> claimTogether(List<PopCall> calls) {
-        return claimFitting(decide(calls), true, calls.size() == 1);
+    public List<Optional<Delivery>> claim(List<PopCall> calls, Company company) {
+        Pipeline pipeline = new Pipeline();
+        Supplier<List<Optional<Delivery>>> deliveries = claim(pipeline, calls, company);
+        pops.run(pipeline);
+        return deliveries.get();
     }
 
-    /** @param isOwn whether there is one decision, for the call of this thread, which may then be large */
-    private List<Optional<Delivery>> claimFitting(List<ClaimDecision> decisions, boolean together, boolean isOwn) {
-        if (isOwn) {
-            CallMemory.takeForMessages(decisions.get(0).bytes());
-        }
-        List<ClaimDecision> fitting = decisions.stream().filter(decision -> isOwn || decision.bytes() <= ClaimDecision.MAX_BATCHED_BYTES).toList();
-        Iterator<Delivery> deliveries = fitting.isEmpty() ? Collections.emptyIterator() : claim(fitting, together).iterator();
-        return decisions.stream().map(decision -> fitting.contains(decision) ? Optional.of(deliveries.next()) : Optional.<Delivery>empty())
-            .toList();
+    /** The same behind the statements of a pipeline. Once that has run, the result claims. */
+    public Supplier<List<Optional<Delivery>>> claim(Pipeline pipeline, List<PopCall> calls, Company company) {
+        Map<List<PopCall>, Supplier<List<ClaimDecision>>> byKind = new LinkedHashMap<>();
+        calls.stream().filter(PopCall::mayClaim).collect(Collectors.groupingBy(PopCall::kind, LinkedHashMap::new, Collectors.toList()))
+            .values().forEach(some -> byKind.put(some, lock(pipeline, some)));
+        return () -> {
+            Map<PopCall, Optional<Delivery>> deliveries = new HashMap<>();
+            byKind.forEach((some, decisions) -> {
+                Iterator<Optional<Delivery>> claimed = claim(some.get(0), decisions.get(), company, calls.size() == 1).iterator();
+                some.forEach(call -> deliveries.put(call, claimed.next()));
+            });
+            return calls.stream()
+                .map(call -> call.mayClaim() ? deliveries.get(call) : Optional.of(Delivery.nothing(call.request()))).toList();
+        };
     }
 
-    private List<ClaimDecision> decide(List<PopCall> calls) {
-        PopCall any = calls.get(0);
+    /** Adds the statements that lock the candidates of calls of one kind. The result decides. */
+    private Supplier<List<ClaimDecision>> lock(Pipeline pipeline, List<PopCall> calls) {
+        UUID tenant = calls.get(0).tenant();
         List<PopRequest> requests = calls.stream().map(PopCall::request).toList();
-        Set<Long> locked = new HashSet<>();
-        calls.forEach(call -> locked.addAll(call.partitionIds()));
-        Candidates candidates = lockAndSift(any.tenant(), requests, List.copyOf(locked));
-        Map<PopCall, ClaimDecision> decisions = new LinkedHashMap<>();
-        Iterator<ClaimDecision> decided = candidates.decide(requests, calls.stream().map(PopCall::partitionIds).toList()).iterator();
-        calls.forEach(call -> decisions.put(call, decided.next()));
-        addMissing(decisions, requests, locked);
-        return List.copyOf(decisions.values());
+        if (calls.get(0).target() instanceof PopCall.Named named) {
+            return lockNamed(pipeline, tenant, requests.get(0), named.partition());
+        }
+        List<Long> ids = calls.stream().flatMap(call -> call.partitionIds().stream()).distinct().toList();
+        Supplier<Candidates> loaded = partitions.lockById(pipeline, tenant, requests, ids);
+        return () -> {
+            Iterator<ClaimDecision> decided = sifter.sift(loaded.get(), requests, () -> partitions.lockById(tenant, requests, ids))
+                .candidates().decide(requests, calls.stream().map(PopCall::partitionIds).toList()).iterator();
+            Map<PopCall, ClaimDecision> decisions = new LinkedHashMap<>();
+            calls.forEach(call -> decisions.put(call, decided.next()));
+            addMissing(decisions, requests, new HashSet<>(ids));
+            return List.copyOf(decisions.values());
+        };
     }
 
-    private Candidates lockAndSift(UUID tenant, List<PopRequest> requests, List<Long> partitionIds) {
+    private Candidates lock(UUID tenant, List<PopRequest> requests, List<Long> partitionIds) {
         Supplier<Candidates> load = () -> partitions.lockById(tenant, requests, partitionIds);
         return sifter.sift(load.get(), requests, load).candidates();
     }
 
+    /** No readiness index has checked whether the partition is paused. */
+    private Supplier<List<ClaimDecision>> lockNamed(Pipeline pipeline, UUID tenant, PopRequest request, PopTarget target) {
+        if (request.group().equals(Ack.QUEUE_MODE)) {
+            GrouplessRepository.register(pipeline, tenant, List.of(target.queue()));
+        }
+        Supplier<Candidates> candidates = partitions.lockByName(pipeline, tenant, request, target);
+        return () -> List.of(sifter.sift(candidates.get(), List.of(request), () -> partitions.lockByName(tenant, request, target))
+            .candidates().decide(request, candidate -> pauses.cover(candidate.queueId(), candidate.partitionId(), request.group())));
+    }
+
     /** A pop that claims fewer partitions than it asked for goes on with others for a while: its lease cannot grow afterwards. */
     private void addMissing(Map<PopCall, ClaimDecision> decisions, List<PopRequest> requests, Set<Long> locked) {
+        UUID tenant = decisions.keySet().iterator().next().tenant();
         Map<PopCall, List<Long>> added = new HashMap<>();
         int times = 1;
         int rounds = 0;
@@ -128,7 +152,7 @@ public class PopService {
             // what another call of this transaction has locked is left to it
             List<Long> fresh = added.values().stream().flatMap(List::stream).filter(locked::add).toList();
             if (!fresh.isEmpty()) {
-                Candidates candidates = lockAndSift(added.keySet().iterator().next().tenant(), requests, fresh);
+                Candidates candidates = lock(tenant, requests, fresh);
                 added.forEach((call, more) -> decisions.get(call).add(candidates, more));
             }
             added.forEach((call, more) -> more.stream().filter(id -> !fresh.contains(id)).forEach(decisions.get(call)::leave));
@@ -136,74 +160,38 @@ public class PopService {
         } while (!added.isEmpty() && ++rounds < MAX_ROUNDS);
     }
 
-    /**
-     * Locks what the pops of steps may claim, behind the changes of the steps in the same pipeline. Once it has run, the result claims, and
-     * returns one delivery for each pop. A pop whose messages are too large for the transaction gets none.
-     *
-     * @param together whether the pops wait for locks no longer than a moment
-     */
-    public Supplier<List<Delivery>> claimForSteps(Pipeline pipeline, Caller caller, List<StepPop> ofSteps, boolean together) {
-        Map<StepPop, Delivery> deliveries = new IdentityHashMap<>();
-        List<Runnable> claims = new ArrayList<>();
-        ofSteps.stream().filter(StepPop::mayClaim).collect(Collectors.groupingBy(StepPop::kind, LinkedHashMap::new, Collectors.toList()))
-            .values().forEach(some -> {
-                Supplier<List<ClaimDecision>> decisions = lock(pipeline, caller, some);
-                claims.add(() -> {
-                    // the steps have locked partitions, which come after cursors
-                    List<ClaimDecision> free = decisions.get().stream().map(ClaimDecision::withoutWaiting).toList();
-                    Iterator<Optional<Delivery>> claimed = claimFitting(free, together, ofSteps.size() == 1).iterator();
-                    some.forEach(pop -> claimed.next().ifPresent(delivery -> deliveries.put(pop, delivery)));
-                });
-            });
-        return () -> {
-            claims.forEach(Runnable::run);
-            return ofSteps.stream().map(pop -> deliveries.getOrDefault(pop, Delivery.nothing(pop.request()))).toList();
-        };
-    }
-
-    private Supplier<List<ClaimDecision>> lock(Pipeline pipeline, Caller caller, List<StepPop> ofOneKind) {
-        StepPop any = ofOneKind.get(0);
-        if (any.target().isPinned()) {
-            return lockPinned(pipeline, caller, any.request(), any.target());
+    /** @param isOnly whether the transaction has no other pop, so that this one may be large */
+    private List<Optional<Delivery>> claim(PopCall any, List<ClaimDecision> decisions, Company company, boolean isOnly) {
+        if (company.holdsPartitions()) {
+            decisions.forEach(ClaimDecision::withoutWaiting);
         }
-        List<PopRequest> requests = ofOneKind.stream().map(StepPop::request).toList();
-        List<Long> ids = ofOneKind.stream().flatMap(pop -> pop.call().partitionIds().stream()).distinct().toList();
-        Supplier<Candidates> candidates = partitions.lockById(pipeline, caller.tenant(), requests, ids);
-        return () -> sifter.sift(candidates.get(), requests, () -> partitions.lockById(caller.tenant(), requests, ids)).candidates()
-            .decide(requests, ofOneKind.stream().map(pop -> pop.call().partitionIds()).toList());
+        if (isOnly) {
+            CallMemory.takeForMessages(decisions.get(0).bytes());
+        }
+        if (any.target() instanceof PopCall.Named named && !named.offsets().isEmpty()) {
+            return List.of(Optional.of(claimChosen(decisions.get(0), named.offsets())));
+        }
+        Predicate<ClaimDecision> fits = decision -> isOnly || decision.bytes() <= ClaimDecision.MAX_BATCHED_BYTES;
+        List<ClaimDecision> fitting = decisions.stream().filter(fits).toList();
+        Iterator<Delivery> deliveries = fitting.isEmpty() ? Collections.emptyIterator() : write(fitting, company.isBatch()).iterator();
+        return decisions.stream().map(decision -> fits.test(decision) ? Optional.of(deliveries.next()) : Optional.<Delivery>empty()).toList();
     }
 
-    /**
-     * Like {@link #claim(PopCall)}, from one partition, by its name. Creates no queue and no group. The readiness index has not checked
-     * whether it is paused.
-     */
-    public Delivery claimPinned(Caller caller, PopRequest request, PopTarget target) {
-        Pipeline pipeline = new Pipeline();
-        Supplier<List<ClaimDecision>> decisions = lockPinned(pipeline, caller, request, target);
-        pops.run(pipeline);
-        return claim(decisions.get().get(0));
-    }
-
-    /** The same, but only one of these messages. */
-    public Delivery claimChosen(Caller caller, PopRequest request, PopTarget target, List<Long> offsets) {
-        Pipeline pipeline = new Pipeline();
-        Supplier<List<ClaimDecision>> decisions = lockPinned(pipeline, caller, request, target);
-        pops.run(pipeline);
-        ClaimDecision decision = decisions.get().get(0);
+    private Delivery claimChosen(ClaimDecision decision, List<Long> offsets) {
         if (decision.shared() != null) {
-            CallMemory.takeForMessages(decision.bytes());
             return handOuts.serve(decision, offsets);
         }
-        return decision.claims().stream().allMatch(claim -> offsets.contains(claim.start())) ? claim(decision) : Delivery.nothing(request);
+        return decision.claims().stream().allMatch(claim -> offsets.contains(claim.start())) ? write(List.of(decision), false).get(0)
+            : Delivery.nothing(decision.request());
     }
 
-    private Supplier<List<ClaimDecision>> lockPinned(Pipeline pipeline, Caller caller, PopRequest request, PopTarget target) {
-        if (request.group().equals(Ack.QUEUE_MODE)) {
-            GrouplessRepository.register(pipeline, caller.tenant(), List.of(target.queue()));
-        }
-        Supplier<Candidates> candidates = partitions.lockByName(pipeline, caller.tenant(), request, target);
-        return () -> List.of(sifter.sift(candidates.get(), List.of(request), () -> partitions.lockByName(caller.tenant(), request, target))
-            .candidates().decide(request, candidate -> pauses.cover(candidate.queueId(), candidate.partitionId(), request.group())));
+    /** Lets each engine serve its pops. */
+    private List<Delivery> write(List<ClaimDecision> decisions, boolean together) {
+        Map<ClaimDecision, Delivery> handedOut = new IdentityHashMap<>();
+        decisions.stream().filter(decision -> decision.shared() != null)
+            .collect(Collectors.groupingBy(decision -> decision.shared().partitionId(), TreeMap::new, Collectors.toList())).values()
+            .forEach(some -> handOuts.serve(some, together).forEach(delivery -> handedOut.put(delivery.decision(), delivery)));
+        return pops.claim(decisions, together).stream().map(delivery -> handedOut.getOrDefault(delivery.decision(), delivery)).toList();
     }
 
     /** Releases what a client did not receive. The attempt does not count. */

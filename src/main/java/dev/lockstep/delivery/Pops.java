@@ -47,7 +47,7 @@ public class Pops {
     private PopGroups groups;
 
     private final BatchCommitter<PopCall, Delivery> batches = new BatchCommitter<>(
-        calls -> service.claimTogether(calls), PopCall.MAX_MESSAGES_OF_BATCH);
+        calls -> service.claim(calls, PopService.Company.POPS), PopCall.MAX_MESSAGES_OF_BATCH);
 
     /** Whether pops are in maintenance, and find nothing. */
     boolean areClosed() {
@@ -114,7 +114,7 @@ public class Pops {
         Set<Long> shared = index.shared(call.partitionIds());
         try {
             Optional<Delivery> batched = call.fitsBatch() && !index.isFiltered() ? batches.commit(call.sharing(shared)) : Optional.empty();
-            Delivery delivery = batched.orElseGet(() -> transactions.retry(() -> service.claim(call)));
+            Delivery delivery = batched.orElseGet(() -> claimAlone(call));
             if (!shared.isEmpty()) {
                 index.forgetSharing(shared.stream()
                     .filter(id -> delivery.decision().candidates().stream().noneMatch(found -> found.partitionId() == id)).toList());
@@ -127,20 +127,25 @@ public class Pops {
         }
     }
 
+    /** Claims in a transaction of its own. */
+    Delivery claimAlone(PopCall call) {
+        return transactions.retry(() -> service.claim(List.of(call), PopService.Company.NONE)).get(0).orElseThrow();
+    }
+
     /** A pop of one partition needs no index to find it, only to wait for it. */
     private Delivery attemptPinned(Caller caller, PopTarget target, PopRequest request) {
         if (!request.waits()) {
             long start = System.nanoTime();
             Delivery delivery;
             do {
-                delivery = transactions.retry(() -> service.claimPinned(caller, request, target));
+                delivery = claimAlone(PopCall.named(caller.tenant(), request, target));
             } while (delivery.isEmpty() && delivery.decision().mayFindMore() && hasTime(start));
             return delivery;
         }
         ReadinessIndex index = indexes.of(caller.tenant(), target, request.group());
         // taken out first, so that an event that arrives meanwhile puts it back
         index.take(1);
-        Delivery delivery = transactions.retry(() -> service.claimPinned(caller, request, target));
+        Delivery delivery = claimAlone(PopCall.named(caller.tenant(), request, target));
         index.learn(delivery, request.autoAck());
         return delivery;
     }
@@ -156,7 +161,7 @@ public class Pops {
         }
         admit(caller, pop.target(), request);
         if (pop.target().isPinned()) {
-            return pop;
+            return new StepPop(pop.target(), request, null, PopCall.named(caller.tenant(), request, pop.target()));
         }
         ReadinessIndex index = indexes.of(caller.tenant(), pop.target(), request.group());
         indexes.prepare(index, request);

@@ -1,8 +1,8 @@
 package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.HeldMessage.LeasedBatch;
-import dev.lockstep.delivery.cursor.CursorRepository;
 import dev.lockstep.delivery.cursor.LeaseId;
+import dev.lockstep.delivery.cursor.LeaseRepository;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
@@ -32,16 +32,13 @@ public class Pulls {
     private WaitingPops waiting;
 
     @Inject
-    private PopService service;
-
-    @Inject
     private LeaseService leases;
 
     @Inject
     private PeekRepository peeks;
 
     @Inject
-    private CursorRepository cursors;
+    private LeaseRepository leaseRows;
 
     @Inject
     private Transactions transactions;
@@ -101,8 +98,8 @@ public class Pulls {
         PopRequest request = request("", leaseSeconds);
         long reached = -1;
         while (!pops.areClosed()) {
-            Delivery delivery = transactions.retry(() -> service.claimChosen(caller, request, PopTarget.partition(queue, partition),
-                offsets));
+            Delivery delivery = pops.claimAlone(new PopCall(caller.tenant(), request,
+                new PopCall.Named(PopTarget.partition(queue, partition), offsets)));
             if (!delivery.isEmpty()) {
                 return Optional.of(new LeasedBatch(request, delivery));
             }
@@ -119,7 +116,7 @@ public class Pulls {
     /** False if the lease has ended. */
     public boolean extend(Caller caller, String leaseId, long seconds) {
         require(seconds >= 1 && seconds <= LeaseId.MAX_SECONDS, "a lease lasts 1 to " + LeaseId.MAX_SECONDS + " seconds");
-        return LeaseId.parse(leaseId).filter(lease -> !transactions.call(() -> cursors.extend(caller.tenant(), lease, seconds)).isEmpty())
+        return LeaseId.parse(leaseId).filter(lease -> !transactions.call(() -> leaseRows.extend(caller.tenant(), lease, seconds)).isEmpty())
             .isPresent();
     }
 

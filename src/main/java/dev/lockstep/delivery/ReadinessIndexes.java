@@ -7,12 +7,13 @@ import dev.lockstep.group.GroupRepository;
 import dev.lockstep.group.GrouplessRepository;
 import dev.lockstep.group.Registration;
 import dev.lockstep.group.SubscriptionMode;
-import dev.lockstep.message.MessageRepository;
+import dev.lockstep.message.QueueRepository;
 import dev.lockstep.pause.Pauses;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.job.PeriodicJob;
+import dev.lockstep.platform.job.PeriodicJob.Run;
 import dev.lockstep.step.Ack;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -58,7 +59,7 @@ public class ReadinessIndexes implements PeriodicJob {
     @Inject
     private ReadinessRepository readiness;
     @Inject
-    private MessageRepository messages;
+    private QueueRepository queueRows;
     @Inject
     private GroupRepository groups;
     @Inject
@@ -247,7 +248,7 @@ public class ReadinessIndexes implements PeriodicJob {
         boolean registers = registering != null && !target.isPinned();
         Pipeline pipeline = new Pipeline();
         if (registers && !target.isDiscovery()) {
-            messages.createQueues(pipeline, index.tenant(), List.of(target.queue()));
+            queueRows.createQueues(pipeline, index.tenant(), List.of(target.queue()));
             register(pipeline, index, List.of(target.queue()), registering);
         }
         Rows<Queue> queues = readiness.list(pipeline, index.tenant(), target, index.group());

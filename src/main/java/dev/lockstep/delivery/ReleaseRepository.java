@@ -1,7 +1,8 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.cursor.Cursors;
+import dev.lockstep.delivery.cursor.CursorKey;
 import dev.lockstep.delivery.cursor.LeaseId;
+import dev.lockstep.delivery.cursor.LeaseRepository;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -9,9 +10,9 @@ import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.wake.PartitionsReady;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** Undoes a delivery at the wish of the consumer that has its lease. */
@@ -23,17 +24,6 @@ public class ReleaseRepository extends PipelineRepository {
         cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
         where q.tenant = ? order by p.id""".formatted(Newest.of("lockstep.partition", "id", "a.id"));
 
-    /** No open message is due before {@code next_due}, so these come first again. The cursor is locked. */
-    private static final String REOPEN = """
-        update lockstep.open_message o
-        set lease_id = null, attempts = o.attempts - 1, due_at = least(statement_timestamp(), c.next_due)
-        from (select ?::bigint as partition_id, ?::text as consumer_group) a cross join lateral %s c
-        where o.partition_id = a.partition_id and o.consumer_group = a.consumer_group and o.message_offset = any (?) and o.lease_id = ?"""
-        .formatted(Cursors.NEWEST);
-
-    @Inject
-    private HeldRepository held;
-
     /** Returns the partitions of the lease that are the tenant's. Others are left alone. */
     List<PartitionsReady> release(UUID tenant, String group, LeaseId lease, List<Long> offsets) {
         Pipeline reading = new Pipeline();
@@ -41,10 +31,9 @@ public class ReleaseRepository extends PipelineRepository {
             group, List.of(row.getLong("id"))), SqlArray.bigints(lease.partitionIds()), tenant);
         run(reading);
         Pipeline writing = new Pipeline();
-        for (PartitionsReady partition : own.list()) {
-            long id = partition.partitionIds().get(0);
-            held.release(new RunningLease(lease.token(), id, group, 0), List.of(), 0);
-            writing.update(REOPEN, id, group, SqlArray.bigints(offsets), lease.token());
+        if (own.count() > 0) {
+            LeaseRepository.release(writing, lease.token(), own.list().stream()
+                .collect(Collectors.toMap(partition -> new CursorKey(partition.partitionIds().get(0), group), any -> offsets)), 0);
         }
         run(writing);
         return own.list();

@@ -1,13 +1,18 @@
 package dev.lockstep.delivery;
 
-import dev.lockstep.delivery.cursor.CursorRepository;
-import dev.lockstep.delivery.cursor.Cursors;
+import dev.lockstep.delivery.cursor.CursorLockRepository;
+import dev.lockstep.delivery.cursor.CursorState;
+import dev.lockstep.delivery.cursor.CursorWriteRepository;
+import dev.lockstep.delivery.cursor.CursorWrites.NewLease;
+import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -17,10 +22,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class ReservationRepository extends PipelineRepository {
-    /** Until when the cursor {@code a} is reserved; null if it is not. */
-    static final String UNTIL = """
-        (select r.until from lockstep.reservation r where r.partition_id = a.partition_id and r.consumer_group = a.consumer_group)""";
-
     /** The time covers the rollback with the application's observers. So long a message waits if the node dies meanwhile. */
     private static final String RESERVE = """
         insert into lockstep.reservation (partition_id, consumer_group, token, until)
@@ -34,38 +35,40 @@ public class ReservationRepository extends PipelineRepository {
             select partition_id, consumer_group from lockstep.reservation where token = ? or until < statement_timestamp()
             for update skip locked)""";
 
-    /** Repeats a claim, if its lease has survived the rollback or nothing has happened to the message since. The cursor is locked. */
-    private static final String TAKE_BACK = """
-        update lockstep.cursor c
-        set lease_id = a.token, lease_start = a.first, lease_end = a.last, lease_until = 'infinity',
-            lease_acquired_at = statement_timestamp(), attempt_offset = a.first, attempt_count = a.attempt
-        from (select ?::bigint as partition_id, ?::text as consumer_group, ?::uuid as token, ?::bigint as committed, ?::bigint as first,
-                  ?::bigint as last, ?::int as attempt) a
-        cross join lateral %s newest
-        where c.ctid = newest.place and c.scanned is null and (c.lease_id = a.token
-            or c.committed = a.committed and (c.lease_until is null or c.lease_until <= statement_timestamp())
-                and a.attempt = case when c.attempt_offset = a.first then c.attempt_count + 1 else 1 end)"""
-        .formatted(Cursors.PLACE);
-
     /** Pops lock a reserved cursor for a moment. Whoever locks it for longer has the message. */
     private static final Duration LOCK_WAIT = Duration.ofSeconds(5);
 
-    void reserve(HeldMessage held) {
+    void reserve(HeldMessage.Taken held) {
         giveWayToMove();
         Pipeline pipeline = new Pipeline();
-        pipeline.update(RESERVE, held.partitionId(), held.group(), held.token());
+        pipeline.update(RESERVE, held.cursor().partitionId(), held.cursor().group(), held.token());
         run(pipeline);
     }
 
     /** Ends the reservation, and returns whether this transaction holds the message again. */
-    boolean takeBack(HeldMessage held) {
+    boolean takeBack(HeldMessage.Taken held) {
         Pipeline pipeline = new Pipeline();
         pipeline.waitAtMost(LOCK_WAIT);
-        CursorRepository.lock(pipeline, List.of(held.cursor()));
+        Rows<CursorLockRepository.CursorRow> locked = CursorLockRepository.lock(pipeline, List.of(held.cursor()));
         pipeline.update(END, held.token());
-        Rows<Void> taken = pipeline.update(TAKE_BACK, held.partitionId(), held.group(), held.token(), held.origin().committed(),
-            held.origin().start(), held.message().offset(), held.message().deliveryAttempt());
+        Rows<Instant> now = pipeline.query("select clock_timestamp() as now", row -> Columns.instant(row, "now"));
         run(pipeline);
-        return taken.count() == 1;
+        if (locked.first().filter(cursor -> isUntouched(cursor.state(), held, now.list().get(0))).isEmpty()) {
+            return false;
+        }
+        Pipeline claim = new Pipeline();
+        CursorWriteRepository.lease(claim, List.of(new NewLease(held.cursor(), held.token(), held.start(), held.message().offset(),
+            held.message().deliveryAttempt(), null, false, List.of())));
+        runWithNext(claim);
+        return true;
+    }
+
+    /** Whether the lease has survived the rollback, or nothing has happened to the message since its claim. */
+    private static boolean isUntouched(CursorState cursor, HeldMessage.Taken held, Instant now) {
+        CursorState.Lease lease = cursor.lease();
+        int attempt = Objects.equals(cursor.attemptOffset(), held.start()) ? cursor.attemptCount() + 1 : 1;
+        boolean isAsBefore = cursor.committed() == held.committed() && (lease == null || !lease.isLive(now))
+            && attempt == held.message().deliveryAttempt();
+        return !cursor.isShared() && (isAsBefore || (lease != null && lease.token().equals(held.token())));
     }
 }

@@ -4,9 +4,9 @@ import dev.lockstep.delivery.HandOutDecision.Item;
 import dev.lockstep.delivery.HandOutDecision.Order;
 import dev.lockstep.delivery.HandOutDecision.Source;
 import dev.lockstep.delivery.cursor.CursorKey;
-import dev.lockstep.delivery.cursor.CursorRepository;
+import dev.lockstep.delivery.cursor.CursorLockRepository;
 import dev.lockstep.delivery.cursor.Cursors;
-import dev.lockstep.delivery.cursor.OpenMessageRepository;
+import dev.lockstep.delivery.cursor.OpenMessageWriteRepository;
 import dev.lockstep.group.ExpiryRepository;
 import dev.lockstep.group.MatchRun;
 import dev.lockstep.group.SharedCursors;
@@ -42,46 +42,12 @@ public class SharedCursorRepository extends PipelineRepository {
     private static final String DELAY = "make_interval(secs => least(q.delayed_processing, 3155760000))";
     private static final String PARTITION = Newest.of("lockstep.partition", "id", "a.partition_id");
 
-    /**
-     * What the cursor has leased or is about to retry becomes open messages, so that its consumer can still ack them. No filter judges open
-     * messages, so only those become open that the group has got.
-     */
-    private static final String OPEN_LEASE = """
-        insert into lockstep.open_message (partition_id, consumer_group, message_offset, priority, lease_id, due_at, attempts, failures,
-            alone, error, detail, failed_at)
-        select a.partition_id, a.consumer_group, n, coalesce(m.priority, %d), c.lease_id,
-            coalesce(c.lease_until, c.not_before, clock_timestamp()), c.attempt_count,
-            case when n = c.committed + 1 then c.retries_used else 0 end, c.lease_start is not distinct from c.lease_end,
-            f.error, f.detail, f.failed_at
-        from %s
-        cross join lateral %s c
-        cross join generate_series(greatest(c.committed + 1, c.lease_start), coalesce(c.lease_end, c.committed + 1)) n
-        cross join lateral (select priority from lockstep.message where partition_id = a.partition_id and message_offset = n offset 0) m
-        left join lockstep.failed_attempt f on f.partition_id = a.partition_id and f.consumer_group = a.consumer_group
-            and f.message_offset = n
-        where c.scanned is null and c.attempt_offset is not null
-          and case when c.lease_id is not null then coalesce(n in (c.lease_start, c.lease_end) or n = any (c.lease_matches), true)
-                   else c.attempt_offset = n or c.not_before is not null or c.retries_used > 0 and f.message_offset is not null end"""
-        .formatted(HandOutDecision.USUAL_PRIORITY, WANTED, Cursors.NEWEST);
-
-    private static final String SHARE = """
-        update lockstep.cursor c
-        set committed = greatest(c.committed, o.last), scanned = greatest(c.committed, o.last), ahead = 0, next_due = o.due_at,
-            total_consumed = c.total_consumed + o.messages, attempt_offset = -1, attempt_count = 0, retries_used = 0, not_before = null,
-            lease_id = null, lease_start = null, lease_end = null, lease_until = null
-        from %s
-        cross join lateral %s newest
-        cross join lateral (
-            select max(message_offset) as last, min(due_at) as due_at, count(*) as messages from lockstep.open_message
-            where newest.scanned is null and partition_id = a.partition_id and consumer_group = a.consumer_group) o
-        where c.ctid = newest.place and c.scanned is null""".formatted(WANTED, Cursors.NEWEST);
-
     /** Retention must not remove a message between its reading and its lease. */
     private static final String KEEP = "select lockstep.keep_partition(?)";
 
     private static final String MESSAGE = """
         m.message_id is not null and coalesce(m.only_group, s.consumer_group) = s.consumer_group as is_wanted,
-        %s as is_expired, m.encrypted, m.limit_key,
+        %s as is_expired, m.limit_key,
         octet_length(m.payload) + octet_length(m.transaction_id) + coalesce(octet_length(m.headers), 0) as bytes"""
         .formatted(ExpiryRepository.hasExpired("s.now", "s.consumer_group"));
 
@@ -110,7 +76,7 @@ public class SharedCursorRepository extends PipelineRepository {
     private static final String READ = """
         select s.*, i.*
         from (select a.partition_id, a.consumer_group, ?::bigint as most, statement_timestamp() as now, c.next_due, p.next_offset,
-                  q.ordered, q.max_deliveries, q.dead_letter_queue, %6$s as delay, r.ripe_end,
+                  q.ordered, %6$s as delay, r.ripe_end,
                   greatest(c.committed, p.log_start - 1) as committed, r.scanned,
                   case when not q.ordered then greatest(r.scanned, least(p.next_offset - 1, r.ripe_end, r.scanned + %1$d))
                        when c.ahead > 0 then c.scanned else c.committed end as scan_end,
@@ -170,7 +136,7 @@ public class SharedCursorRepository extends PipelineRepository {
      * @param ripeAt when delayed processing ends for the message behind that; null if there is none, or it was not read
      * @param hasGaps whether retention may have deleted some of the messages behind it
      */
-    record Locked(HandOutDecision.State state, boolean hasDue, long end, @Nullable Instant ripeAt, boolean deadLetters, boolean hasGaps,
+    record Locked(HandOutDecision.State state, boolean hasDue, long end, @Nullable Instant ripeAt, boolean hasGaps,
                   long logStart) {
         /** Whether its queue is ordered again, and it has nothing left that needs sharing. */
         boolean isDrained() {
@@ -191,7 +157,7 @@ public class SharedCursorRepository extends PipelineRepository {
 
         private Locked with(boolean hasAllNext, List<Item> items) {
             return new Locked(new HandOutDecision.State(state.now(), state.committed(), state.scanned(), state.ahead(), hasAllNext,
-                state.maxDeliveries(), state.order(), items), hasDue, end, ripeAt, deadLetters, hasGaps, logStart);
+                state.rule(), state.order(), items), hasDue, end, ripeAt, hasGaps, logStart);
         }
     }
 
@@ -208,17 +174,16 @@ public class SharedCursorRepository extends PipelineRepository {
             pipeline.waitAMoment();
         }
         if (!partition.hasCursor()) {
-            HeldRepository.createCursors(pipeline, cursor.group(), List.of(partition));
+            PopRepository.createCursors(pipeline, cursor.group(), List.of(partition));
         }
         if (!partition.locked()) {
-            CursorRepository.lock(pipeline, List.of(cursor));
+            CursorLockRepository.lock(pipeline, List.of(cursor));
         }
         if (!sharing.hasBegun()) {
-            pipeline.update(OPEN_LEASE, cursor.partitionId(), cursor.group());
-            pipeline.update(SHARE, cursor.partitionId(), cursor.group());
+            OpenMessageWriteRepository.share(pipeline, cursor);
         }
         if (sharing.hasDue() || !sharing.hasBegun()) {
-            OpenMessageRepository.endExpiredLeases(pipeline, cursor);
+            OpenMessageWriteRepository.endExpiredLeases(pipeline, cursor);
         }
         if (sharing.mayBeRemoved()) {
             pipeline.query(KEEP, row -> true, cursor.partitionId());
@@ -229,7 +194,7 @@ public class SharedCursorRepository extends PipelineRepository {
             if (row.getString("source") != null) {
                 items.add(item(row));
             }
-            return row.isLast() && locked.add(locked(row, items, most));
+            return row.isLast() && locked.add(locked(row, items, most, partition.rule()));
         }, most, cursor.partitionId(), cursor.group());
         run(pipeline);
         return locked.stream().findFirst().map(read -> read.state().order() == Order.BY_OFFSET ? withFirstOpen(cursor, read) : read);
@@ -258,7 +223,7 @@ public class SharedCursorRepository extends PipelineRepository {
         }
         if (last > Math.max(state.committed(), offsets(items, Source.NEXT).getMax())) {
             // takes the cursor to the end of what was judged
-            items.add(new Item(Source.NEXT, last, HandOutDecision.USUAL_PRIORITY, state.now(), false, false, false, 0, "", 0, null));
+            items.add(new Item(Source.NEXT, last, HandOutDecision.USUAL_PRIORITY, state.now(), false, false, 0, "", 0, null));
         }
         return locked.with(last >= state.scanned(), items);
     }
@@ -275,12 +240,12 @@ public class SharedCursorRepository extends PipelineRepository {
 
     private static Item item(ResultSet row) throws SQLException {
         return new Item(Source.valueOf(row.getString("source")), row.getLong("message_offset"), row.getInt("priority"),
-            Columns.instant(row, "due_at"), row.getBoolean("is_wanted"), row.getBoolean("is_expired"), row.getBoolean("encrypted"),
+            Columns.instant(row, "due_at"), row.getBoolean("is_wanted"), row.getBoolean("is_expired"),
             row.getLong("bytes"), Objects.toString(Columns.uuid(row, "limit_key"), ""), row.getInt("attempts"),
             row.getObject("expiries", Integer.class));
     }
 
-    private static Locked locked(ResultSet row, List<Item> items, long most) throws SQLException {
+    private static Locked locked(ResultSet row, List<Item> items, long most, DeliveryRule rule) throws SQLException {
         LongSummaryStatistics ranked = offsets(items, Source.RANKED);
         LongSummaryStatistics next = offsets(items, Source.NEXT);
         boolean ordered = row.getBoolean("ordered");
@@ -294,11 +259,11 @@ public class SharedCursorRepository extends PipelineRepository {
         Map<Boolean, List<Item>> byRipeness = items.stream()
             .collect(Collectors.groupingBy(item -> item.source() == Source.OPEN || item.offset() <= scanned));
         HandOutDecision.State state = new HandOutDecision.State(now, committed, scanned, row.getLong("ahead"),
-            next.getCount() < most || next.getMax() >= scanned, row.getLong("max_deliveries"), order,
+            next.getCount() < most || next.getMax() >= scanned, rule, order,
             byRipeness.getOrDefault(true, List.of()));
         Instant ripeAt = byRipeness.getOrDefault(false, List.of()).stream().filter(item -> item.offset() > end).map(Item::dueAt)
             .findAny().orElse(null);
-        return new Locked(state, due != null && !due.isAfter(now), end, ripeAt, row.getBoolean("dead_letter_queue"),
+        return new Locked(state, due != null && !due.isAfter(now), end, ripeAt,
             row.getBoolean("has_gaps"), row.getLong("log_start"));
     }
 

@@ -12,10 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param hasDue whether that time has come
  * @param isInOrder whether the queue is ordered again, so that the cursor is shared only until it has no more open messages
  * @param mayBeRemoved whether retention removes messages that are not settled
- * @param countsDeliveries whether the queue has {@code maxDeliveries}
  * @param askedAt the time before the database was asked, by {@link Uptime#now}
  */
 @NullMarked
-record Sharing(boolean hasBegun, @Nullable Instant nextDue, boolean hasDue, boolean isInOrder, boolean mayBeRemoved,
-               boolean countsDeliveries, long askedAt) {
+record Sharing(boolean hasBegun, @Nullable Instant nextDue, boolean hasDue, boolean isInOrder, boolean mayBeRemoved, long askedAt) {
 }

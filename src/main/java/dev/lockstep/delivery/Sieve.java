@@ -10,18 +10,17 @@ import org.jspecify.annotations.Nullable;
  * @param filter of the group, in its stored form
  * @param mayExpire whether some of the messages have a time to live
  * @param hasGaps whether retention may have deleted some of them
- * @param deadLetters whether the queue keeps dead letters
  * @param end the first offset that may not be claimed; 0 as long as nobody has looked
  * @param matches of the filter, in order
  */
 @NullMarked
-record Sieve(@Nullable String filter, boolean mayExpire, boolean hasGaps, boolean deadLetters, long end, List<Long> matches) {
+record Sieve(@Nullable String filter, boolean mayExpire, boolean hasGaps, long end, List<Long> matches) {
     /** Null if all messages can be claimed unseen. */
-    static @Nullable Sieve of(@Nullable String filter, boolean mayExpire, boolean hasGaps, boolean deadLetters) {
-        return filter == null && !mayExpire && !hasGaps ? null : new Sieve(filter, mayExpire, hasGaps, deadLetters, 0, List.of());
+    static @Nullable Sieve of(@Nullable String filter, boolean mayExpire, boolean hasGaps) {
+        return filter == null && !mayExpire && !hasGaps ? null : new Sieve(filter, mayExpire, hasGaps, 0, List.of());
     }
 
     Sieve found(long newEnd, List<Long> newMatches) {
-        return new Sieve(filter, mayExpire, hasGaps, deadLetters, newEnd, newMatches);
+        return new Sieve(filter, mayExpire, hasGaps, newEnd, newMatches);
     }
 }

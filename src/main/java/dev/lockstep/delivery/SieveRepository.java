@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 @ApplicationScoped
 public class SieveRepository extends PipelineRepository {
     private static final String LOST = """
-        select a.message_offset, m.message_id is not null as is_stored, m.encrypted, f.attempt
+        select a.message_offset, m.message_id is not null as is_stored, f.attempt
         from (select ?::bigint as partition_id, ?::text as consumer_group) w
         cross join unnest(?) as a (message_offset)
         left join lateral (
@@ -35,7 +35,7 @@ public class SieveRepository extends PipelineRepository {
      * @param isStored true if it has expired, false if retention has deleted it
      * @param failures how often the group has reported that it failed
      */
-    record Lost(boolean isStored, boolean isEncrypted, int failures) {
+    record Lost(boolean isStored, int failures) {
     }
 
     /** Those of the messages that have expired or are gone. */
@@ -45,7 +45,7 @@ public class SieveRepository extends PipelineRepository {
         if ((sieve.mayExpire() || sieve.hasGaps()) && !offsets.isEmpty()) {
             Pipeline pipeline = new Pipeline();
             pipeline.query(LOST, row -> lost.put(row.getLong("message_offset"),
-                    new Lost(row.getBoolean("is_stored"), row.getBoolean("encrypted"), row.getInt("attempt"))),
+                    new Lost(row.getBoolean("is_stored"), row.getInt("attempt"))),
                 partition.partitionId(), group, SqlArray.bigints(offsets));
             run(pipeline);
         }
@@ -61,11 +61,5 @@ public class SieveRepository extends PipelineRepository {
         Rows<Long> first = pipeline.query(FIRST_STORED, row -> row.getLong("message_offset"), partition.partitionId(), partition.next());
         run(pipeline);
         return Math.min(partition.nextOffset(), first.first().orElse(Long.MAX_VALUE));
-    }
-
-    void createCursors(String group, List<Candidate> partitions) {
-        Pipeline pipeline = new Pipeline();
-        HeldRepository.createCursors(pipeline, group, partitions);
-        run(pipeline);
     }
 }

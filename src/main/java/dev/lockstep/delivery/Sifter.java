@@ -1,14 +1,15 @@
 package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.ClaimDecision.Candidates;
-import dev.lockstep.delivery.HandOutDecision.GivenUp;
+import dev.lockstep.delivery.DeliveryRule.Facts;
+import dev.lockstep.delivery.DeliveryRule.Verdict;
 import dev.lockstep.delivery.SieveRepository.Lost;
-import dev.lockstep.delivery.cursor.AckNotifier;
-import dev.lockstep.delivery.cursor.CursorKey;
 import dev.lockstep.group.MatchRepository;
 import dev.lockstep.group.MatchRun;
+import dev.lockstep.platform.database.Pipeline;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -44,15 +46,11 @@ public class Sifter {
     }
 
     @Inject
+    private GiveUpRepository giveUps;
+    @Inject
     private MatchRepository matches;
     @Inject
     private SieveRepository sieves;
-    @Inject
-    private PopRepository pops;
-    @Inject
-    private HandOutRepository messages;
-    @Inject
-    private AckNotifier notifier;
 
     /**
      * Sifts the candidates of pops of one kind, in their transaction.
@@ -66,16 +64,22 @@ public class Sifter {
         PopRequest request = Collections.max(requests, Comparator.comparingInt(PopRequest::batch));
         List<Candidate> unread = toSift(loaded, request).filter(candidate -> !candidate.hasCursor()).toList();
         if (!unread.isEmpty()) {
-            sieves.createCursors(request.group(), unread);
+            write(pipeline -> PopRepository.createCursors(pipeline, request.group(), unread));
         }
         Candidates locked = unread.isEmpty() ? loaded : reload.get();
-        Turn turn = new Turn(request);
+        Turn turn = new Turn(request, locked.now());
         toSift(locked, request).filter(Candidate::locked).forEach(turn::sift);
-        pops.pass(request.group(), turn.passed);
+        write(pipeline -> PopRepository.pass(pipeline, request.group(), turn.passed));
         Candidates after = turn.passed.isEmpty() ? locked : reload.get();
         Map<Long, Candidate> byId = new HashMap<>(after.byId());
         turn.found.forEach((id, sieve) -> byId.computeIfPresent(id, (same, candidate) -> candidate.with(sieve)));
         return new Sifted(new Candidates(after.now(), byId), !unread.isEmpty() || !turn.passed.isEmpty());
+    }
+
+    private void write(Consumer<Pipeline> statements) {
+        Pipeline pipeline = new Pipeline();
+        statements.accept(pipeline);
+        sieves.run(pipeline);
     }
 
     private static Stream<Candidate> toSift(Candidates all, PopRequest request) {
@@ -87,12 +91,14 @@ public class Sifter {
     /** The work of one transaction. */
     private final class Turn {
         private final PopRequest request;
+        private final Instant now;
         private final Map<Long, Sieve> found = new HashMap<>();
         private final List<ClaimDecision.Passed> passed = new ArrayList<>();
         private long cost;
 
-        Turn(PopRequest request) {
+        Turn(PopRequest request, Instant now) {
             this.request = request;
+            this.now = now;
         }
 
         void sift(Candidate candidate) {
@@ -101,14 +107,17 @@ public class Sifter {
             }
             long wanted = Math.min(request.batch(), ClaimDecision.MAX_BYTES / Candidate.BYTES_PER_MESSAGE);
             MatchRun next = next(candidate, wanted);
-            Map<Long, Lost> lost = sieves.lost(candidate, request.group(), next.offsets());
-            if (!candidate.conflation() && !lost.isEmpty() && lost.containsKey(next.offsets().get(0))) {
+            List<Judged> judged = judge(candidate, next);
+            if (!candidate.conflation() && !judged.isEmpty() && judged.get(0).isDropped()) {
                 // expired messages seldom come alone
                 next = next(candidate, wanted + Candidate.LOOK_AHEAD);
-                lost = sieves.lost(candidate, request.group(), next.offsets());
+                judged = judge(candidate, next);
             }
-            giveUp(candidate, next.offsets().stream().takeWhile(lost::containsKey).toList(), lost);
-            List<Long> live = next.offsets().stream().dropWhile(lost::containsKey).takeWhile(Predicate.not(lost::containsKey)).toList();
+            List<Judged> dropped = judged.stream().takeWhile(Judged::isDropped).toList();
+            cost += (long) dropped.size() * Candidate.BYTES_PER_MESSAGE;
+            giveUps.giveUp(candidate, request.group(), dropped.stream().filter(one -> one.verdict().isGivenUp())
+                .map(one -> new GivenUp(one.offset(), one.verdict(), one.attempts(), 0)).toList());
+            List<Long> live = judged.stream().skip(dropped.size()).takeWhile(Predicate.not(Judged::isDropped)).map(Judged::offset).toList();
             long start = live.isEmpty() ? next.end() : live.get(0);
             boolean mayHaveNewer = candidate.conflation() && next.end() < candidate.newestEnd() && start > candidate.next();
             // the lease of a conflating group covers what lies before its message
@@ -147,20 +156,19 @@ public class Sifter {
             return new MatchRun(offsets, at);
         }
 
-        private void giveUp(Candidate candidate, List<Long> offsets, Map<Long, Lost> lost) {
-            cost += (long) offsets.size() * Candidate.BYTES_PER_MESSAGE;
-            List<GivenUp> expired = new ArrayList<>();
-            for (long offset : offsets) {
-                Lost one = Objects.requireNonNull(lost.get(offset));
-                if (one.isStored()) {
-                    expired.add(GivenUp.expired(offset, one.isEncrypted(), Math.max(one.failures(), candidate.deliveries(offset))));
-                }
-            }
-            notifier.countExpiredAfterCommit(expired.size());
-            if (!expired.isEmpty() && Objects.requireNonNull(candidate.sieve()).deadLetters()) {
-                messages.giveUp(candidate, new CursorKey(candidate.partitionId(), request.group()), expired);
-                notifier.countDeadLettersAfterCommit(expired.size());
-            }
+        private List<Judged> judge(Candidate candidate, MatchRun next) {
+            Map<Long, Lost> lost = sieves.lost(candidate, request.group(), next.offsets());
+            return next.offsets().stream().map(offset -> {
+                Lost one = lost.get(offset);
+                Verdict verdict = candidate.rule().judge(new Facts(one == null || one.isStored(), one != null, null, null), now);
+                return new Judged(offset, verdict, Math.max(one == null ? 0 : one.failures(), candidate.deliveries(offset)));
+            }).toList();
+        }
+    }
+
+    private record Judged(long offset, Verdict verdict, int attempts) {
+        boolean isDropped() {
+            return verdict.isDropped();
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.List;
  * The pop of a step: the transaction that commits the step also claims what comes next for the worker. It does not wait for messages.
  *
  * @param index null if the target is one partition, or before {@link Pops#prepare}
- * @param call the partitions that it may claim from; null if the target is one partition
+ * @param call null before that too
  */
 public record StepPop(PopTarget target, PopRequest request, ReadinessIndex index, PopCall call) {
     private static final KnownNames FIELDS = PopRequest.PARAMETERS.and("queue", "partition");
@@ -60,16 +60,6 @@ public record StepPop(PopTarget target, PopRequest request, ReadinessIndex index
             case NULL -> null;
             case OBJECT, ARRAY -> throw new Refusal(ErrorCode.BAD_REQUEST, "pop: " + name + " must be a text, a number or a boolean");
         };
-    }
-
-    /** Whether there is anything that it may claim from. */
-    boolean mayClaim() {
-        return call == null || !call.partitionIds().isEmpty();
-    }
-
-    /** Pops of one kind claim together. */
-    Object kind() {
-        return call == null ? this : call.kind();
     }
 
     /** Whether it can share a transaction with other steps. */

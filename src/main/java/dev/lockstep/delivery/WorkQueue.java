@@ -1,7 +1,6 @@
 package dev.lockstep.delivery;
 
 import dev.lockstep.delivery.HeldMessage.LeasedBatch;
-import dev.lockstep.delivery.PopRepository.HeldDelivery;
 import dev.lockstep.delivery.PopRequest.Subscription;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.platform.configuration.Setting;
@@ -17,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A queue as the workers of one handler see it on this node: where there may be messages, and waiting for them. */
 public final class WorkQueue {
@@ -59,28 +57,32 @@ public final class WorkQueue {
     /**
      * The result of an attempt to hold messages.
      *
-     * @param held in order; empty if there is no message to be had now
+     * @param held in order; empty unless the outcome is {@code HELD}
      * @param later when to look again, null to wait for an event
-     * @param needsCursor whether the group's cursor has to be created first
-     * @param moved whether the transaction moved the group over messages without a delivery, and has to be committed
-     * @param mustLease whether the message has to be leased first
      */
-    public record HoldAttempt(List<HeldMessage> held, Duration later, boolean needsCursor, boolean moved, boolean mustLease) {
-        public static final HoldAttempt MUST_LEASE = new HoldAttempt(List.of(), null, false, false, true);
-        static final HoldAttempt MOVED = new HoldAttempt(List.of(), Duration.ZERO, false, true, false);
-
-        /** @param held null if another consumer has the message */
-        static HoldAttempt of(HeldMessage held) {
-            return new HoldAttempt(Stream.ofNullable(held).toList(), ClaimDecision.BUSY, false, false, false);
+    public record HoldAttempt(Outcome outcome, List<HeldMessage> held, Duration later) {
+        public enum Outcome {
+            HELD,
+            NOTHING,
+            /** The transaction moved the group over messages without a delivery, and has to be committed. */
+            MOVED,
+            /** The group's cursor has to be created first. */
+            NEEDS_CURSOR,
+            /** The message has to be leased first. */
+            MUST_LEASE
         }
 
-        static HoldAttempt of(HeldDelivery held, String group) {
-            return new HoldAttempt(HeldMessage.messages(held.delivery(), group, held.session(), null), null, false, false, false);
+        public static final HoldAttempt MUST_LEASE = new HoldAttempt(Outcome.MUST_LEASE, List.of(), null);
+        static final HoldAttempt MOVED = new HoldAttempt(Outcome.MOVED, List.of(), Duration.ZERO);
+
+        /** @param held empty if another consumer has the message */
+        static HoldAttempt of(List<HeldMessage> held) {
+            return new HoldAttempt(held.isEmpty() ? Outcome.NOTHING : Outcome.HELD, held, ClaimDecision.BUSY);
         }
 
         static HoldAttempt of(ClaimDecision decision) {
-            boolean needsCursor = decision.claims().stream().anyMatch(claim -> !claim.candidate().hasCursor());
-            return new HoldAttempt(List.of(), lookAgain(decision), needsCursor, decision.movesCursors(), false);
+            Outcome outcome = !decision.claims().isEmpty() ? Outcome.NEEDS_CURSOR : decision.movesCursors() ? Outcome.MOVED : Outcome.NOTHING;
+            return new HoldAttempt(outcome, List.of(), lookAgain(decision));
         }
     }
 
@@ -172,7 +174,7 @@ public final class WorkQueue {
             limited = delivery.decision().candidates().stream().anyMatch(candidate -> candidate.limits() != null);
             if (delivery.decision().shared() != null) {
                 // a message that waits in this node would take a place of a limit, or be suspected of a crash
-                leasesAhead = !limited && !delivery.decision().shared().sharing().countsDeliveries();
+                leasesAhead = !delivery.decision().shared().rule().countsDeliveries();
             }
             later[0] = lookAgain(delivery.decision());
             return delivery;

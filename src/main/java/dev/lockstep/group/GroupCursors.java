@@ -18,14 +18,12 @@ public interface GroupCursors {
     }
 
     /**
-     * Locks and resets the group's cursors on a queue, and creates missing ones.
+     * Moves the group's cursors on a queue, ends their leases and retries, and creates missing ones.
      *
      * @param partition null for all partitions
+     * @param from they stand before the first message created at or after it; null for the end
      */
-    SeekCursors lockForSeek(UUID tenant, String group, String queue, @Nullable String partition);
-
-    /** Moves locked cursors before the first message created at or after an instant, or to the end if it is null. */
-    void move(List<Long> partitionIds, String group, @Nullable Instant from);
+    SeekCursors seek(UUID tenant, String group, String queue, @Nullable String partition, @Nullable Instant from);
 
     /**
      * Deletes the group's cursors and returns where they were.

@@ -49,9 +49,8 @@ public class GroupService {
      * @return how many partitions; 0 if there is no such queue or partition
      */
     public int seek(Caller caller, String group, String queue, String partition, Instant from) {
-        SeekCursors cursors = positions.lockForSeek(caller.tenant(), group, queue, partition);
+        SeekCursors cursors = positions.seek(caller.tenant(), group, queue, partition, from);
         if (!cursors.partitionIds().isEmpty()) {
-            positions.move(cursors.partitionIds(), group, from);
             afterCommit.fire(List.of(new PartitionsReady(caller.tenant(), queue, cursors.queueId(), group, cursors.partitionIds())));
         }
         return cursors.partitionIds().size();

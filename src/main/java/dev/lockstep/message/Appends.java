@@ -85,7 +85,7 @@ public class Appends {
         if (noRoom.isPresent() || !origin.has(Guard.BACKLOG)) {
             return noRoom;
         }
-        List<FullQueues.Bound> bounds = state.isMaintenance() ? queues.bounds(tenant, queuesOf(all)) : state.bounds(all);
+        List<BacklogBound> bounds = state.isMaintenance() ? queues.bounds(tenant, queuesOf(all)) : state.bounds(all);
         return bounds.stream().filter(bound -> !isSettled.test(bound.queue())).flatMap(bound -> full.refusal(bound).stream()).findFirst();
     }
 

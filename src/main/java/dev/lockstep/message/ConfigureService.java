@@ -27,6 +27,8 @@ public class ConfigureService {
     private static final System.Logger LOG = System.getLogger(ConfigureService.class.getName());
 
     @Inject
+    private Event<RemovalChanged> removalChanged;
+    @Inject
     private QueueDefaults defaults;
 
     @Inject
@@ -101,7 +103,7 @@ public class ConfigureService {
             limitsEnded.fire(new LimitsEnded(queue.id()));
         }
         if (after.changesRemovalOf(before)) {
-            queues.checkRetention(queue.id());
+            removalChanged.fire(new RemovalChanged(queue.id()));
         }
         return queue;
     }

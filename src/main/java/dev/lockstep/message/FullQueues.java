@@ -25,10 +25,6 @@ public class FullQueues {
         long largestBacklog(long queueId, long bound);
     }
 
-    /** A queue with its {@code maxBacklog}, which is not 0. */
-    record Bound(long queueId, String queue, long most) {
-    }
-
     private record Count(long messages, long countedAt) {
         boolean isStale() {
             return System.nanoTime() - countedAt > FRESH_NANOS;
@@ -41,7 +37,7 @@ public class FullQueues {
     private final Map<Long, Count> counts = new ConcurrentHashMap<>();
 
     /** The refusal {@code queue_full}, if the queue is. */
-    Optional<Refusal> refusal(Bound bound) {
+    Optional<Refusal> refusal(BacklogBound bound) {
         Count count = counts.get(bound.queueId());
         if (count == null || count.isStale()) {
             counts.values().removeIf(Count::isStale);

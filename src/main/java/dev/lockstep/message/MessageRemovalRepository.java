@@ -8,7 +8,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.DELETE;
 import org.jspecify.annotations.NullMarked;
 
-/** Deletes messages, partitions and queues. The caller has the locks. */
+/** Deletes messages and partitions. The caller has the locks. */
 @NullMarked
 @ApplicationScoped
 public class MessageRemovalRepository extends PipelineRepository {
@@ -62,9 +62,8 @@ public class MessageRemovalRepository extends PipelineRepository {
         return pipeline.update(DELETE_MESSAGES, partitionIds, most);
     }
 
-    /** Deletes a queue and its partitions, and by their foreign key its registrations. */
-    public void deleteQueue(long queueId) {
+    /** Deletes the partitions of a queue. */
+    public void deletePartitions(long queueId) {
         entities.createQuery("delete from Partition p where p.queueId = :id").setParameter("id", queueId).executeUpdate();
-        entities.createQuery("delete from Queue q where q.id = :id").setParameter("id", queueId).executeUpdate();
     }
 }

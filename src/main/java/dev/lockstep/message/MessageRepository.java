@@ -22,8 +22,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Appends messages to partitions. Statements look up each queue and partition by itself, in a subquery with {@code offset 0}: for a small table
@@ -73,14 +71,6 @@ public class MessageRepository extends PipelineRepository {
         order by p.id
         for no key update of p skip locked""";
 
-    /** Options that the operator has not chosen get the defaults of their columns. Concurrent calls create queues in the order of their names. */
-    private static final String CREATE_QUEUES = """
-        insert into lockstep.queue (%stenant, name, namespace, task)
-        select %s?, a.queue, split_part(a.queue, '.', 1), split_part(a.queue, '.', 2)
-        from unnest(?) as a (queue)
-        order by a.queue
-        on conflict (tenant, name) do nothing""";
-
     private static final String CREATE_PARTITIONS = "select lockstep.create_partitions(?, ?, ?)";
 
     /** @param hasOthers whether it has, or had, delayed or removed messages */
@@ -88,14 +78,11 @@ public class MessageRepository extends PipelineRepository {
     }
 
     @Inject
-    private QueueDefaults defaults;
-
+    private QueueRepository queues;
     @Inject
     private DuplicateRepository duplicates;
     @Inject
     private PayloadCipher cipher;
-    @Inject
-    private TenantLimitRepository limits;
     @Inject
     private OlderNodes olderNodes;
 
@@ -165,16 +152,8 @@ public class MessageRepository extends PipelineRepository {
 
     /** Adds the statements that create missing queues and partitions. */
     private void create(Pipeline pipeline, UUID tenant, List<PartitionName> targets) {
-        createQueues(pipeline, tenant, targets.stream().map(PartitionName::queue).distinct().toList());
+        queues.createQueues(pipeline, tenant, targets.stream().map(PartitionName::queue).distinct().toList());
         createPartitions(pipeline, tenant, targets);
-    }
-
-    /** Adds the statement that creates missing queues. */
-    public void createQueues(Pipeline pipeline, UUID tenant, List<String> names) {
-        Map<String, Object> options = defaults.columns();
-        String columns = options.keySet().stream().map(column -> column + ", ").collect(Collectors.joining());
-        limits.insertQueues(pipeline, tenant, CREATE_QUEUES.formatted(columns, "?, ".repeat(options.size())),
-            Stream.concat(options.values().stream(), Stream.of(tenant, SqlArray.texts(names))).toArray());
     }
 
     /** Adds the statement that creates missing partitions of existing queues. */

@@ -14,11 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Stores pushed messages, each with its own result (contract section B.1). During push maintenance, and until the messages from then are
  * stored, it buffers them instead (contract section K.8).
  */
+@NullMarked
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRED)
 public class PushService {

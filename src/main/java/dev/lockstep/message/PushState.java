@@ -80,9 +80,9 @@ public record PushState(Map<PartitionName, LockedPartition> partitions, Map<Stor
     }
 
     /** Those of the messages' queues that have a {@code maxBacklog}. */
-    List<FullQueues.Bound> bounds(List<NewMessage> messages) {
+    List<BacklogBound> bounds(List<NewMessage> messages) {
         return partitions.entrySet().stream()
             .filter(one -> one.getValue().maxBacklog() > 0 && messages.stream().anyMatch(message -> message.target().equals(one.getKey())))
-            .map(one -> new FullQueues.Bound(one.getValue().queueId(), one.getKey().queue(), one.getValue().maxBacklog())).toList();
+            .map(one -> new BacklogBound(one.getValue().queueId(), one.getKey().queue(), one.getValue().maxBacklog())).toList();
     }
 }

@@ -9,10 +9,13 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Finds, locks and creates queues for configure. What a caller changes in a {@link Queue} is written at the commit. */
+/** Finds, locks, creates and deletes queues. What a caller changes in a {@link Queue} is written at the commit. */
 @ApplicationScoped
 public class QueueRepository extends PipelineRepository {
     private static final int MAX_REPORTED_PARTITIONS = 10_000;
@@ -21,15 +24,16 @@ public class QueueRepository extends PipelineRepository {
     private static final String CREATE = """
         insert into lockstep.queue (tenant, name, namespace, task) values (?, ?, '', '') on conflict (tenant, name) do nothing""";
 
-    /** The due time is a second away: pops that still claim by the old options have finished by then. */
-    private static final String CHECK_RETENTION = """
-        insert into lockstep.retention_due as d (partition_id, due_at)
-        select p.id, clock_timestamp() + interval '1 second'
-        from lockstep.partition p
-        where p.queue_id = ? and p.next_offset > p.log_start
-        order by p.id
-        on conflict (partition_id) do update set due_at = least(d.due_at, excluded.due_at)""";
+    /** Options that the operator has not chosen get the defaults of their columns. Concurrent calls create queues in the order of their names. */
+    private static final String CREATE_QUEUES = """
+        insert into lockstep.queue (%stenant, name, namespace, task)
+        select %s?, a.queue, split_part(a.queue, '.', 1), split_part(a.queue, '.', 2)
+        from unnest(?) as a (queue)
+        order by a.queue
+        on conflict (tenant, name) do nothing""";
 
+    @Inject
+    private QueueDefaults defaults;
     @Inject
     private TenantLimitRepository limits;
 
@@ -47,6 +51,19 @@ public class QueueRepository extends PipelineRepository {
         Rows<Long> made = limits.insertQueues(pipeline, tenant, CREATE, tenant, name);
         run(pipeline);
         return made.first().orElseThrow() == 1;
+    }
+
+    /** Adds the statement that creates missing queues. */
+    public void createQueues(Pipeline pipeline, UUID tenant, List<String> names) {
+        Map<String, Object> options = defaults.columns();
+        String columns = options.keySet().stream().map(column -> column + ", ").collect(Collectors.joining());
+        limits.insertQueues(pipeline, tenant, CREATE_QUEUES.formatted(columns, "?, ".repeat(options.size())),
+            Stream.concat(options.values().stream(), Stream.of(tenant, SqlArray.texts(names))).toArray());
+    }
+
+    /** Deletes a queue without partitions, and by their foreign key its registrations. */
+    public void delete(long queueId) {
+        entities.createQuery("delete from Queue q where q.id = :id").setParameter("id", queueId).executeUpdate();
     }
 
     /** Up to {@value #MAX_REPORTED_PARTITIONS} partitions of the queue that have messages. */
@@ -77,19 +94,12 @@ public class QueueRepository extends PipelineRepository {
             .setParameter("queue", queueId).setParameter("name", Push.DEFAULT_PARTITION).setMaxResults(1).getResultList().isEmpty();
     }
 
-    /** Makes retention check all partitions of the queue that have messages. */
-    void checkRetention(long queueId) {
-        Pipeline pipeline = new Pipeline();
-        pipeline.update(CHECK_RETENTION, queueId);
-        run(pipeline);
-    }
-
     /** Those of the queues that have a {@code maxBacklog}. */
-    List<FullQueues.Bound> bounds(UUID tenant, List<String> names) {
+    List<BacklogBound> bounds(UUID tenant, List<String> names) {
         Pipeline pipeline = new Pipeline();
-        Rows<FullQueues.Bound> bounds = pipeline.query(
+        Rows<BacklogBound> bounds = pipeline.query(
             "select id, name, max_backlog from lockstep.queue where tenant = ? and name = any (?) and max_backlog > 0",
-            row -> new FullQueues.Bound(row.getLong("id"), row.getString("name"), row.getLong("max_backlog")), tenant,
+            row -> new BacklogBound(row.getLong("id"), row.getString("name"), row.getLong("max_backlog")), tenant,
             SqlArray.texts(names));
         run(pipeline);
         return bounds.list();

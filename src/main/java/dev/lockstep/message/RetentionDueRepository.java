@@ -5,6 +5,7 @@ import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import org.jspecify.annotations.NullMarked;
 
 /** Changes when retention checks partitions next. */
@@ -58,6 +59,22 @@ public class RetentionDueRepository extends PipelineRepository {
           and not exists (select from lockstep.retention_due d where d.partition_id = p.id)
         order by p.id
         on conflict (partition_id) do nothing""";
+
+    /** The due time is a second away: pops that still claim by the old options have finished by then. */
+    private static final String CHECK_RETENTION = """
+        insert into lockstep.retention_due as d (partition_id, due_at)
+        select p.id, clock_timestamp() + interval '1 second'
+        from lockstep.partition p
+        where p.queue_id = ? and p.next_offset > p.log_start
+        order by p.id
+        on conflict (partition_id) do update set due_at = least(d.due_at, excluded.due_at)""";
+
+    /** Makes retention check all partitions of the queue that have messages. */
+    void checkAll(@Observes RemovalChanged changed) {
+        Pipeline pipeline = new Pipeline();
+        pipeline.update(CHECK_RETENTION, changed.queueId());
+        run(pipeline);
+    }
 
     /** Adds the statement that makes partitions due. */
     public static Rows<Void> checkNow(Pipeline pipeline, SqlArray partitionIds) {

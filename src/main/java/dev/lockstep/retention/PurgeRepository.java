@@ -1,6 +1,6 @@
 package dev.lockstep.retention;
 
-import dev.lockstep.delivery.cursor.SeekRepository;
+import dev.lockstep.delivery.cursor.OpenMessageWriteRepository;
 import dev.lockstep.message.DelayedMessageRepository;
 import dev.lockstep.message.MessageRemovalRepository;
 import dev.lockstep.message.StoredMessages;
@@ -8,11 +8,12 @@ import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
-import dev.lockstep.retention.QueueDeletionRepository.LockedCursor;
 import dev.lockstep.retention.QueueDeletionRepository.LockedQueue;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** Empties a queue by moving the start of each partition to its end, and deletes the rows before it later. */
@@ -58,8 +59,9 @@ public class PurgeRepository extends PipelineRepository {
         SqlArray ends = SqlArray.bigints(ranges, Range::end);
         Pipeline pipeline = new Pipeline();
         Rows<Long> stored = pipeline.query(COUNT, row -> row.getLong("messages"), ids);
-        SeekRepository.moveToEnd(pipeline, SqlArray.bigints(queue.cursors(), LockedCursor::partitionId),
-            SqlArray.texts(queue.cursors(), LockedCursor::group));
+        Map<Long, Long> last = ranges.stream().collect(Collectors.toMap(Range::partitionId, range -> range.end() - 1));
+        OpenMessageWriteRepository.reset(pipeline,
+            queue.cursors().stream().collect(Collectors.toMap(cursor -> cursor, cursor -> last.getOrDefault(cursor.partitionId(), -1L))), true);
         DelayedMessageRepository.deleteOfPartitions(pipeline, queue.partitionIds());
         MessageRemovalRepository.moveStarts(pipeline, ids, ends);
         pipeline.update(ADD, ids, SqlArray.bigints(ranges, Range::first), ends);

@@ -1,12 +1,14 @@
 package dev.lockstep.retention;
 
-import dev.lockstep.delivery.cursor.CursorRemovalRepository;
+import dev.lockstep.delivery.cursor.CursorKey;
+import dev.lockstep.delivery.cursor.CursorWriteRepository;
 import dev.lockstep.delivery.cursor.DeadLetterWriteRepository;
 import dev.lockstep.group.GrouplessRepository;
 import dev.lockstep.message.BufferedMessageRepository;
 import dev.lockstep.message.DelayedMessageRepository;
 import dev.lockstep.message.LimitsEnded;
 import dev.lockstep.message.MessageRemovalRepository;
+import dev.lockstep.message.QueueRepository;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -55,6 +57,8 @@ public class QueueDeletionRepository extends PipelineRepository {
         where m.partition_id = gone.partition_id and m.message_offset = gone.message_offset""";
 
     @Inject
+    private QueueRepository queues;
+    @Inject
     private Event<LimitsEnded> limitsEnded;
 
     @Inject
@@ -70,16 +74,13 @@ public class QueueDeletionRepository extends PipelineRepository {
     private BufferedMessageRepository buffered;
 
     /** A queue to which no other transaction can write. */
-    record LockedQueue(long id, List<LockedCursor> cursors, List<Long> partitionIds) {
-    }
-
-    record LockedCursor(long partitionId, String group) {
+    record LockedQueue(long id, List<CursorKey> cursors, List<Long> partitionIds) {
     }
 
     Optional<LockedQueue> lock(UUID tenant, String name) {
         Pipeline pipeline = new Pipeline();
-        Rows<LockedCursor> cursors = pipeline.query(LOCK_CURSORS,
-            row -> new LockedCursor(row.getLong("partition_id"), row.getString("consumer_group")), tenant, name);
+        Rows<CursorKey> cursors = pipeline.query(LOCK_CURSORS,
+            row -> new CursorKey(row.getLong("partition_id"), row.getString("consumer_group")), tenant, name);
         Rows<Long> queue = pipeline.query(LOCK_QUEUE, row -> row.getLong("id"), tenant, name);
         Rows<Long> partitions = pipeline.query(LOCK_PARTITIONS, row -> row.getLong("id"), tenant, name);
         run(pipeline);
@@ -90,13 +91,13 @@ public class QueueDeletionRepository extends PipelineRepository {
         Pipeline pipeline = new Pipeline();
         DelayedMessageRepository.deleteOfPartitions(pipeline, queue.partitionIds());
         pipeline.update(DROP_PARTITIONS, SqlArray.bigints(queue.partitionIds()));
-        CursorRemovalRepository.deleteLocked(pipeline, SqlArray.bigints(queue.cursors(), LockedCursor::partitionId),
-            SqlArray.texts(queue.cursors(), LockedCursor::group));
+        CursorWriteRepository.delete(pipeline, queue.cursors());
         run(pipeline);
         deadLetters.deleteOfQueue(queue.id());
         limitsEnded.fire(new LimitsEnded(queue.id()));
         groupless.deleteOfQueue(queue.id());
-        messages.deleteQueue(queue.id());
+        messages.deletePartitions(queue.id());
+        queues.delete(queue.id());
     }
 
     /** Deletes what was pushed in maintenance mode and is not stored yet; the queue itself may not exist. */
@@ -129,7 +130,7 @@ public class QueueDeletionRepository extends PipelineRepository {
         run(pipeline);
         if (deleted.count() < most && removed.count() < most) {
             Pipeline rest = new Pipeline();
-            CursorRemovalRepository.deleteLate(rest, ids);
+            CursorWriteRepository.deleteOfPartitions(rest, ids);
             StreamRepository.deleteOfPartitions(rest, ids);
             run(rest);
             dropped.forEach(entities::remove);

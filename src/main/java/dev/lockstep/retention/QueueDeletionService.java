@@ -1,11 +1,11 @@
 package dev.lockstep.retention;
 
+import dev.lockstep.delivery.cursor.CursorKey;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.platform.wake.GroupDeleted;
 import dev.lockstep.platform.wake.PartitionsReady;
-import dev.lockstep.retention.QueueDeletionRepository.LockedCursor;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -54,8 +54,8 @@ public class QueueDeletionService {
         long purged = purges.purge(locked);
         repository.deleteBuffered(tenant, queue);
         // pops must not wait for leases and delays that have ended
-        locked.cursors().stream().collect(Collectors.groupingBy(LockedCursor::group,
-                Collectors.mapping(LockedCursor::partitionId, Collectors.toList())))
+        locked.cursors().stream().collect(Collectors.groupingBy(CursorKey::group,
+                Collectors.mapping(CursorKey::partitionId, Collectors.toList())))
             .forEach((group, ids) -> afterCommit.fire(List.of(new PartitionsReady(tenant, queue, locked.id(), group, ids))));
         return purged;
     }

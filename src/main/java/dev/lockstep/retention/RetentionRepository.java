@@ -1,6 +1,6 @@
 package dev.lockstep.retention;
 
-import dev.lockstep.delivery.cursor.CursorRemovalRepository;
+import dev.lockstep.delivery.cursor.PassRepository;
 import dev.lockstep.group.GrouplessRepository;
 import dev.lockstep.message.MessageRemovalRepository;
 import dev.lockstep.message.RetentionDueRepository;
@@ -23,6 +23,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Finds partitions with old messages, and deletes these. */
 @ApplicationScoped
@@ -89,6 +90,8 @@ public class RetentionRepository extends PipelineRepository {
             firstYoung("max_wait_time_seconds"), GrouplessRepository.IS_REGISTERED, Ack.QUEUE_MODE);
 
     @Inject
+    private PassRepository cursors;
+    @Inject
     private Settings settings;
 
     private static String firstYoung(String seconds) {
@@ -151,7 +154,8 @@ public class RetentionRepository extends PipelineRepository {
         MessageRemovalRepository.moveStarts(pipeline, ids(decisions), SqlArray.bigints(decisions, RetentionDecision::to));
         List<RetentionDecision> emptied = decisions.stream().filter(RetentionDecision::empties).toList();
         if (!emptied.isEmpty()) {
-            CursorRemovalRepository.moveToEnd(pipeline, ids(emptied));
+            cursors.passRemoved(pipeline,
+                emptied.stream().collect(Collectors.toMap(one -> one.partition().id(), one -> one.partition().nextOffset() - 1)));
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.lockstep.transaction;
 
 import dev.lockstep.delivery.cursor.AckState;
+import dev.lockstep.delivery.cursor.CursorLockRepository.NamedCursor;
 import dev.lockstep.delivery.cursor.CursorRepository;
-import dev.lockstep.delivery.cursor.CursorRepository.NamedCursor;
 import dev.lockstep.group.GroupRepository;
 import dev.lockstep.group.Registration;
 import dev.lockstep.group.SubscriptionMode;

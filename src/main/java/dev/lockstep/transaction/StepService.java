@@ -3,6 +3,7 @@ package dev.lockstep.transaction;
 import com.github.f4b6a3.uuid.UuidCreator;
 import dev.lockstep.delivery.Delivery;
 import dev.lockstep.delivery.HeldMessages;
+import dev.lockstep.delivery.PopCall;
 import dev.lockstep.delivery.PopService;
 import dev.lockstep.delivery.StepPop;
 import dev.lockstep.delivery.cursor.AckDecision;
@@ -195,19 +196,21 @@ public class StepService {
             Iterator<String> transactionIds = results.stream().map(PushDecision.Result::transactionId).iterator();
             history.add(pipeline, caller, decisions.stream().map(decision -> decision.recorded(transactionIds)).toList());
         }
-        List<StepPop> wanted = calls.stream().map(StepCall::pop).filter(Objects::nonNull).toList();
-        Supplier<List<Delivery>> claims = wanted.isEmpty() ? List::of : pops.claimForSteps(reads, caller, wanted, together);
+        List<PopCall> wanted = calls.stream().map(StepCall::pop).filter(Objects::nonNull).map(StepPop::call).toList();
+        Supplier<List<Optional<Delivery>>> claims = wanted.isEmpty() ? List::of
+            : pops.claim(reads, wanted, together ? PopService.Company.STEPS : PopService.Company.STEP);
         if (byJpa) {
             jpa.write(pipeline);
         }
         steps.run(reads);
         notifyAfterCommit(decisions, state);
         Iterator<PushDecision.Result> pushed = results.iterator();
-        Iterator<Delivery> next = claims.get().iterator();
+        Iterator<Optional<Delivery>> next = claims.get().iterator();
         Iterator<TimerSet> timer = timersSet.get().iterator();
         Map<KvKey, Long> version = keys.isEmpty() ? Map.of() : state.keys().versions();
         return decisions.stream().map(decision -> new Outcome(UuidCreator.getTimeOrderedEpochPlus1(),
-            decision.result(pushed, version, timer), decision.call().pop() == null ? null : next.next(), null,
+            decision.result(pushed, version, timer),
+            decision.call().pop() == null ? null : next.next().orElseGet(() -> Delivery.nothing(decision.call().pop().request())), null,
             decision.acks() != null && decision.acks().hasRetries(),
             decision.call().messages().isEmpty() ? List.of() : state.pushes().warnings(decision.call().messages()))).toList();
     }

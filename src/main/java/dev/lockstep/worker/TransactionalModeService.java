@@ -57,7 +57,7 @@ public class TransactionalModeService {
             key = transaction.begin(worker.plan().timeoutSeconds());
             attempt = orUndo(List.of(), () -> messages.hold(queue, partitionId, most));
         }
-        if (attempt.mustLease()) {
+        if (attempt.outcome() == HoldAttempt.Outcome.MUST_LEASE) {
             transaction.rollBack();
             LeaseAttempt leased = queue.lease(partitionId, worker.stock().wanted(worker.plan().concurrency() * most));
             if (leased.lease() == null || leased.lease().isShared()) {
@@ -70,15 +70,16 @@ public class TransactionalModeService {
         if (!attempt.held().isEmpty()) {
             return handle(worker, key, attempt.held());
         }
-        if (attempt.moved()) {
+        if (attempt.outcome() == HoldAttempt.Outcome.MOVED) {
             transaction.commit();
         }
         transaction.rollBack();
-        if (attempt.needsCursor() && createsCursor) {
+        boolean needsCursor = attempt.outcome() == HoldAttempt.Outcome.NEEDS_CURSOR;
+        if (needsCursor && createsCursor) {
             leases.createCursors(queue, partitionId);
             return handleNext(worker, partitionId, most, false);
         }
-        return attempt.needsCursor() ? Optional.of(Duration.ZERO) : Optional.ofNullable(attempt.later());
+        return needsCursor ? Optional.of(Duration.ZERO) : Optional.ofNullable(attempt.later());
     }
 
     private Optional<Duration> handle(RunningHandler worker, Object key, List<HeldMessage> held) {

@@ -15,15 +15,11 @@ import dev.lockstep.delivery.Claims.MessageRow;
 import dev.lockstep.delivery.DeliverySamples.Partition;
 import dev.lockstep.delivery.cursor.LeaseId;
 import dev.lockstep.message.MessageAttributes;
-import dev.lockstep.platform.database.SqlArray;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class ClaimsTest {
-    private static final int PARTITION_IDS = 1;
-    private static final int TOKENS = 7;
-
     @Test
     void deliversEachPopItsOwnMessagesInTheOrderOfItsClaims() {
         Claims claims = Claims.of(List.of(decide(request(10, 2), waiting(9), waiting(7)), decide(request(10, 1), waiting(8))));
@@ -44,8 +40,8 @@ class ClaimsTest {
         UUID first = deliveries.get(0).leaseToken();
         UUID second = deliveries.get(1).leaseToken();
         assertNotEquals(first, second);
-        assertArrayEquals(new Object[] {7L, 9L, 8L}, array(claims, PARTITION_IDS));
-        assertArrayEquals(new Object[] {first, first, second}, array(claims, TOKENS));
+        assertArrayEquals(new Object[] {7L, 9L, 8L}, claims.leases(false).stream().map(lease -> lease.cursor().partitionId()).toArray());
+        assertArrayEquals(new Object[] {first, first, second}, claims.leases(false).stream().map(lease -> lease.token()).toArray());
         for (Delivery delivery : deliveries) {
             LeaseId lease = LeaseId.parse(delivery.leaseId()).orElseThrow();
             assertEquals(delivery.leaseToken(), lease.token());
@@ -111,9 +107,5 @@ class ClaimsTest {
 
     private static List<String> names(Delivery delivery) {
         return delivery.messages().stream().map(PoppedMessage::transactionId).toList();
-    }
-
-    private static Object[] array(Claims claims, int place) {
-        return ((SqlArray) claims.parameters(true)[place]).elements();
     }
 }

@@ -71,7 +71,7 @@ class DeliveryCapTest {
         long next = 0;
         long crashes = 0;
         long expiredEnd = -1;
-        DeliveryCap cap = new DeliveryCap(max, true, -1, 0, NOW, null);
+        DeliveryCap cap = new DeliveryCap(-1, 0, NOW);
         while (next < messages) {
             Partition partition = new Partition(7, next, messages).capped(max, cap.offset(), cap.expired());
             ClaimDecision decision = decide(request(batch, 1), expiredEnd < 0 ? partition : partition.expired(expiredEnd));
@@ -96,11 +96,11 @@ class DeliveryCapTest {
 
     @Test
     void aMessageIsSuspectIfAConsumerMayHaveCrashedWithItBefore() {
-        DeliveryCap fresh = new DeliveryCap(1, true, -1, 0, NOW, null);
+        DeliveryCap fresh = new DeliveryCap(-1, 0, NOW);
         assertFalse(fresh.isSuspect(3, null, NOW));
         assertTrue(fresh.isSuspect(3, null, NOW.plusNanos(1000)));
         assertTrue(fresh.isSuspect(3, new CursorState.Lease(null, 3, 3, NOW), NOW));
-        assertTrue(new DeliveryCap(1, true, 3, 0, NOW, null).isSuspect(3, null, NOW));
-        assertFalse(new DeliveryCap(1, true, 3, 0, NOW, null).isSuspect(4, null, NOW));
+        assertTrue(new DeliveryCap(3, 0, NOW).isSuspect(3, null, NOW));
+        assertFalse(new DeliveryCap(3, 0, NOW).isSuspect(4, null, NOW));
     }
 }

@@ -105,6 +105,7 @@ public final class DeliverySamples {
         private int attemptCount;
         private long leaseTime = 60;
         private DeliveryCap cap;
+        private long maxDeliveries;
         private Limits limits;
         private String limitValue;
 
@@ -154,7 +155,8 @@ public final class DeliverySamples {
 
         /** The queue has {@code maxDeliveries}, and the lease of this message alone has expired so often before. */
         Partition capped(long max, long offset, int expired) {
-            cap = new DeliveryCap(max, true, offset, expired, NOW, null);
+            maxDeliveries = max;
+            cap = new DeliveryCap(offset, expired, NOW);
             return this;
         }
 
@@ -219,8 +221,14 @@ public final class DeliverySamples {
         }
 
         Candidate build() {
-            return new Candidate(id, "p" + id, 1, "q", TENANT, logStart, nextOffset, NOW, leaseTime, registered, hasCursor,
-                locked, nextRead, ripeEnd, ripeAt, quietAt, conflation, aging, lease, notBefore, attemptOffset, attemptCount, largestMessage, measured, notForGroup, cap, limits, limitValue, null, null);
+            return new Candidate(id, "p" + id, 1, "q", TENANT, logStart, nextOffset, NOW,
+                rule(leaseTime, maxDeliveries, limits), registered, hasCursor,
+                locked, nextRead, ripeEnd, ripeAt, quietAt, conflation, aging, lease, notBefore, attemptOffset, attemptCount, largestMessage, measured, notForGroup, cap, limitValue, null, null);
         }
+    }
+
+    /** The only place where tests make a rule, so that a new option changes no other. */
+    static DeliveryRule rule(long leaseTime, long maxDeliveries, Limits limits) {
+        return new DeliveryRule(leaseTime, maxDeliveries, true, limits);
     }
 }

@@ -16,11 +16,12 @@ class HandOutDecisionTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
     private static Item item(Source source, long offset, int priority, long dueInSeconds) {
-        return new Item(source, offset, priority, NOW.plusSeconds(dueInSeconds), true, false, false, 488, "", 0, null);
+        return new Item(source, offset, priority, NOW.plusSeconds(dueInSeconds), true, false, 488, "", 0, null);
     }
 
     private static HandOutDecision upTo(long scanned, boolean hasAllNext, Item... items) {
-        return new HandOutDecision(new State(NOW, 9, scanned, 0, hasAllNext, 0, HandOutDecision.Order.BY_PRIORITY, List.of(items)));
+        return new HandOutDecision(new State(NOW, 9, scanned, 0, hasAllNext, DeliverySamples.rule(60, 0, null),
+            HandOutDecision.Order.BY_PRIORITY, List.of(items)));
     }
 
     private static List<Long> take(HandOutDecision decision, long messages, long bytes) {

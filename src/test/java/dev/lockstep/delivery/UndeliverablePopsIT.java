@@ -96,11 +96,12 @@ class UndeliverablePopsIT {
 
         pops.release(request(false), delivery);
 
-        assertEquals("free, read -1, attempts 0", cursor());
+        assertEquals("free, read 0, attempts 0", cursor());
     }
 
     private Delivery claim(boolean autoAck) {
-        return pops.claim(new PopCall(Caller.DEFAULT_TENANT, request(autoAck), List.of(partitionId), limit -> List.of()));
+        return pops.claim(List.of(new PopCall(Caller.DEFAULT_TENANT, request(autoAck), List.of(partitionId), limit -> List.of())),
+            PopService.Company.NONE).get(0).orElseThrow();
     }
 
     private Delivery claimed(boolean autoAck) {

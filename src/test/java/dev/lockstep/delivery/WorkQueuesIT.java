@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.delivery.cursor.FailureRepository;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
@@ -31,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ArquillianTest
 @RunAsClient
 class WorkQueuesIT {
+    private static final String EXPIRED = "The message expired before it was delivered";
     private static final String GROUP = "consumerGroup=g&subscriptionMode=all";
 
     private final Broker broker = Broker.ofTestServer();
@@ -180,7 +180,7 @@ class WorkQueuesIT {
         assertEquals(4, depth());
         assertEquals(List.of(2, 4, 5, 0), data(List.of(one(), one(), one(), one())));
         assertEquals(4, depth());
-        assertEquals(List.of("1 " + FailureRepository.expired(false), "6 " + FailureRepository.expired(false)), deadLetters());
+        assertEquals(List.of("1 " + EXPIRED, "6 " + EXPIRED), deadLetters());
     }
 
     @Test
@@ -248,7 +248,8 @@ class WorkQueuesIT {
         pop("leaseSeconds=1");
         assertEquals(List.of(0), data(pop("leaseSeconds=1&wait=true")));
         assertTrue(ack(one(), "completed"));
-        Awaitility.await().until(() -> pop("").isEmpty() && deadLetters().equals(List.of("0 " + FailureRepository.NO_ACK.formatted(1))));
+        Awaitility.await().until(() -> pop("").isEmpty()
+            && deadLetters().equals(List.of("0 Deliveries without an ack: 1. The consumer crashed, or its lease expired")));
     }
 
     @Test

@@ -113,11 +113,13 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
         return LeaseId.isOfOpenMessages(ack.leaseId()) || cursor != null && cursor.isShared();
     }
 
-    /** The same for an ack that means the open message at this offset, and no other with its transactionId. */
+    /** The same for an ack that means the message at this offset, and no other with its transactionId. */
     public AckState meaning(Ack ack, long offset) {
         Map<MessageKey, List<Open>> meant = new HashMap<>(open.open());
         meant.computeIfPresent(MessageKey.of(ack), (key, all) -> all.stream().filter(one -> one.offset() == offset).toList());
-        return with(new Found(meant, open.settled(), open.limited()));
+        Map<MessageKey, List<FoundMessage>> only = new HashMap<>(found);
+        only.computeIfPresent(MessageKey.of(ack), (key, all) -> all.stream().filter(one -> one.offset() == offset).toList());
+        return new AckState(now, cursors, partitions, only, new Found(meant, open.settled(), open.limited()));
     }
 
     AckState with(Found messages) {

@@ -1,6 +1,8 @@
 package dev.lockstep.delivery.cursor;
 
 import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.SqlArray;
+import java.util.Collection;
 import org.jspecify.annotations.NullMarked;
 
 /** SQL that finds cursors. */
@@ -19,7 +21,15 @@ public final class Cursors {
     private Cursors() {
     }
 
-    /** The same with its place and these columns. */
+    static SqlArray partitions(Collection<CursorKey> keys) {
+        return SqlArray.bigints(keys, CursorKey::partitionId);
+    }
+
+    static SqlArray groups(Collection<CursorKey> keys) {
+        return SqlArray.texts(keys, CursorKey::group);
+    }
+
+    /** The cursor of a pair {@code a} with its place and these columns. */
     public static String narrow(String... columns) {
         return Newest.narrow("lockstep.cursor", KEY, WANTED, columns);
     }

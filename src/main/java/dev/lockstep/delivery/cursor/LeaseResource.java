@@ -36,7 +36,7 @@ public class LeaseResource {
     private static final long DEFAULT_SECONDS = 60;
 
     @Inject
-    private CursorRepository cursors;
+    private LeaseRepository leases;
     @Inject
     private Transactions transactions;
     @Inject
@@ -54,7 +54,7 @@ public class LeaseResource {
         long seconds = seconds(body);
         UUID tenant = caller.get().tenant();
         Optional<LeaseId> lease = LeaseId.parse(leaseId);
-        List<Instant> ends = lease.isEmpty() ? List.of() : transactions.call(() -> cursors.extend(tenant, lease.get(), seconds));
+        List<Instant> ends = lease.isEmpty() ? List.of() : transactions.call(() -> leases.extend(tenant, lease.get(), seconds));
         String earliest = ends.stream().min(Instant::compareTo).map(WireTime::micros).orElse(null);
         return new Response(leaseId, !ends.isEmpty(), ends.size(), earliest, earliest, earliest);
     }

@@ -7,8 +7,8 @@ import dev.lockstep.delivery.cursor.AckState.FoundMessage;
 import dev.lockstep.delivery.cursor.AckState.MessageKey;
 import dev.lockstep.delivery.cursor.AckState.Open;
 import dev.lockstep.delivery.cursor.AckState.RetryPolicy;
+import dev.lockstep.delivery.cursor.OpenMessageWriteRepository.GivenBack;
 import dev.lockstep.step.Ack;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -28,10 +28,6 @@ import org.jspecify.annotations.Nullable;
 /** Decides the acks of a work queue. Each settles its own message, or gives it back, and has no effect on any other. */
 @NullMarked
 public final class OpenAcks {
-    /** A message that is delivered again. */
-    record GivenBack(Open message, boolean failed, Duration delay, @Nullable String error) {
-    }
-
     private final AckState state;
     private final Set<Open> decided = new HashSet<>();
     private final List<Open> closed = new ArrayList<>();
@@ -58,7 +54,7 @@ public final class OpenAcks {
 
     /** The cursors whose consumers may get more now. */
     Stream<CursorKey> released() {
-        return Stream.concat(givenBack.stream().map(back -> back.message().cursor()),
+        return Stream.concat(givenBack.stream().map(GivenBack::cursor),
             closed.stream().map(Open::cursor).filter(cursor -> state.open().limited().contains(cursor.partitionId())));
     }
 
@@ -95,8 +91,8 @@ public final class OpenAcks {
         }
         decided.add(open);
         if (status == Ack.Status.RETRY || (status == Ack.Status.FAILED && open.failures() < policy.retryLimit())) {
-            givenBack.add(new GivenBack(open, status == Ack.Status.FAILED, state.delay(ack, open.offset(), open.failures()),
-                ack.error()));
+            givenBack.add(new GivenBack(open.cursor(), open.offset(), status == Ack.Status.FAILED,
+                state.delay(ack, open.offset(), open.failures()), ack.error()));
             return;
         }
         closed.add(open);

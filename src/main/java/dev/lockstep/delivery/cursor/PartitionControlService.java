@@ -15,6 +15,7 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
@@ -82,7 +83,7 @@ public class PartitionControlService {
         if (offset != null && !locked.cursor().isShared() && offset != locked.cursor().committed() + 1) {
             throw conflict("this is not the next message of the group any more");
         }
-        boolean wasDelayed = cursors.endDelay(locked.key()) || makeDue(locked, false, offset) > 0;
+        boolean wasDelayed = endDelay(locked.key()) || makeDue(locked, false, offset) > 0;
         notifier.notifyAfterCommit(locked.key(), locked.state().partitions());
         return wasDelayed;
     }
@@ -143,13 +144,20 @@ public class PartitionControlService {
         return new Locked(state, new CursorChanges(state.cursors()), key);
     }
 
+    private boolean endDelay(CursorKey cursor) {
+        Pipeline write = new Pipeline();
+        Rows<Void> ended = CursorWriteRepository.delay(write, Map.of(cursor, Duration.ZERO));
+        cursors.run(write);
+        return ended.count() > 0;
+    }
+
     /** Ends all leases of a shared cursor, or all delays, and returns how many messages had one. */
     private long makeDue(Locked locked, boolean leased, Long offset) {
         if (!locked.cursor().isShared()) {
             return 0;
         }
         Pipeline write = new Pipeline();
-        Rows<Void> messages = OpenMessageRepository.makeDue(write, locked.key(), leased, offset);
+        Rows<Void> messages = OpenMessageWriteRepository.makeDue(write, locked.key(), leased, offset);
         cursors.run(write);
         notifier.notifyAfterCommit(locked.key(), locked.state().partitions());
         return messages.count();
