@@ -22,10 +22,17 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.lang.conditions.ArchConditions;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import dev.lockstep.ack.DeadLetterWriteRepository;
+import dev.lockstep.claim.DeliveryRule;
+import dev.lockstep.claim.PopRepository;
+import dev.lockstep.hold.HeldMessage;
+import dev.lockstep.message.FastAppendRepository;
+import dev.lockstep.message.MessageRepository;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.step.StatementLimit;
 import dev.lockstep.testing.ClassesOfTheWar;
+import dev.lockstep.workqueue.HandOuts;
 import jakarta.ejb.Schedule;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Stateless;
@@ -49,7 +56,9 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.Date;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -60,6 +69,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The dependencies that packages may have. */
 @AnalyzeClasses(packages = "dev.lockstep", importOptions = ClassesOfTheWar.class)
@@ -188,8 +199,32 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule CURSORS_KNOW_NO_POPS = noClasses()
-            .that().resideInAPackage("dev.lockstep.delivery.cursor")
-            .should().dependOnClassesThat().resideInAPackage("dev.lockstep.delivery");
+            .that().resideInAnyPackage("dev.lockstep.cursor", "dev.lockstep.ack")
+            .should().dependOnClassesThat().resideInAnyPackage("dev.lockstep.claim", "dev.lockstep.workqueue", "dev.lockstep.pop");
+
+    @ArchTest
+    static final ArchRule ONE_WAY_TO_APPEND = onlyCalledBy(MessageRepository.class, "write|lockAndLoad|lockFreeAndLoad",
+            "Appends", "FastAppendRepository");
+
+    @ArchTest
+    static final ArchRule THE_FUNCTION_IS_A_CHOICE_OF_THE_APPEND = onlyCalledBy(FastAppendRepository.class, ".*", "Appends");
+
+    @ArchTest
+    static final ArchRule ONE_WAY_TO_POP = onlyCalledBy(HandOuts.class, ".*", "PopService");
+
+    @ArchTest
+    static final ArchRule ONLY_POPS_AND_HANDLERS_CLAIM = onlyCalledBy(PopRepository.class, "claim", "PopService", "HeldMessages");
+
+    @ArchTest
+    static final ArchRule ONE_RULE_FOR_DELIVERIES = onlyCalledBy(DeliveryRule.class, "maxDeliveries|leaseTime");
+
+    @ArchTest
+    static final ArchRule BOTH_ENGINES_ASK_THE_RULE = classes()
+            .that().haveSimpleName("ClaimDecision").or().haveSimpleName("HandOutDecision")
+            .should().callMethod(DeliveryRule.class, "judge", DeliveryRule.Facts.class, Instant.class);
+
+    @ArchTest
+    static final ArchRule ONE_WAY_TO_GIVE_UP = onlyCalledBy(DeadLetterWriteRepository.class, "add", "FailureRepository", "GiveUpRepository");
 
     /** The released types of the API are left out: a step names its parts, and they implement an interface inside it. */
     @ArchTest
@@ -220,9 +255,49 @@ class ArchitectureTest {
                         .forEach(packages -> packages.add(root.relativize(file).getName(0).toString()));
             }
         }
-        assertEquals(Set.of("delivery"), writers.get("cursor"));
+        assertEquals(Set.of("cursor"), writers.get("cursor"));
         writers.values().removeIf(packages -> packages.size() == 1);
         assertEquals(Map.of(), writers);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cursor, CursorWriteRepository", "open_message, OpenMessageWriteRepository", "dead_letter, DeadLetterWriteRepository"})
+    void oneFileWritesTheTable(String table, String writer) throws IOException {
+        Pattern write = Pattern.compile("(insert into|update|delete from|merge into)\\s+lockstep\\." + table + "\\b");
+        List<String> writers = new ArrayList<>();
+        try (var files = Files.walk(Paths.get("src/main/java"))) {
+            for (var file : files.filter(Files::isRegularFile).filter(one -> !one.endsWith("Format1Import.java")).toList()) {
+                if (write.matcher(Files.readString(file)).find()) {
+                    writers.add(file.getFileName().toString());
+                }
+            }
+        }
+        assertEquals(List.of(writer + ".java"), writers);
+    }
+
+    @Test
+    void aHandlerHoldsAMessageLockedOrLeased() {
+        assertEquals(Set.of(HeldMessage.Locked.class, HeldMessage.Leased.class), Set.of(HeldMessage.class.getPermittedSubclasses()));
+    }
+
+    @Test
+    void noPackageButThePlatformHasMoreThan35Files() throws IOException {
+        var root = Paths.get("src/main/java/dev/lockstep");
+        try (var files = Files.walk(root)) {
+            Map<String, Long> sizes = files.filter(Files::isRegularFile)
+                    .collect(Collectors.groupingBy(file -> root.relativize(file).getName(0).toString(), Collectors.counting()));
+            sizes.entrySet().removeIf(size -> size.getKey().equals("platform") || size.getValue() <= 35);
+            assertEquals(Map.of(), sizes);
+        }
+    }
+
+    /** Methods of a class, by a pattern of their names, are used by these other classes alone. */
+    private static ArchRule onlyCalledBy(Class<?> owner, String methods, String... callers) {
+        return noClasses()
+                .that(describe("are none of " + List.of(callers), type ->
+                        !topLevel(type).isEquivalentTo(owner) && !List.of(callers).contains(topLevel(type).getSimpleName())))
+                .should().accessTargetWhere(describe("it is " + methods + " of " + owner.getSimpleName(), access ->
+                        access.getTargetOwner().isEquivalentTo(owner) && access.getName().matches(methods)));
     }
 
     private static DescribedPredicate<JavaClass> areOfLockstepOutside(String... packages) {

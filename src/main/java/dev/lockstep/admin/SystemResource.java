@@ -1,8 +1,8 @@
 package dev.lockstep.admin;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.lockstep.message.BufferedMessageJob;
-import dev.lockstep.message.BufferedMessageService;
+import dev.lockstep.append.BufferedMessageJob;
+import dev.lockstep.append.BufferedMessageService;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.input.Destructive;
 import dev.lockstep.platform.json.RequestReader;

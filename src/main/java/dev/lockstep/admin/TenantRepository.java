@@ -1,6 +1,6 @@
 package dev.lockstep.admin;
 
-import dev.lockstep.delivery.ArchiveRepository;
+import dev.lockstep.archive.ArchiveRepository;
 import dev.lockstep.history.TraceRepository;
 import dev.lockstep.kv.KvRepository;
 import dev.lockstep.platform.database.Pipeline;

@@ -1,7 +1,6 @@
 package dev.lockstep.browse;
 
 import com.fasterxml.jackson.annotation.JsonRawValue;
-import dev.lockstep.message.Queue;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.database.Pipeline;
@@ -12,6 +11,7 @@ import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.rest.Page;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.queue.Queue;
 import dev.lockstep.step.Push;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

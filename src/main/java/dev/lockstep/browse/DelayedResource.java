@@ -1,9 +1,8 @@
 package dev.lockstep.browse;
 
+import dev.lockstep.append.DelayedMessageService;
 import dev.lockstep.browse.DelayedBrowseRepository.After;
 import dev.lockstep.browse.DelayedBrowseRepository.DelayedList;
-import dev.lockstep.message.DelayedMessageService;
-import dev.lockstep.message.Queue;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
@@ -14,6 +13,7 @@ import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.queue.Queue;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DELETE;

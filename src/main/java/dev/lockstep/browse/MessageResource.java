@@ -1,11 +1,11 @@
 package dev.lockstep.browse;
 
+import dev.lockstep.ack.DeadLetterWriteRepository;
 import dev.lockstep.browse.MessageBrowseRepository.Filter;
 import dev.lockstep.browse.MessageViews.MessageDetail;
 import dev.lockstep.browse.MessageViews.MessageList;
 import dev.lockstep.deadletter.ReplayResponses;
 import dev.lockstep.deadletter.ReplayService;
-import dev.lockstep.delivery.cursor.DeadLetterWriteRepository;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;

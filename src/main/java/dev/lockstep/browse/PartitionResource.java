@@ -1,8 +1,8 @@
 package dev.lockstep.browse;
 
+import dev.lockstep.ack.PartitionControlService;
 import dev.lockstep.browse.PartitionViews.PartitionBacklog;
 import dev.lockstep.browse.PartitionViews.PartitionView;
-import dev.lockstep.delivery.cursor.PartitionControlService;
 import dev.lockstep.message.PartitionName;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;

@@ -1,9 +1,9 @@
 package dev.lockstep.browse;
 
-import dev.lockstep.message.Queue;
-import dev.lockstep.message.QueueFilter;
-import dev.lockstep.message.QueueOptions;
 import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.queue.Queue;
+import dev.lockstep.queue.QueueFilter;
+import dev.lockstep.queue.QueueOptions;
 import java.util.Collection;
 import java.util.UUID;
 

@@ -3,7 +3,7 @@ package dev.lockstep.browse;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.lockstep.message.QueueOptions;
+import dev.lockstep.queue.QueueOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

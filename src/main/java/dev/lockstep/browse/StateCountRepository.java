@@ -1,11 +1,11 @@
 package dev.lockstep.browse;
 
 import dev.lockstep.group.Backlog;
-import dev.lockstep.message.Queue;
 import dev.lockstep.message.StoredMessages;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.queue.Queue;
 import dev.lockstep.step.Ack;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashMap;

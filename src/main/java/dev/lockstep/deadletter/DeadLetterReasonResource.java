@@ -1,7 +1,6 @@
 package dev.lockstep.deadletter;
 
 import dev.lockstep.deadletter.Signatures.Reasons;
-import dev.lockstep.message.QueueFilter;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
@@ -9,6 +8,7 @@ import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.queue.QueueFilter;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;

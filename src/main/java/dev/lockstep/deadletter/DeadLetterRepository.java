@@ -1,13 +1,12 @@
 package dev.lockstep.deadletter;
 
+import dev.lockstep.ack.DeadLetterWriteRepository;
 import dev.lockstep.deadletter.DeadLetterViews.DeadLetterList;
 import dev.lockstep.deadletter.DeadLetterViews.DeadLetterView;
 import dev.lockstep.deadletter.DeadLetterViews.DeadLetters;
 import dev.lockstep.deadletter.DeadLetterViews.TopError;
 import dev.lockstep.deadletter.Signatures.Failure;
-import dev.lockstep.delivery.cursor.DeadLetterWriteRepository;
 import dev.lockstep.message.MessageAttributes;
-import dev.lockstep.message.QueueFilter;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.Newest;
@@ -23,6 +22,7 @@ import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.rest.Page;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.rest.Window;
+import dev.lockstep.queue.QueueFilter;
 import dev.lockstep.step.Ack;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;

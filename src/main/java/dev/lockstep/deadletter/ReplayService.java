@@ -1,13 +1,13 @@
 package dev.lockstep.deadletter;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.lockstep.ack.DeadLetterWriteRepository;
+import dev.lockstep.append.Appends;
+import dev.lockstep.append.Origin;
+import dev.lockstep.cursor.PassRepository;
 import dev.lockstep.deadletter.DeadLetterRepository.Stored;
-import dev.lockstep.delivery.cursor.DeadLetterWriteRepository;
-import dev.lockstep.delivery.cursor.PassRepository;
-import dev.lockstep.message.Appends;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.message.NewMessage.Encryption;
-import dev.lockstep.message.Origin;
 import dev.lockstep.message.PushDecision;
 import dev.lockstep.message.PushDecision.Status;
 import dev.lockstep.message.PushState;

@@ -1,7 +1,6 @@
 package dev.lockstep.group;
 
 import dev.lockstep.group.GroupCursors.QueuePartition;
-import dev.lockstep.message.TenantLimitRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -9,6 +8,7 @@ import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.upgrade.OlderFormat;
 import dev.lockstep.platform.upgrade.OlderNodes;
+import dev.lockstep.queue.TenantLimitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;

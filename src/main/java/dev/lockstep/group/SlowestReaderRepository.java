@@ -1,6 +1,6 @@
 package dev.lockstep.group;
 
-import dev.lockstep.message.FullQueues;
+import dev.lockstep.append.FullQueues;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;

@@ -2,10 +2,10 @@ package dev.lockstep.history;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.util.RawValue;
-import dev.lockstep.message.PushItemParser;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.rest.Page;
+import dev.lockstep.push.PushItemParser;
 import jakarta.validation.constraints.AssertTrue;
 import jakarta.validation.constraints.NotEmpty;
 import jakarta.validation.constraints.NotNull;

@@ -77,14 +77,14 @@ public class BufferedMessageRepository extends PipelineRepository {
     private static final long MAX_BYTES = 8L * 1024 * 1024;
 
     /** A buffered message; the ids are the order. */
-    record Buffered(long id, NewMessage message) {
+    public record Buffered(long id, NewMessage message) {
     }
 
     @Inject
     private PayloadCipher cipher;
 
     /** Which of these queues encrypt payloads; none if the server has no key. */
-    Set<String> encryptingQueues(UUID tenant, List<String> queues) {
+    public Set<String> encryptingQueues(UUID tenant, List<String> queues) {
         if (!cipher.isActive()) {
             return Set.of();
         }
@@ -95,7 +95,7 @@ public class BufferedMessageRepository extends PipelineRepository {
     }
 
     /** Adds the statement that buffers messages of a tenant, in their order. They have ids. */
-    void add(Pipeline pipeline, UUID tenant, List<NewMessage> messages, Set<String> encryptingQueues) {
+    public void add(Pipeline pipeline, UUID tenant, List<NewMessage> messages, Set<String> encryptingQueues) {
         if (messages.isEmpty()) {
             return;
         }
@@ -109,7 +109,7 @@ public class BufferedMessageRepository extends PipelineRepository {
     }
 
     /** The tenants that have buffered messages. */
-    List<UUID> tenants() {
+    public List<UUID> tenants() {
         Pipeline pipeline = new Pipeline();
         Rows<UUID> tenants = pipeline.query(TENANTS, row -> Columns.uuid(row, "tenant"));
         run(pipeline);
@@ -120,12 +120,12 @@ public class BufferedMessageRepository extends PipelineRepository {
      * Adds the statement that makes this transaction the only one that stores buffered messages. It returns whether push maintenance is on,
      * or no row while another node has the token.
      */
-    Rows<Boolean> takeToken(Pipeline pipeline) {
+    public Rows<Boolean> takeToken(Pipeline pipeline) {
         return pipeline.query(TAKE_TOKEN, row -> row.getBoolean("is_on"));
     }
 
     /** The partitions of a tenant's first messages, without some. */
-    List<PartitionName> firstPartitions(UUID tenant, Collection<PartitionName> skipped) {
+    public List<PartitionName> firstPartitions(UUID tenant, Collection<PartitionName> skipped) {
         Pipeline pipeline = new Pipeline();
         Rows<PartitionName> first = pipeline.query(FIRST_PARTITIONS,
             row -> new PartitionName(row.getString("queue_name"), row.getString("partition_name")), tenant,
@@ -135,7 +135,7 @@ public class BufferedMessageRepository extends PipelineRepository {
     }
 
     /** Adds the statement that reads the first messages of some partitions. */
-    Rows<Buffered> next(Pipeline pipeline, UUID tenant, List<PartitionName> partitions) {
+    public Rows<Buffered> next(Pipeline pipeline, UUID tenant, List<PartitionName> partitions) {
         return pipeline.query(NEXT, BufferedMessageRepository::buffered, SqlArray.texts(partitions, PartitionName::queue),
             SqlArray.texts(partitions, PartitionName::partition), tenant, Math.max(1, MAX_MESSAGES / partitions.size()), MAX_BYTES);
     }
@@ -146,12 +146,12 @@ public class BufferedMessageRepository extends PipelineRepository {
     }
 
     /** Adds the statement that counts how many of these messages still exist. */
-    Rows<Integer> stillThere(Pipeline pipeline, List<Buffered> messages) {
+    public Rows<Integer> stillThere(Pipeline pipeline, List<Buffered> messages) {
         return pipeline.query(STILL_THERE, row -> row.getInt("n"), SqlArray.bigints(messages, Buffered::id));
     }
 
     /** Adds the statement that deletes messages that were stored. */
-    void delete(Pipeline pipeline, List<Buffered> messages) {
+    public void delete(Pipeline pipeline, List<Buffered> messages) {
         pipeline.update(DELETE, SqlArray.bigints(messages, Buffered::id));
     }
 
@@ -160,7 +160,7 @@ public class BufferedMessageRepository extends PipelineRepository {
         pipeline.update(DELETE_OF_QUEUE, tenant, queue);
     }
 
-    long count() {
+    public long count() {
         return entities.createQuery("select count(b) from BufferedMessage b", Long.class).getSingleResult();
     }
 }

@@ -37,7 +37,7 @@ public class DelayedMessage {
     }
 
     /** CDI event: messages were pushed of which the first is due in so many milliseconds. */
-    record Added(long millis) {
+    public record Added(long millis) {
     }
 
     protected DelayedMessage() {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
 @ApplicationScoped
 public class DelayedMessageRepository extends PipelineRepository {
     /** What one transaction takes, unless a single message has more bytes. */
-    static final int MAX_MESSAGES = 500;
+    public static final int MAX_MESSAGES = 500;
     private static final long MAX_BYTES = 8L * 1024 * 1024;
 
     private static final String ADD = AttributesRepository.WAITING.in("""
@@ -81,7 +81,7 @@ public class DelayedMessageRepository extends PipelineRepository {
     }
 
     /** A message whose delay has ended. */
-    record Due(long partitionId, Instant dueAt, NewMessage message) {
+    public record Due(long partitionId, Instant dueAt, NewMessage message) {
     }
 
     /** Adds the statements that keep messages until they are due. */
@@ -96,14 +96,14 @@ public class DelayedMessageRepository extends PipelineRepository {
     }
 
     /** Adds the statement that finds the partitions of the messages that are due first, in that order. */
-    Rows<Upcoming> first(Pipeline pipeline, int messages, List<Long> skipped) {
+    public Rows<Upcoming> first(Pipeline pipeline, int messages, List<Long> skipped) {
         return pipeline.query(FIRST, row -> new Upcoming(row.getLong("id"), Columns.uuid(row, "tenant"),
             new PartitionName(row.getString("queue"), row.getString("partition")), row.getLong("millis")),
             SqlArray.bigints(skipped), messages);
     }
 
     /** The first messages of locked partitions that are due, in order. */
-    List<Due> due(PushState locked) {
+    public List<Due> due(PushState locked) {
         Map<Long, PartitionName> names = new HashMap<>();
         locked.partitions().forEach((name, partition) -> names.put(partition.id(), name));
         Pipeline pipeline = new Pipeline();
@@ -114,13 +114,13 @@ public class DelayedMessageRepository extends PipelineRepository {
         return due.list();
     }
 
-    void delete(Pipeline pipeline, List<Due> all) {
+    public void delete(Pipeline pipeline, List<Due> all) {
         pipeline.update(DELETE, SqlArray.bigints(all, Due::partitionId), SqlArray.instants(all, Due::dueAt),
             SqlArray.uuids(all, due -> due.message().messageId()));
     }
 
     /** The partition in which a message of a queue waits. Locks nothing. */
-    Optional<PartitionName> partitionOf(UUID tenant, String queue, UUID messageId) {
+    public Optional<PartitionName> partitionOf(UUID tenant, String queue, UUID messageId) {
         Pipeline pipeline = new Pipeline();
         Rows<PartitionName> found = pipeline.query(PARTITION_OF, row -> new PartitionName(queue, row.getString("name")),
             messageId, tenant, queue);
@@ -129,12 +129,12 @@ public class DelayedMessageRepository extends PipelineRepository {
     }
 
     /** Ends the delay of a message of a locked partition. False if it is not there. */
-    boolean makeDue(long partitionId, UUID messageId) {
+    public boolean makeDue(long partitionId, UUID messageId) {
         return changes(MAKE_DUE, partitionId, messageId);
     }
 
     /** Deletes a message of a locked partition. False if it is not there. */
-    boolean cancel(long partitionId, UUID messageId) {
+    public boolean cancel(long partitionId, UUID messageId) {
         return changes(CANCEL, partitionId, messageId);
     }
 

@@ -1,10 +1,11 @@
 package dev.lockstep.message;
 
 import dev.lockstep.message.PushState.LockedPartition;
-import dev.lockstep.message.QueueVersionRepository.Version;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.queue.QueueVersionRepository;
+import dev.lockstep.queue.QueueVersionRepository.Version;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +47,7 @@ public class FastAppendRepository extends PipelineRepository {
     private MessageRepository messages;
 
     /** Like {@link MessageRepository#lockAndLoad}, but the message may be stored when the pipeline has run. The state tells. */
-    Supplier<PushState> appendOrLoad(Pipeline pipeline, UUID tenant, List<NewMessage> all) {
+    public Supplier<PushState> appendOrLoad(Pipeline pipeline, UUID tenant, List<NewMessage> all) {
         if (all.size() > 1 || !planner.prefersFunctions()) {
             pipeline.expectAnother();
             return messages.lockAndLoad(pipeline, tenant, all);

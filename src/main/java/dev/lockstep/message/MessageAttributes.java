@@ -49,7 +49,7 @@ public record MessageAttributes(@Nullable UUID traceId, @Nullable String produce
     }
 
     /** What it adds to the size of the message. */
-    int bytes() {
+    public int bytes() {
         return headers == null ? 0 : headers.getBytes(StandardCharsets.UTF_8).length;
     }
 }

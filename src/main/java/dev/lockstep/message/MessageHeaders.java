@@ -29,7 +29,7 @@ public final class MessageHeaders {
     public static final class Refused extends Refusal {
         private static final long serialVersionUID = 1;
 
-        Refused(ErrorCode code, String message) {
+        public Refused(ErrorCode code, String message) {
             super(code, message);
         }
     }

@@ -11,6 +11,7 @@ import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.security.PayloadCipher;
 import dev.lockstep.platform.upgrade.OlderFormat;
 import dev.lockstep.platform.upgrade.OlderNodes;
+import dev.lockstep.queue.QueueRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -92,13 +93,13 @@ public class MessageRepository extends PipelineRepository {
      * @return the state, once the pipeline has run. If a queue or a partition is missing, reading the state creates it, in one more round
      *     trip.
      */
-    Supplier<PushState> lockAndLoad(Pipeline pipeline, UUID tenant, List<NewMessage> messages) {
+    public Supplier<PushState> lockAndLoad(Pipeline pipeline, UUID tenant, List<NewMessage> messages) {
         List<PartitionName> targets = targets(messages);
         return load(pipeline, tenant, messages, targets, () -> createAndLoad(tenant, messages, targets));
     }
 
     /** Runs the pipeline, and locks partitions behind its statements: all of them, or none if one is missing. */
-    PushState lockExisting(Pipeline pipeline, UUID tenant, List<PartitionName> targets) {
+    public PushState lockExisting(Pipeline pipeline, UUID tenant, List<PartitionName> targets) {
         Supplier<PushState> state = load(pipeline, tenant, List.of(), targets, () -> new PushState(Map.of(), Map.of()));
         run(pipeline);
         return state.get();
@@ -123,7 +124,7 @@ public class MessageRepository extends PipelineRepository {
     }
 
     /** The same for a batch: it skips partitions that are missing or locked by another transaction, and so waits for nothing. */
-    Supplier<PushState> lockFreeAndLoad(Pipeline pipeline, UUID tenant, List<NewMessage> messages) {
+    public Supplier<PushState> lockFreeAndLoad(Pipeline pipeline, UUID tenant, List<NewMessage> messages) {
         List<PartitionName> targets = targets(messages);
         Rows<PartitionRow> locked = pipeline.query(LOCK_FREE_PARTITIONS, MessageRepository::partition, queues(targets), partitions(targets),
             tenant);
@@ -162,7 +163,7 @@ public class MessageRepository extends PipelineRepository {
     }
 
     /** Adds the statements that store what was decided. */
-    void write(Pipeline pipeline, UUID tenant, PushDecision decision) {
+    public void write(Pipeline pipeline, UUID tenant, PushDecision decision) {
         if (!decision.delayed().isEmpty()) {
             olderNodes.requireNone(OlderFormat.TWO, "delayMs");
             DelayedMessageRepository.add(pipeline, tenant, decision.delayed(), cipher);
@@ -172,7 +173,7 @@ public class MessageRepository extends PipelineRepository {
     }
 
     /** Refuses messages with attributes that older nodes would lose. */
-    void requireKnownToAllNodes(List<NewMessage> messages) {
+    public void requireKnownToAllNodes(List<NewMessage> messages) {
         if (!messages.stream().allMatch(message -> message.attributes().isKnownToFormat2())) {
             olderNodes.requireNone(OlderFormat.TWO, "headers, delayMs, priority and ttlMs");
         }

@@ -39,7 +39,7 @@ public record NewMessage(UUID messageId, String queue, String partition, String 
     }
 
     /** The same message with an id, which it keeps. */
-    NewMessage identified() {
+    public NewMessage identified() {
         UUID id = messageId == null ? MessageIds.ahead(isDelayed() ? attributes.delayMillis() * 1000 : 0) : messageId;
         return new NewMessage(id, queue, partition, transactionId == null ? id.toString() : transactionId, attributes, payload, encryption);
     }

@@ -40,14 +40,14 @@ public final class PushDecision {
     }
 
     /** @param createdAt microseconds since 1970 */
-    record Append(LockedPartition partition, long offset, long createdAt, UUID messageId, NewMessage message) {
+    public record Append(LockedPartition partition, long offset, long createdAt, UUID messageId, NewMessage message) {
         String transactionId() {
             return message.transactionId() == null ? messageId.toString() : message.transactionId();
         }
     }
 
     /** A message that is appended when it is due. It has its id. */
-    record Delayed(LockedPartition partition, NewMessage message) {
+    public record Delayed(LockedPartition partition, NewMessage message) {
     }
 
     /** The end of a partition, which moves with each message that is appended. */
@@ -131,7 +131,7 @@ public final class PushDecision {
         return ofCalls(calls, state, true);
     }
 
-    static PushDecision ofCalls(List<List<NewMessage>> calls, PushState state, boolean deduplicates) {
+    public static PushDecision ofCalls(List<List<NewMessage>> calls, PushState state, boolean deduplicates) {
         PushDecision decision = new PushDecision(state);
         for (int call = 0; call < calls.size(); call++) {
             for (NewMessage message : calls.get(call)) {
@@ -177,7 +177,7 @@ public final class PushDecision {
         return results.stream().filter(result -> result.status() == Status.DUPLICATE).findFirst();
     }
 
-    List<Delayed> delayed() {
+    public List<Delayed> delayed() {
         return delayed;
     }
 
@@ -186,7 +186,7 @@ public final class PushDecision {
         return isAppended;
     }
 
-    List<Append> appends() {
+    public List<Append> appends() {
         return appends;
     }
 

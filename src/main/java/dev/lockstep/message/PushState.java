@@ -1,6 +1,7 @@
 package dev.lockstep.message;
 
 import dev.lockstep.platform.input.Warnings;
+import dev.lockstep.queue.BacklogBound;
 import dev.lockstep.step.Push;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,7 @@ import java.util.UUID;
  */
 public record PushState(Map<PartitionName, LockedPartition> partitions, Map<StoredKey, Original> stored, Long appendedWith) {
     /** During push maintenance nothing is locked, and every message is buffered. */
-    static final PushState MAINTENANCE = new PushState(Map.of(), Map.of());
+    public static final PushState MAINTENANCE = new PushState(Map.of(), Map.of());
 
     public PushState(Map<PartitionName, LockedPartition> partitions, Map<StoredKey, Original> stored) {
         this(partitions, stored, null);
@@ -66,21 +67,21 @@ public record PushState(Map<PartitionName, LockedPartition> partitions, Map<Stor
             : Optional.of("priority has no effect in named partitions of the queue " + queue + ", which keep their order");
     }
 
-    boolean isMaintenance() {
+    public boolean isMaintenance() {
         return this == MAINTENANCE;
     }
 
-    boolean buffersAny() {
+    public boolean buffersAny() {
         return isMaintenance() || partitions.values().stream().anyMatch(LockedPartition::isBuffered);
     }
 
     /** Whether a push of this message has to wait in the buffer. */
-    boolean buffers(NewMessage message) {
+    public boolean buffers(NewMessage message) {
         return isMaintenance() || partitions.get(message.target()).isBuffered();
     }
 
     /** Those of the messages' queues that have a {@code maxBacklog}. */
-    List<BacklogBound> bounds(List<NewMessage> messages) {
+    public List<BacklogBound> bounds(List<NewMessage> messages) {
         return partitions.entrySet().stream()
             .filter(one -> one.getValue().maxBacklog() > 0 && messages.stream().anyMatch(message -> message.target().equals(one.getKey())))
             .map(one -> new BacklogBound(one.getValue().queueId(), one.getKey().queue(), one.getValue().maxBacklog())).toList();

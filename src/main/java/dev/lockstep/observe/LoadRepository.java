@@ -1,6 +1,5 @@
 package dev.lockstep.observe;
 
-import dev.lockstep.message.QueueFilter;
 import dev.lockstep.message.StoredMessages;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
@@ -9,6 +8,7 @@ import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.RowReader;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.queue.QueueFilter;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -2,8 +2,6 @@ package dev.lockstep.observe;
 
 import dev.lockstep.browse.BacklogRepository;
 import dev.lockstep.browse.BacklogRepository.QueueLag;
-import dev.lockstep.delivery.ReadinessIndexes;
-import dev.lockstep.message.QueueFilter;
 import dev.lockstep.observe.LoadRepository.PartitionUse;
 import dev.lockstep.observe.LoadRepository.Worker;
 import dev.lockstep.platform.database.Transactions;
@@ -12,6 +10,8 @@ import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.queue.QueueFilter;
+import dev.lockstep.ready.ReadinessIndexes;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;

@@ -1,8 +1,7 @@
 package dev.lockstep.pull;
 
 import com.fasterxml.jackson.annotation.JsonRawValue;
-import dev.lockstep.delivery.PoppedMessage;
-import dev.lockstep.delivery.Pulls;
+import dev.lockstep.claim.PoppedMessage;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;

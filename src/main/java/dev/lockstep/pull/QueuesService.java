@@ -1,7 +1,6 @@
 package dev.lockstep.pull;
 
-import dev.lockstep.delivery.PoppedMessage;
-import dev.lockstep.delivery.Pulls;
+import dev.lockstep.claim.PoppedMessage;
 import dev.lockstep.group.GroupService;
 import dev.lockstep.group.GroupTraitsRepository;
 import dev.lockstep.message.MessageHeaders;

@@ -1,7 +1,7 @@
 package dev.lockstep.retention;
 
-import dev.lockstep.delivery.ArchiveRepository;
-import dev.lockstep.delivery.cursor.DeadLetterWriteRepository;
+import dev.lockstep.ack.DeadLetterWriteRepository;
+import dev.lockstep.archive.ArchiveRepository;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.job.Cleanup;

@@ -1,6 +1,6 @@
 package dev.lockstep.retention;
 
-import dev.lockstep.delivery.cursor.OpenMessageWriteRepository;
+import dev.lockstep.cursor.OpenMessageWriteRepository;
 import dev.lockstep.message.DelayedMessageRepository;
 import dev.lockstep.message.MessageRemovalRepository;
 import dev.lockstep.message.StoredMessages;
@@ -61,7 +61,8 @@ public class PurgeRepository extends PipelineRepository {
         Rows<Long> stored = pipeline.query(COUNT, row -> row.getLong("messages"), ids);
         Map<Long, Long> last = ranges.stream().collect(Collectors.toMap(Range::partitionId, range -> range.end() - 1));
         OpenMessageWriteRepository.reset(pipeline,
-            queue.cursors().stream().collect(Collectors.toMap(cursor -> cursor, cursor -> last.getOrDefault(cursor.partitionId(), -1L))), true);
+            queue.cursors().stream().collect(Collectors.toMap(cursor -> cursor, cursor -> last.getOrDefault(cursor.partitionId(), -1L))),
+                true);
         DelayedMessageRepository.deleteOfPartitions(pipeline, queue.partitionIds());
         MessageRemovalRepository.moveStarts(pipeline, ids, ends);
         pipeline.update(ADD, ids, SqlArray.bigints(ranges, Range::first), ends);

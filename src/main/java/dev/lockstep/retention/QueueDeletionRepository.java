@@ -1,18 +1,18 @@
 package dev.lockstep.retention;
 
-import dev.lockstep.delivery.cursor.CursorKey;
-import dev.lockstep.delivery.cursor.CursorWriteRepository;
-import dev.lockstep.delivery.cursor.DeadLetterWriteRepository;
+import dev.lockstep.ack.DeadLetterWriteRepository;
+import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.cursor.CursorWriteRepository;
 import dev.lockstep.group.GrouplessRepository;
 import dev.lockstep.message.BufferedMessageRepository;
 import dev.lockstep.message.DelayedMessageRepository;
-import dev.lockstep.message.LimitsEnded;
 import dev.lockstep.message.MessageRemovalRepository;
-import dev.lockstep.message.QueueRepository;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.queue.LimitsEnded;
+import dev.lockstep.queue.QueueRepository;
 import dev.lockstep.stream.StreamRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;

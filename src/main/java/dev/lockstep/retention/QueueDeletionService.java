@@ -1,6 +1,6 @@
 package dev.lockstep.retention;
 
-import dev.lockstep.delivery.cursor.CursorKey;
+import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.wake.AfterCommit;

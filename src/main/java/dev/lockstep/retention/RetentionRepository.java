@@ -1,6 +1,6 @@
 package dev.lockstep.retention;
 
-import dev.lockstep.delivery.cursor.PassRepository;
+import dev.lockstep.cursor.PassRepository;
 import dev.lockstep.group.GrouplessRepository;
 import dev.lockstep.message.MessageRemovalRepository;
 import dev.lockstep.message.RetentionDueRepository;

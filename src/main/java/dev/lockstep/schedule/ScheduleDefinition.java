@@ -1,6 +1,5 @@
 package dev.lockstep.schedule;
 
-import dev.lockstep.message.PushItemParser;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.LimitRefusal;
@@ -10,6 +9,7 @@ import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
 import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.push.PushItemParser;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Push;
 import java.nio.charset.StandardCharsets;

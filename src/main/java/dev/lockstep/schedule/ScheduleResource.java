@@ -1,6 +1,5 @@
 package dev.lockstep.schedule;
 
-import dev.lockstep.message.PushResponses.ItemResponse;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
@@ -10,6 +9,7 @@ import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.push.PushResponses.ItemResponse;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DELETE;

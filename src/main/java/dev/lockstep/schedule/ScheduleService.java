@@ -1,10 +1,7 @@
 package dev.lockstep.schedule;
 
+import dev.lockstep.append.Origin;
 import dev.lockstep.message.NewMessage;
-import dev.lockstep.message.Origin;
-import dev.lockstep.message.PushCall;
-import dev.lockstep.message.PushResponses.ItemResponse;
-import dev.lockstep.message.PushService;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.error.ErrorCode;
@@ -15,6 +12,9 @@ import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.upgrade.OlderFormat;
 import dev.lockstep.platform.upgrade.OlderNodes;
 import dev.lockstep.platform.wake.AfterCommit;
+import dev.lockstep.push.PushCall;
+import dev.lockstep.push.PushResponses.ItemResponse;
+import dev.lockstep.push.PushService;
 import dev.lockstep.step.Ack;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;

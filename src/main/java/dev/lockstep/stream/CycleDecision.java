@@ -1,15 +1,15 @@
 package dev.lockstep.stream;
 
-import dev.lockstep.delivery.cursor.AckDecision;
-import dev.lockstep.delivery.cursor.AckOutcomes;
-import dev.lockstep.delivery.cursor.AckOutcomes.Outcome;
-import dev.lockstep.delivery.cursor.AckState;
-import dev.lockstep.delivery.cursor.CursorChanges;
-import dev.lockstep.delivery.cursor.CursorKey;
-import dev.lockstep.delivery.cursor.CursorState;
-import dev.lockstep.delivery.cursor.CursorState.Lease;
-import dev.lockstep.delivery.cursor.LeaseId;
-import dev.lockstep.delivery.cursor.PrefixAck;
+import dev.lockstep.ack.AckDecision;
+import dev.lockstep.ack.AckOutcomes;
+import dev.lockstep.ack.AckOutcomes.Outcome;
+import dev.lockstep.ack.AckState;
+import dev.lockstep.ack.CursorChanges;
+import dev.lockstep.ack.PrefixAck;
+import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.cursor.CursorState;
+import dev.lockstep.cursor.CursorState.Lease;
+import dev.lockstep.cursor.LeaseId;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.step.Ack;

@@ -2,7 +2,7 @@ package dev.lockstep.stream;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.lockstep.message.PushResponses.ItemResponse;
+import dev.lockstep.push.PushResponses.ItemResponse;
 import dev.lockstep.stream.StreamParser.Cycle;
 import java.util.List;
 import java.util.UUID;

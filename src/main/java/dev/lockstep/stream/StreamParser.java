@@ -1,7 +1,6 @@
 package dev.lockstep.stream;
 
-import dev.lockstep.delivery.cursor.AckParser;
-import dev.lockstep.message.PushItemParser;
+import dev.lockstep.ack.AckParser;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
@@ -9,6 +8,7 @@ import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
+import dev.lockstep.push.PushItemParser;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Push;
 import java.math.BigDecimal;

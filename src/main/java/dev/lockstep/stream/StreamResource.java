@@ -2,7 +2,6 @@ package dev.lockstep.stream;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonRawValue;
-import dev.lockstep.message.PushResponses.ItemResponse;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
@@ -13,6 +12,7 @@ import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.platform.trace.TraceContext;
+import dev.lockstep.push.PushResponses.ItemResponse;
 import dev.lockstep.stream.CycleResponses.AckResponse;
 import dev.lockstep.stream.StreamParser.Cycle;
 import dev.lockstep.stream.StreamParser.Registration;

@@ -1,7 +1,7 @@
 package dev.lockstep.timer;
 
-import dev.lockstep.message.DueMessages;
-import dev.lockstep.message.DueMessages.Scope;
+import dev.lockstep.append.DueMessages;
+import dev.lockstep.append.DueMessages.Scope;
 import dev.lockstep.message.PartitionName;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.configuration.Setting;

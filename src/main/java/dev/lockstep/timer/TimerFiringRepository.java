@@ -1,7 +1,7 @@
 package dev.lockstep.timer;
 
 import com.github.f4b6a3.uuid.UuidCreator;
-import dev.lockstep.delivery.cursor.DeadLetterWriteRepository;
+import dev.lockstep.ack.DeadLetterWriteRepository;
 import dev.lockstep.message.MessageAttributes;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.message.NewMessage.Encryption;

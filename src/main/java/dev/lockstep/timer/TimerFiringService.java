@@ -1,8 +1,8 @@
 package dev.lockstep.timer;
 
-import dev.lockstep.message.Appends;
+import dev.lockstep.append.Appends;
+import dev.lockstep.append.Origin;
 import dev.lockstep.message.NewMessage;
-import dev.lockstep.message.Origin;
 import dev.lockstep.message.PushState;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.timer.TimerFiringRepository.DueTimer;

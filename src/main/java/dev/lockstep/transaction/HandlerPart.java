@@ -1,6 +1,6 @@
 package dev.lockstep.transaction;
 
-import dev.lockstep.delivery.HeldMessage;
+import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.step.KeyOperation.Write;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
 package dev.lockstep.transaction;
 
-import dev.lockstep.delivery.Delivery;
+import dev.lockstep.claim.Delivery;
 import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.step.StepResult;

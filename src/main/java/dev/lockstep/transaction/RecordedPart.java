@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.lockstep.delivery.HeldMessage;
+import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.message.PartitionName;
 import dev.lockstep.step.Ack;

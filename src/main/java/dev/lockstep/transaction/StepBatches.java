@@ -1,10 +1,10 @@
 package dev.lockstep.transaction;
 
-import dev.lockstep.delivery.PopCall;
-import dev.lockstep.message.KnownPartitions;
 import dev.lockstep.platform.batch.BatchCommitter;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
+import dev.lockstep.pop.PopCall;
+import dev.lockstep.push.KnownPartitions;
 import dev.lockstep.step.StepRefusedException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

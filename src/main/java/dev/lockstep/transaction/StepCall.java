@@ -1,15 +1,15 @@
 package dev.lockstep.transaction;
 
-import dev.lockstep.delivery.HeldMessage;
-import dev.lockstep.delivery.StepPop;
-import dev.lockstep.delivery.cursor.OpenAcks;
+import dev.lockstep.ack.OpenAcks;
+import dev.lockstep.append.Origin;
+import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.kv.KvKey;
 import dev.lockstep.message.NewMessage;
-import dev.lockstep.message.Origin;
 import dev.lockstep.platform.idempotency.IdempotencyKey;
 import dev.lockstep.platform.idempotency.KeyedCall;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.trace.TraceContext;
+import dev.lockstep.pop.StepPop;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.KeyOperation;
 import dev.lockstep.step.Push;

@@ -1,13 +1,13 @@
 package dev.lockstep.transaction;
 
-import dev.lockstep.delivery.HeldMessage;
-import dev.lockstep.delivery.cursor.AckDecision;
-import dev.lockstep.delivery.cursor.AckOutcomes;
-import dev.lockstep.delivery.cursor.AckOutcomes.Outcome;
-import dev.lockstep.delivery.cursor.AckState;
-import dev.lockstep.delivery.cursor.CursorChanges;
-import dev.lockstep.delivery.cursor.CursorKey;
-import dev.lockstep.delivery.cursor.CursorState;
+import dev.lockstep.ack.AckDecision;
+import dev.lockstep.ack.AckOutcomes;
+import dev.lockstep.ack.AckOutcomes.Outcome;
+import dev.lockstep.ack.AckState;
+import dev.lockstep.ack.CursorChanges;
+import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.cursor.CursorState;
+import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.kv.KvDecision;
 import dev.lockstep.kv.KvKey;
 import dev.lockstep.message.NewMessage;

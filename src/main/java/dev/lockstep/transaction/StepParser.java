@@ -1,10 +1,9 @@
 package dev.lockstep.transaction;
 
-import dev.lockstep.delivery.cursor.AckParser;
+import dev.lockstep.ack.AckParser;
 import dev.lockstep.kv.KvLimits;
 import dev.lockstep.kv.KvParser;
 import dev.lockstep.message.MessageHeaders;
-import dev.lockstep.message.PushItemParser;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
@@ -14,6 +13,7 @@ import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
 import dev.lockstep.platform.maintenance.Switch;
 import dev.lockstep.platform.maintenance.Switches;
+import dev.lockstep.push.PushItemParser;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Position;
 import dev.lockstep.step.Push;

@@ -1,18 +1,18 @@
 package dev.lockstep.transaction;
 
-import dev.lockstep.delivery.cursor.AckState;
-import dev.lockstep.delivery.cursor.CursorLockRepository.NamedCursor;
-import dev.lockstep.delivery.cursor.CursorRepository;
+import dev.lockstep.ack.AckState;
+import dev.lockstep.ack.CursorRepository;
+import dev.lockstep.append.Appends;
+import dev.lockstep.append.Appends.Locking;
+import dev.lockstep.append.Origin;
+import dev.lockstep.cursor.CursorLockRepository.NamedCursor;
 import dev.lockstep.group.GroupRepository;
 import dev.lockstep.group.Registration;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.kv.KvRepository;
 import dev.lockstep.kv.KvState;
-import dev.lockstep.message.Appends;
-import dev.lockstep.message.Appends.Locking;
 import dev.lockstep.message.MessageRepository;
 import dev.lockstep.message.NewMessage;
-import dev.lockstep.message.Origin;
 import dev.lockstep.message.PartitionName;
 import dev.lockstep.message.PushState;
 import dev.lockstep.platform.configuration.Setting;

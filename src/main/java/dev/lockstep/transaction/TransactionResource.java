@@ -1,13 +1,8 @@
 package dev.lockstep.transaction;
 
 import com.fasterxml.jackson.annotation.JsonRawValue;
-import dev.lockstep.delivery.Delivery;
-import dev.lockstep.delivery.PopResponse;
-import dev.lockstep.delivery.Pops;
-import dev.lockstep.delivery.StepPop;
-import dev.lockstep.delivery.UndeliverablePops;
-import dev.lockstep.delivery.UndeliverablePops.WithMessages;
-import dev.lockstep.delivery.cursor.AckParser;
+import dev.lockstep.ack.AckParser;
+import dev.lockstep.claim.Delivery;
 import dev.lockstep.kv.KvLimits;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.connection.ClientConnection;
@@ -30,6 +25,11 @@ import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.platform.trace.MessagingCall;
 import dev.lockstep.platform.trace.SpanLinks;
 import dev.lockstep.platform.trace.TraceContext;
+import dev.lockstep.pop.PopResponse;
+import dev.lockstep.pop.Pops;
+import dev.lockstep.pop.StepPop;
+import dev.lockstep.pop.UndeliverablePops;
+import dev.lockstep.pop.UndeliverablePops.WithMessages;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepRefusedException;

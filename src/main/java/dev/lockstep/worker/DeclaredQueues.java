@@ -1,11 +1,11 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.message.ConfigureService;
-import dev.lockstep.message.DeclaredQueue;
-import dev.lockstep.message.Queue;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.Caller;
+import dev.lockstep.queue.ConfigureService;
+import dev.lockstep.queue.DeclaredQueue;
+import dev.lockstep.queue.Queue;
 import dev.lockstep.worker.spi.QueueDefinition;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

@@ -1,6 +1,6 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.delivery.HeldMessage;
+import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.SecondDataSource;
 import dev.lockstep.step.Ack;

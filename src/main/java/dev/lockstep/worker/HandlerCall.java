@@ -1,7 +1,7 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.delivery.HeldMessage;
-import dev.lockstep.delivery.PoppedMessage;
+import dev.lockstep.claim.PoppedMessage;
+import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.security.Caller;

@@ -1,9 +1,9 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.message.PushItemParser;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.trace.TraceContext;
+import dev.lockstep.push.PushItemParser;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.KeyOperation;
 import dev.lockstep.step.KeyOperation.Write;

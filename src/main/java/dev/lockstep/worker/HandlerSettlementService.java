@@ -1,6 +1,6 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.delivery.HeldMessage;
+import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.step.Ack;

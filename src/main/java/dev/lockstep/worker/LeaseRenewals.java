@@ -1,8 +1,8 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.delivery.HeldMessage.LeasedBatch;
-import dev.lockstep.delivery.LeaseService;
-import dev.lockstep.delivery.RunningLease;
+import dev.lockstep.hold.HeldMessage.LeasedBatch;
+import dev.lockstep.hold.LeaseService;
+import dev.lockstep.hold.RunningLease;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;

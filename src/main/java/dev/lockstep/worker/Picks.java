@@ -1,9 +1,9 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.delivery.HeldMessage.LeasedBatch;
-import dev.lockstep.delivery.Pulls;
+import dev.lockstep.hold.HeldMessage.LeasedBatch;
 import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.platform.security.Caller;
+import dev.lockstep.pull.Pulls;
 import dev.lockstep.queues.Head;
 import dev.lockstep.queues.Picker;
 import java.util.Optional;

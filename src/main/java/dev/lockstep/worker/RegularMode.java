@@ -1,8 +1,8 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.delivery.HeldMessage;
-import dev.lockstep.delivery.HeldMessage.LeasedBatch;
-import dev.lockstep.delivery.LeaseService;
+import dev.lockstep.hold.HeldMessage;
+import dev.lockstep.hold.HeldMessage.LeasedBatch;
+import dev.lockstep.hold.LeaseService;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.step.StepRefusedException;

@@ -1,7 +1,7 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.delivery.HeldMessage;
-import dev.lockstep.delivery.WorkQueue;
+import dev.lockstep.hold.HeldMessage;
+import dev.lockstep.hold.WorkQueue;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

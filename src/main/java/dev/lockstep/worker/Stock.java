@@ -1,7 +1,7 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.delivery.HeldMessage;
-import dev.lockstep.delivery.HeldMessage.LeasedBatch;
+import dev.lockstep.hold.HeldMessage;
+import dev.lockstep.hold.HeldMessage.LeasedBatch;
 import dev.lockstep.worker.LeaseRenewals.RenewedLease;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.delivery.HeldMessage;
-import dev.lockstep.delivery.HeldMessages;
-import dev.lockstep.delivery.LeaseService;
-import dev.lockstep.delivery.WorkQueue;
-import dev.lockstep.delivery.WorkQueue.HoldAttempt;
-import dev.lockstep.delivery.WorkQueue.LeaseAttempt;
+import dev.lockstep.hold.HeldMessage;
+import dev.lockstep.hold.HeldMessages;
+import dev.lockstep.hold.LeaseService;
+import dev.lockstep.hold.WorkQueue;
+import dev.lockstep.hold.WorkQueue.HoldAttempt;
+import dev.lockstep.hold.WorkQueue.LeaseAttempt;
 import dev.lockstep.worker.HandlerTransactions.Ended;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

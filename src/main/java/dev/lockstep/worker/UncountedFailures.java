@@ -1,6 +1,6 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.delivery.HeldMessage;
+import dev.lockstep.hold.HeldMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

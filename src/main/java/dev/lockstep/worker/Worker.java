@@ -1,11 +1,11 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.delivery.HeldMessage;
-import dev.lockstep.delivery.HeldMessage.LeasedBatch;
-import dev.lockstep.delivery.Pulls;
-import dev.lockstep.delivery.WorkQueue;
+import dev.lockstep.hold.HeldMessage;
+import dev.lockstep.hold.HeldMessage.LeasedBatch;
+import dev.lockstep.hold.WorkQueue;
 import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.platform.error.LogText;
+import dev.lockstep.pull.Pulls;
 import dev.lockstep.worker.spi.DeployedHandler;
 import dev.lockstep.worker.spi.HandlerRegistration.Selecting;
 import java.time.Duration;

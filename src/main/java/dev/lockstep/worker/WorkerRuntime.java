@@ -1,13 +1,13 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.delivery.Pulls;
-import dev.lockstep.delivery.WorkQueue;
+import dev.lockstep.hold.WorkQueue;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.metrics.ConnectionPool;
 import dev.lockstep.platform.security.Caller;
+import dev.lockstep.pull.Pulls;
 import dev.lockstep.schedule.ScheduleDefinition;
 import dev.lockstep.schedule.ScheduleJob;
 import dev.lockstep.worker.spi.DeployedHandler;

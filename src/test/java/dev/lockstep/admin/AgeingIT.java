@@ -3,8 +3,8 @@ package dev.lockstep.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.delivery.LimitCleanup;
 import dev.lockstep.history.TraceCleanup;
+import dev.lockstep.limit.LimitCleanup;
 import dev.lockstep.observe.SampleJob;
 import dev.lockstep.platform.idempotency.KeptResponseCleanup;
 import dev.lockstep.platform.job.PeriodicJob;

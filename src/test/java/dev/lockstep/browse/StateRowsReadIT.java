@@ -3,13 +3,13 @@ package dev.lockstep.browse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.append.DelayedMessageService;
 import dev.lockstep.browse.DelayedBrowseRepository.After;
 import dev.lockstep.browse.UnsettledRepository.Kind;
 import dev.lockstep.browse.UnsettledRepository.Start;
-import dev.lockstep.message.DelayedMessageService;
-import dev.lockstep.message.Queue;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.security.Caller;
+import dev.lockstep.queue.Queue;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.LockstepArchive;
 import jakarta.annotation.Resource;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.JsonBody;
+import dev.lockstep.push.PushItemParser;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;

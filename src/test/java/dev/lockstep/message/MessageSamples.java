@@ -14,28 +14,28 @@ import java.util.Map;
 import java.util.UUID;
 
 /** Test data for this package. */
-final class MessageSamples {
+public final class MessageSamples {
     /** The database's clock, in microseconds since 1970; not the first of its millisecond. */
     static final long NOW = 1_800_000_000_000_123L;
 
     private MessageSamples() {
     }
 
-    static byte[] utf8(String text) {
+    public static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
     /** JSON written with single quotes for double ones. */
-    static byte[] quoted(String text) {
+    public static byte[] quoted(String text) {
         return utf8(text.replace('\'', '"'));
     }
 
-    static JsonValue json(String text) {
+    public static JsonValue json(String text) {
         return JsonBody.parse(quoted(text), 1, ErrorCode.BAD_BODY);
     }
 
     /** A message of queue {@code q}. */
-    static NewMessage message(String partition, String transactionId) {
+    public static NewMessage message(String partition, String transactionId) {
         return message("q", partition, transactionId, "1");
     }
 
@@ -44,21 +44,21 @@ final class MessageSamples {
     }
 
     /** Builds the state that a push is decided on. */
-    static final class State {
+    public static final class State {
         private final Map<PartitionName, LockedPartition> partitions = new HashMap<>();
         private final Map<StoredKey, Original> stored = new HashMap<>();
 
-        State partition(String queue, String partition, long id, long nextOffset) {
+        public State partition(String queue, String partition, long id, long nextOffset) {
             partitions.put(new PartitionName(queue, partition), new LockedPartition(id, 1, nextOffset, NOW, false, false, false, null, 0, true));
             return this;
         }
 
-        State stored(long partitionId, String transactionId, UUID messageId, long offset) {
+        public State stored(long partitionId, String transactionId, UUID messageId, long offset) {
             stored.put(new StoredKey(partitionId, transactionId), new Original(messageId, offset));
             return this;
         }
 
-        PushState build() {
+        public PushState build() {
             return new PushState(partitions, stored);
         }
     }

@@ -1,7 +1,7 @@
 package dev.lockstep.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.message.DelayedMessageService;
+import dev.lockstep.append.DelayedMessageService;
 import dev.lockstep.message.PartitionName;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.DatabaseFailure;

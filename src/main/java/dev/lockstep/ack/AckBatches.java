@@ -1,0 +1,41 @@
+package dev.lockstep.ack;
+
+import dev.lockstep.ack.AckResponses.ItemResponse;
+import dev.lockstep.platform.batch.BatchCommitter;
+import dev.lockstep.platform.idempotency.IdempotencyKey;
+import dev.lockstep.platform.idempotency.IdempotentCalls;
+import dev.lockstep.platform.security.Caller;
+import dev.lockstep.step.Ack;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+
+/** Commits small ack calls in batches. A batch waits for no lock: a call whose cursor is locked or missing gets its own transaction. */
+@ApplicationScoped
+public class AckBatches {
+    private final BatchCommitter<AckCall, List<ItemResponse>> batches = new BatchCommitter<>(this::ackTogether);
+
+    @Inject
+    private AckService acks;
+    @Inject
+    private IdempotentCalls calls;
+
+    /**
+     * The result of each item, in order. Must not be called inside a transaction.
+     *
+     * @param key null if the call has none
+     */
+    public List<ItemResponse> ack(Caller caller, List<Ack> items, IdempotencyKey key) {
+        AckCall call = AckCall.of(caller, items).with(key);
+        if (call.acks().isEmpty()) {
+            return call.responses(List.of());
+        }
+        Optional<List<ItemResponse>> responses = call.fitsBatch() ? batches.commit(call) : Optional.empty();
+        return responses.orElseGet(() -> calls.commit(call, () -> acks.ack(call)));
+    }
+
+    private List<Optional<List<ItemResponse>>> ackTogether(List<AckCall> together) {
+        return calls.commitTogether(together, acks::ackTogether);
+    }
+}

@@ -1,0 +1,152 @@
+package dev.lockstep.ack;
+
+import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.cursor.CursorState;
+import dev.lockstep.cursor.LeaseId;
+import dev.lockstep.queue.RetryBackoff;
+import dev.lockstep.step.Ack;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What acks are decided on, loaded under the locks of their cursors.
+ *
+ * @param now the database's clock, read after the cursors were locked
+ * @param found the messages of the acked transactionIds, lowest offset first
+ * @param open what acks of work queues find
+ */
+public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Long, AckedPartition> partitions,
+                       Map<MessageKey, List<FoundMessage>> found, Found open) {
+    /** The state of acks that concern no work queue. */
+    public AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Long, AckedPartition> partitions,
+                    Map<MessageKey, List<FoundMessage>> found) {
+        this(now, cursors, partitions, found, Found.NOTHING);
+    }
+
+    /**
+     * The partition of an acked message, with its queue's options for failed messages.
+     *
+     * @param isOrdered false for the partition {@code Default} of a work queue
+     */
+    public record AckedPartition(long id, long queueId, UUID tenant, String queue, long logStart, long nextOffset,
+                                 RetryPolicy retryPolicy, boolean isOrdered) {
+        public AckedPartition(long id, long queueId, UUID tenant, String queue, long logStart, long nextOffset, RetryPolicy retryPolicy) {
+            this(id, queueId, tenant, queue, logStart, nextOffset, retryPolicy, true);
+        }
+    }
+
+    /**
+     * How a queue treats failed messages.
+     *
+     * @param retryLimit how many failed acks lead to another delivery
+     * @param deadLetters whether a message that has used up its retries becomes a dead letter; otherwise it is dropped
+     * @param backoff null without one
+     */
+    public record RetryPolicy(long retryLimit, boolean deadLetters, RetryBackoff backoff) {
+        public RetryPolicy(long retryLimit, boolean deadLetters) {
+            this(retryLimit, deadLetters, null);
+        }
+
+        /** How long a message waits that the ack gives back. @param failures how often it has failed before */
+        Duration delay(Ack ack, long failures) {
+            if (ack.delay() != null) {
+                return ack.delay();
+            }
+            return backoff == null || ack.status() != Ack.Status.FAILED ? Duration.ZERO
+                : backoff.after(failures + 1, ThreadLocalRandom.current().nextDouble());
+        }
+    }
+
+    /** An acked message, for the group that acks it. */
+    public record MessageKey(CursorKey cursor, String transactionId) {
+        static MessageKey of(Ack ack) {
+            return new MessageKey(CursorKey.of(ack), ack.transactionId());
+        }
+    }
+
+    /**
+     * @param deadLettered whether the message is a dead letter of the group that acks it
+     * @param onlyGroup whether the message is for this group alone
+     * @param decryptedPayload the payload, if it is stored encrypted and the ack may make the message a dead letter, otherwise null
+     * @param expiresAt null without a time to live, and if all acks complete their messages
+     */
+    public record FoundMessage(long offset, boolean deadLettered, boolean onlyGroup, String decryptedPayload, Instant expiresAt) {
+        public FoundMessage(long offset, boolean deadLettered, boolean onlyGroup, String decryptedPayload) {
+            this(offset, deadLettered, onlyGroup, decryptedPayload, null);
+        }
+    }
+
+    /** A locked open message. */
+    record Open(CursorKey cursor, long offset, @Nullable UUID lease, Instant dueAt, long failures) {
+    }
+
+    /**
+     * What acks have found.
+     *
+     * @param open their open messages, lowest offset first
+     * @param settled the messages that a shared cursor has handed out and that are not open any more
+     * @param limited the partitions whose open messages hold others back: by {@code maxLeased}, or because the queue is ordered again
+     */
+    public record Found(Map<MessageKey, List<Open>> open, Set<MessageKey> settled, Set<Long> limited) {
+        static final Found NOTHING = new Found(Map.of(), Set.of(), Set.of());
+    }
+
+    /** Whether the cursors of all these acks exist and are locked. */
+    public boolean holds(List<Ack> acks) {
+        return acks.stream().allMatch(ack -> !needsCursor(ack) || cursors.containsKey(CursorKey.of(ack)));
+    }
+
+    /** Changes to the cursors of these acks only, none so far. */
+    public CursorChanges changesOf(List<Ack> acks) {
+        Map<CursorKey, CursorState> own = new HashMap<>();
+        acks.stream().map(CursorKey::of).filter(cursors::containsKey).forEach(key -> own.put(key, cursors.get(key)));
+        return new CursorChanges(own);
+    }
+
+    /** Whether the ack is of a message that a shared cursor has handed out. */
+    public boolean isOfOpenMessage(Ack ack) {
+        CursorState cursor = cursors.get(CursorKey.of(ack));
+        return LeaseId.isOfOpenMessages(ack.leaseId()) || cursor != null && cursor.isShared();
+    }
+
+    /** The same for an ack that means the message at this offset, and no other with its transactionId. */
+    public AckState meaning(Ack ack, long offset) {
+        Map<MessageKey, List<Open>> meant = new HashMap<>(open.open());
+        meant.computeIfPresent(MessageKey.of(ack), (key, all) -> all.stream().filter(one -> one.offset() == offset).toList());
+        Map<MessageKey, List<FoundMessage>> only = new HashMap<>(found);
+        only.computeIfPresent(MessageKey.of(ack), (key, all) -> all.stream().filter(one -> one.offset() == offset).toList());
+        return new AckState(now, cursors, partitions, only, new Found(meant, open.settled(), open.limited()));
+    }
+
+    AckState with(Found messages) {
+        return new AckState(now, cursors, partitions, found, messages);
+    }
+
+    List<FoundMessage> found(Ack ack) {
+        return found.getOrDefault(MessageKey.of(ack), List.of());
+    }
+
+    /**
+     * How long a message waits that the ack gives back. It does not wait beyond its time to live, because it may hold others back.
+     *
+     * @param failures how often it has failed before
+     */
+    Duration delay(Ack ack, long offset, long failures) {
+        Duration wanted = partitions.get(ack.partitionId()).retryPolicy().delay(ack, failures);
+        return found(ack).stream().filter(message -> message.offset() == offset && message.expiresAt() != null).findFirst()
+            .map(message -> Duration.ofMillis(Math.max(0, Duration.between(now, message.expiresAt()).toMillis() + 1)))
+            .filter(left -> left.compareTo(wanted) < 0).orElse(wanted);
+    }
+
+    /** Completed acks of a work queue do without the cursor, so that they wait neither for pops nor for each other. */
+    static boolean needsCursor(Ack ack) {
+        return ack.status() != Ack.Status.COMPLETED || !LeaseId.isOfOpenMessages(ack.leaseId());
+    }
+}

@@ -1,0 +1,217 @@
+package dev.lockstep.ack;
+
+import dev.lockstep.ack.AckState.AckedPartition;
+import dev.lockstep.ack.AckState.FoundMessage;
+import dev.lockstep.ack.AckState.MessageKey;
+import dev.lockstep.ack.AckState.RetryPolicy;
+import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.cursor.CursorLockRepository;
+import dev.lockstep.cursor.CursorLockRepository.CursorRow;
+import dev.lockstep.cursor.CursorLockRepository.NamedCursor;
+import dev.lockstep.cursor.CursorState;
+import dev.lockstep.cursor.CursorWriteRepository;
+import dev.lockstep.cursor.CursorWrites.NewCursor;
+import dev.lockstep.cursor.LeaseId;
+import dev.lockstep.cursor.OpenMessageWriteRepository;
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.PayloadRows;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.RowReader;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.platform.database.TransactionIds;
+import dev.lockstep.platform.json.CallMemory;
+import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.queue.RetryBackoff;
+import dev.lockstep.step.Ack;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/** Loads what acks are decided on, and writes what acks and positions make of cursors. */
+@ApplicationScoped
+public class CursorRepository extends PipelineRepository {
+    /** Decides which leases are live, so it comes after the statements that wait for locks. */
+    private static final String NOW = "select clock_timestamp() as now";
+
+    private static final String PARTITIONS = """
+        select p.id, q.id as queue_id, q.tenant, q.name as queue, p.log_start, p.next_offset, q.retry_limit, q.dead_letter_queue,
+            q.retry_backoff, q.ordered or p.name <> 'Default' as is_ordered
+        from unnest(?) as a (id)
+        cross join lateral %s p
+        cross join lateral (
+            select id, tenant, name, retry_limit, dead_letter_queue, retry_backoff, ordered
+            from lockstep.queue where id = p.queue_id offset 0) q"""
+        .formatted(Newest.narrow("lockstep.partition", "id", "a.id", "id", "name", "queue_id", "log_start", "next_offset"));
+
+    /** The acked messages, with the further columns and joins that are put in. */
+    private static final String FOUND = """
+        select a.partition_id, a.consumer_group, a.transaction_id, m.message_offset,
+            exists (select from lockstep.dead_letter d where d.partition_id = a.partition_id and d.message_offset = m.message_offset
+                and d.consumer_group = a.consumer_group and d.message_offset >= 0) as is_dead_letter,
+            m.only_group is not null as only_group%s
+        from unnest(?, ?, ?%s) as a (partition_id, consumer_group, transaction_id%s)
+        cross join lateral (
+            select s.message_offset, s.encrypted, s.payload, s.message_id, s.only_group, s.expires_at
+            from lockstep.message s
+            where %s and (s.only_group is null or s.only_group = a.consumer_group)) m%s
+        order by m.message_offset""";
+    private static final String ACKED = TransactionIds.same("s", "a.partition_id", "a.transaction_id");
+    private static final String MESSAGES = FOUND.formatted("", "", "", ACKED, "");
+
+    /**
+     * A dead letter is stored decrypted, so the payload and its place are needed if the payload is encrypted and the message may become a
+     * dead letter.
+     */
+    private static final String MESSAGES_THAT_MAY_FAIL = FOUND.formatted("""
+        , case when a.may_fail and m.encrypted then m.payload end as encrypted_payload,
+            m.expires_at, m.message_id, place.tenant, place.queue, place.partition""", ", ?", ", may_fail", ACKED, """
+
+        left join lateral (
+            select q.tenant, q.name as queue, p.name as partition
+            from %s p
+            join lockstep.queue q on q.id = p.queue_id
+            where a.may_fail and m.encrypted) place on true""".formatted(Newest.of("lockstep.partition", "id", "a.partition_id")));
+
+    private record FoundRow(MessageKey key, FoundMessage message) {
+    }
+
+    @Inject
+    private PayloadCipher cipher;
+
+    /**
+     * Adds the statements that lock the cursors of acks and load what the acks are decided on.
+     *
+     * @return the state, once the pipeline has run
+     */
+    public Supplier<AckState> lockAndLoad(Pipeline pipeline, List<Ack> acks) {
+        return load(pipeline, acks, CursorLockRepository.lock(pipeline, keys(acks)));
+    }
+
+    /** The same for a batch: it skips cursors that are missing or locked by another transaction, and so waits for nothing. */
+    public Supplier<AckState> lockFreeAndLoad(Pipeline pipeline, List<Ack> acks) {
+        if (acks.stream().anyMatch(ack -> LeaseId.isOfOpenMessages(ack.leaseId()))) {
+            // an open message that is skipped could not be told from one that is gone
+            pipeline.waitAMoment();
+        }
+        return load(pipeline, acks, CursorLockRepository.lockFree(pipeline, keys(acks)));
+    }
+
+    /** The same for a step that also sets positions: one statement locks all cursors, so that the order holds. */
+    public Supplier<AckState> lockAndLoad(Pipeline pipeline, UUID tenant, List<Ack> acks, List<NamedCursor> positions) {
+        return load(pipeline, acks, CursorLockRepository.lock(pipeline, keys(acks), tenant, positions));
+    }
+
+    private static List<CursorKey> keys(List<Ack> acks) {
+        return acks.stream().filter(AckState::needsCursor).map(CursorKey::of).distinct().toList();
+    }
+
+    private Supplier<AckState> load(Pipeline pipeline, List<Ack> acks, Rows<CursorRow> locked) {
+        List<Ack> ofOpen = acks.stream().filter(ack -> LeaseId.isOfOpenMessages(ack.leaseId())).toList();
+        Supplier<AckState.Found> open = OpenMessageRepository.lock(pipeline, ofOpen);
+        Rows<Instant> now = pipeline.query(NOW, row -> Columns.instant(row, "now"));
+        if (acks.isEmpty()) {
+            return () -> state(now, locked, Rows.none(), List.of());
+        }
+        Rows<AckedPartition> partitions = pipeline.query(PARTITIONS, CursorRepository::partition,
+            SqlArray.bigints(acks.stream().map(Ack::partitionId).distinct().toList()));
+        // whether any ack of the message says that it failed
+        Map<MessageKey, Boolean> mayFail = new LinkedHashMap<>();
+        acks.forEach(ack -> mayFail.merge(MessageKey.of(ack), ack.status() != Ack.Status.COMPLETED, Boolean::logicalOr));
+        Supplier<List<FoundRow>> found = find(pipeline, mayFail);
+        return () -> {
+            AckState state = state(now, locked, partitions, found.get());
+            List<Ack> all = acks.stream().filter(state::isOfOpenMessage).toList();
+            return state.with(all.size() == ofOpen.size() ? open.get() : lockOpen(all));
+        };
+    }
+
+    private Supplier<List<FoundRow>> find(Pipeline pipeline, Map<MessageKey, Boolean> mayFail) {
+        Set<MessageKey> messages = mayFail.keySet();
+        SqlArray partitions = SqlArray.bigints(messages, message -> message.cursor().partitionId());
+        SqlArray groups = SqlArray.texts(messages, message -> message.cursor().group());
+        SqlArray ids = SqlArray.texts(messages, MessageKey::transactionId);
+        if (!mayFail.containsValue(true)) {
+            return pipeline.query(MESSAGES, row -> found(row, null, null), partitions, groups, ids)::list;
+        }
+        Object[] values = {partitions, groups, ids, SqlArray.booleans(mayFail.values())};
+        RowReader<FoundRow> reader = row -> found(row, decrypted(row), Columns.instant(row, "expires_at"));
+        if (cipher.isActive() && CallMemory.isCounting()) {
+            PayloadRows<FoundRow> rows = new PayloadRows<>(pipeline, MESSAGES_THAT_MAY_FAIL, "octet_length(encrypted_payload)", reader, values);
+            return () -> rows.read(this, Pipeline::new);
+        }
+        return pipeline.query(MESSAGES_THAT_MAY_FAIL, reader, values)::list;
+    }
+
+    /** For acks whose lease does not tell that the cursor is shared: they have none, or got it before. */
+    private AckState.Found lockOpen(List<Ack> acks) {
+        Pipeline pipeline = new Pipeline();
+        Supplier<AckState.Found> open = OpenMessageRepository.lock(pipeline, acks);
+        run(pipeline);
+        return open.get();
+    }
+
+    private static AckState state(Rows<Instant> now, Rows<CursorRow> locked, Rows<AckedPartition> partitions, List<FoundRow> found) {
+        Map<CursorKey, CursorState> cursors = new HashMap<>();
+        locked.list().forEach(row -> cursors.put(row.key(), row.state()));
+        Map<Long, AckedPartition> partitionsById = new HashMap<>();
+        partitions.list().forEach(partition -> partitionsById.put(partition.id(), partition));
+        Map<MessageKey, List<FoundMessage>> messages = new HashMap<>();
+        found.forEach(row -> messages.computeIfAbsent(row.key(), key -> new ArrayList<>()).add(row.message()));
+        return new AckState(now.first().orElseThrow(), cursors, partitionsById, messages);
+    }
+
+    private static AckedPartition partition(ResultSet row) throws SQLException {
+        return new AckedPartition(row.getLong("id"), row.getLong("queue_id"), Columns.uuid(row, "tenant"), row.getString("queue"),
+            row.getLong("log_start"), row.getLong("next_offset"),
+            new RetryPolicy(row.getLong("retry_limit"), row.getBoolean("dead_letter_queue"), RetryBackoff.ofColumn(row.getString("retry_backoff"))),
+            row.getBoolean("is_ordered"));
+    }
+
+    private String decrypted(ResultSet row) throws SQLException {
+        String encrypted = row.getString("encrypted_payload");
+        return encrypted == null ? null : cipher.decryptJson(encrypted, new PayloadCipher.Place(Columns.uuid(row, "tenant"),
+            row.getString("queue"), row.getString("partition"), Columns.uuid(row, "message_id")));
+    }
+
+    private static FoundRow found(ResultSet row, String decrypted, Instant expiresAt) throws SQLException {
+        CursorKey cursor = new CursorKey(row.getLong("partition_id"), row.getString("consumer_group"));
+        return new FoundRow(new MessageKey(cursor, row.getString("transaction_id")),
+            new FoundMessage(row.getLong("message_offset"), row.getBoolean("is_dead_letter"), row.getBoolean("only_group"), decrypted,
+                expiresAt));
+    }
+
+    /** Adds the statements that write changed cursors, and the failures and dead letters of acks. No two changes are of the same cursor. */
+    public void write(Pipeline pipeline, List<CursorChanges> changes, List<AckDecision> acks) {
+        FailureRepository.write(pipeline, acks);
+        OpenMessageWriteRepository.close(pipeline, acks.stream().flatMap(decision -> decision.open().closed().stream())
+            .map(open -> new OpenMessageWriteRepository.Closed(open.cursor(), open.offset(), open.lease())).toList());
+        acks.forEach(decision -> OpenMessageWriteRepository.giveBack(pipeline, decision.open().givenBack(), decision.detail()));
+        changes.forEach(one -> one.unshared().forEach(cursor -> OpenMessageWriteRepository.unshare(pipeline, cursor)));
+        CursorWriteRepository.delete(pipeline, changes.stream().flatMap(one -> one.removed().stream()).toList());
+        TreeMap<CursorKey, CursorState> changed = new TreeMap<>();
+        changes.forEach(one -> changed.putAll(one.changed()));
+        List<NewCursor> created = changes.stream().flatMap(one -> one.created().stream())
+            .map(key -> new NewCursor(key, changed.get(key).committed(), changed.get(key).metadata(), 0, null)).toList();
+        created.forEach(one -> changed.remove(one.cursor()));
+        CursorWriteRepository.settle(pipeline, changed);
+        CursorWriteRepository.createAll(pipeline, created);
+        Map<CursorKey, Duration> delays = new HashMap<>();
+        changes.forEach(one -> delays.putAll(one.delays()));
+        CursorWriteRepository.delay(pipeline, delays);
+    }
+}

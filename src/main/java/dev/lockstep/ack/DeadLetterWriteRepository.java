@@ -1,0 +1,117 @@
+package dev.lockstep.ack;
+
+import dev.lockstep.ack.AckOutcomes.DeadLettered;
+import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The only code that makes and deletes dead letters. */
+@NullMarked
+@ApplicationScoped
+public class DeadLetterWriteRepository extends PipelineRepository {
+    /** How the error of an expired message begins. */
+    public static final String EXPIRED = "The message expired before it was ";
+
+    /**
+     * Without an error of its own, a dead letter has that of the last attempt. If a pop gives the message up, that error follows the pop's
+     * reason. A message that fails again after a seek replaces its dead letter, but one that has only expired since does not.
+     */
+    private static final String ADD_DEAD_LETTERS = """
+        insert into lockstep.dead_letter (id, queue_id, partition_id, message_offset, consumer_group, message_id, transaction_id, trace_id,
+            producer_sub, headers, priority, replay_of, payload, message_created_at, error, detail, skip_reason, retry_count)
+        select gen_random_uuid(), p.queue_id, m.partition_id, m.message_offset, a.consumer_group, m.message_id, m.transaction_id,
+            m.trace_id, m.producer_sub, m.headers, m.priority, m.replay_of, coalesce(a.payload, m.payload), m.created_at,
+            case when w.is_of_pop then concat_ws('. Last error: ', a.error, coalesce(o.error, f.error))
+                 else coalesce(a.error, o.error, f.error, nullif(a.skip_reason, ''),
+                     case when a.skip_reason is null then 'Retries exhausted' else 'Skipped' end) end,
+            case when a.error is null or w.is_of_pop then coalesce(o.detail, f.detail) else w.detail end, a.skip_reason, a.retry_count
+        from (select ?::boolean as is_of_pop, ?::text as detail) w
+        cross join unnest(?, ?, ?, ?, ?, ?, ?) as a (partition_id, message_offset, consumer_group, error, skip_reason, retry_count, payload)
+        join lockstep.message m on m.partition_id = a.partition_id and m.message_offset = a.message_offset
+        cross join lateral %s p
+        left join lockstep.failed_attempt f on f.partition_id = a.partition_id and f.consumer_group = a.consumer_group
+            and f.message_offset = a.message_offset
+        left join lateral (select o.error, o.detail from lockstep.open_message o where o.partition_id = a.partition_id
+            and o.consumer_group = a.consumer_group and o.message_offset = a.message_offset offset 0) o on true
+        order by m.partition_id, m.message_offset, a.consumer_group collate "C"
+        on conflict (partition_id, message_offset, consumer_group) where message_offset >= 0 do update
+        set error = excluded.error, detail = excluded.detail, skip_reason = excluded.skip_reason, retry_count = excluded.retry_count,
+            failed_at = excluded.failed_at
+        where not starts_with(excluded.error, '%s')"""
+        .formatted(Newest.of("lockstep.partition", "id", "a.partition_id"), EXPIRED);
+
+    private static final String ADD_OF_TIMER = """
+        insert into lockstep.dead_letter (id, queue_id, partition_id, message_offset, consumer_group, message_id, transaction_id,
+            producer_sub, payload, message_created_at, error, retry_count, headers)
+        select ?, ?, ?, -1, '__timer__', t.message_id, t.transaction_id, t.producer_sub, ?, t.deliver_at, ?, t.attempts + 1, t.headers
+        from lockstep.timer t
+        where t.tenant = ? and t.queue_name = ? and t.timer_key = ?""";
+
+    // the hash is what the index of transactionIds is made of
+    public static final String OF_MESSAGE = """
+         d.partitionId + 0 = :partition and d.transactionId = :txn
+         and function('hashtextextended', d.transactionId, 0) = function('hashtextextended', :txn, 0)
+        """;
+
+    /**
+     * Adds the statement that copies messages whose cursors are locked.
+     *
+     * @param detail what is known beyond their errors
+     * @param isOfPop whether a pop gives them up, and not their consumer
+     */
+    public static void add(Pipeline pipeline, List<DeadLettered> all, @Nullable String detail, boolean isOfPop) {
+        if (!all.isEmpty()) {
+            pipeline.update(ADD_DEAD_LETTERS, isOfPop, detail, SqlArray.bigints(all, one -> one.cursor().partitionId()),
+                SqlArray.bigints(all, DeadLettered::offset), SqlArray.texts(all, one -> one.cursor().group()),
+                SqlArray.texts(all, DeadLettered::error), SqlArray.texts(all, DeadLettered::skipReason),
+                SqlArray.bigints(all, DeadLettered::retryCount), SqlArray.texts(all, DeadLettered::decryptedPayload));
+        }
+    }
+
+    /** Adds the statement that copies a locked timer. */
+    public static Rows<Void> addOfTimer(Pipeline pipeline, UUID id, long queueId, long partitionId, String payload, String error,
+            UUID tenant, String queue, String timerKey) {
+        return pipeline.update(ADD_OF_TIMER, id, queueId, partitionId, payload, error, tenant, queue, timerKey);
+    }
+
+    /** Whether all of them were there. */
+    public boolean delete(List<UUID> ids) {
+        Pipeline pipeline = new Pipeline();
+        Rows<Void> deleted = pipeline.update("delete from lockstep.dead_letter where id = any (?)", SqlArray.uuids(ids));
+        run(pipeline);
+        return deleted.count() == ids.size();
+    }
+
+    /** Deletes the oldest of those that failed more than so many seconds ago, and returns whether there may be more. */
+    public boolean deleteOld(long seconds, int skipped, int limit) {
+        Pipeline pipeline = Pipeline.ofSearches();
+        Rows<Void> deleted = deleteSelected(pipeline, """
+            select id from lockstep.dead_letter where failed_at < statement_timestamp() - make_interval(secs => ?)
+            order by failed_at, id offset ? limit ? for update skip locked""", seconds, skipped, limit);
+        run(pipeline);
+        return deleted.count() == limit;
+    }
+
+    /** Deletes the dead letters of a message, of all groups; returns how many. */
+    public int delete(UUID tenant, long partitionId, String transactionId) {
+        return entities.createQuery("delete from DeadLetter d where d.queueId in (select q.id from Queue q where q.tenant = :tenant) and"
+                + OF_MESSAGE)
+            .setParameter("tenant", tenant).setParameter("partition", partitionId).setParameter("txn", transactionId).executeUpdate();
+    }
+
+    /** Adds the statement that deletes the dead letters whose ids a query selects. */
+    public static Rows<Void> deleteSelected(Pipeline pipeline, String query, Object... parameters) {
+        return pipeline.update("delete from lockstep.dead_letter where id = any (array(" + query + "))", parameters);
+    }
+
+    public void deleteOfQueue(long queueId) {
+        entities.createQuery("delete from DeadLetter d where d.queueId = :id").setParameter("id", queueId).executeUpdate();
+    }
+}

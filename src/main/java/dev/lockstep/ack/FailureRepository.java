@@ -1,0 +1,81 @@
+package dev.lockstep.ack;
+
+import dev.lockstep.ack.AckOutcomes.Retried;
+import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Writes why messages failed: their dead letters, and the last failed attempt of each group on a partition. Nothing is written for a message
+ * that succeeds. The row of a failed attempt stays until the cleanup finds that the group has settled the message, so readers compare its
+ * offset with the cursor.
+ */
+@ApplicationScoped
+public class FailureRepository extends PipelineRepository {
+    /** Characters of an error that a failed attempt keeps. A dead letter keeps all of them. */
+    private static final int MAX_ERROR = 10_000;
+
+    /** The cursors are locked, so no other transaction writes these rows. */
+    private static final String ADD_FAILED_ATTEMPTS = """
+        insert into lockstep.failed_attempt (partition_id, consumer_group, message_offset, attempt, error, detail, failed_at)
+        select a.partition_id, a.consumer_group, a.message_offset, a.attempt, a.error, a.detail, clock_timestamp()
+        from unnest(?, ?, ?, ?, ?, ?) as a (partition_id, consumer_group, message_offset, attempt, error, detail)
+        on conflict (partition_id, consumer_group) do update
+        set message_offset = excluded.message_offset, attempt = excluded.attempt, error = excluded.error, detail = excluded.detail,
+            failed_at = excluded.failed_at""";
+
+    /** Those of settled messages, and of cursors that are gone. */
+    private static final String DELETE_SETTLED = """
+        delete from lockstep.failed_attempt
+        where (partition_id, consumer_group) in (
+            select f.partition_id, f.consumer_group
+            from lockstep.failed_attempt f
+            left join lateral %s c on true
+            where coalesce(c.committed >= f.message_offset, true)
+            order by f.partition_id, f.consumer_group
+            offset ? limit ?
+            for update of f skip locked)""".formatted(Newest.of("lockstep.cursor", "partition_id, consumer_group", "f.partition_id, f.consumer_group"));
+
+    private record Detailed<T>(T failure, String detail) {
+    }
+
+    /** Adds the statements that write the failures of acks, if there are any. Their cursors are locked. */
+    static void write(Pipeline pipeline, Collection<AckDecision> acks) {
+        Map<CursorKey, Detailed<Retried>> failed = new TreeMap<>();
+        for (AckDecision decision : acks) {
+            DeadLetterWriteRepository.add(pipeline, decision.deadLetters(), decision.detail(), false);
+            decision.retried().forEach(message -> failed.put(message.cursor(), new Detailed<>(message, decision.detail())));
+        }
+        if (!failed.isEmpty()) {
+            Collection<Detailed<Retried>> rows = failed.values();
+            pipeline.update(ADD_FAILED_ATTEMPTS, SqlArray.bigints(rows, row -> row.failure().cursor().partitionId()),
+                SqlArray.texts(rows, row -> row.failure().cursor().group()), SqlArray.bigints(rows, row -> row.failure().offset()),
+                SqlArray.bigints(rows, row -> row.failure().attempt()), SqlArray.texts(rows, row -> cut(row.failure().error())),
+                SqlArray.texts(rows, Detailed::detail));
+        }
+    }
+
+    private static String cut(String error) {
+        return error == null || error.length() <= MAX_ERROR ? error : error.substring(0, MAX_ERROR);
+    }
+
+    /**
+     * Deletes failed attempts of messages that are settled.
+     *
+     * @param skipped how many rows to leave alone at the front
+     * @return whether there may be more
+     */
+    boolean deleteSettled(int skipped, int limit) {
+        Pipeline pipeline = new Pipeline();
+        Rows<Void> deleted = pipeline.update(DELETE_SETTLED, skipped, limit);
+        run(pipeline);
+        return deleted.count() == limit;
+    }
+}

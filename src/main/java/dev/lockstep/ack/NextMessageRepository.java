@@ -1,0 +1,65 @@
+package dev.lockstep.ack;
+
+import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.cursor.Cursors;
+import dev.lockstep.group.FilteredPartition;
+import dev.lockstep.group.MatchRepository;
+import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Rows;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the message that a group gets next from an ordered partition. */
+@NullMarked
+@ApplicationScoped
+public class NextMessageRepository extends PipelineRepository {
+    private static final String FIRST = """
+        select p.name, g.message_filter, m.message_offset
+        from (select ?::bigint as partition_id, ?::text as consumer_group, ?::bigint as first) a
+        cross join lateral %s p
+        left join lockstep.consumer_group g on g.queue_id = p.queue_id and g.name = a.consumer_group
+        cross join lateral (
+            select m.message_offset from lockstep.message m
+            where m.partition_id = p.id and m.message_offset >= greatest(a.first, p.log_start)
+              and coalesce(m.only_group, a.consumer_group) = a.consumer_group
+            order by m.message_offset limit 1) m""".formatted(Newest.of("lockstep.partition", "id", "a.partition_id"));
+
+    private static final String IS_DRAINED = """
+        select from (select ?::bigint as partition_id, ?::text as consumer_group) a
+        cross join lateral %s c
+        cross join lateral %s p
+        where (select q.ordered from lockstep.queue q where q.id = p.queue_id) and c.ahead = 0 and not exists (
+            select from lockstep.open_message o
+            where o.partition_id = a.partition_id and o.consumer_group = a.consumer_group and o.message_offset >= p.log_start offset 0)"""
+        .formatted(Cursors.NEWEST, Newest.of("lockstep.partition", "id", "a.partition_id"));
+
+    private record First(String partition, @Nullable String filter, long offset) {
+    }
+
+    @Inject
+    private MatchRepository matches;
+
+    /** Whether a locked cursor is shared only because no pop has come since its queue is ordered again. */
+    boolean isDrained(CursorKey cursor) {
+        Pipeline pipeline = new Pipeline();
+        Rows<Boolean> drained = pipeline.query(IS_DRAINED, row -> true, cursor.partitionId(), cursor.group());
+        run(pipeline);
+        return drained.count() > 0;
+    }
+
+    /** The first offset from {@code first} to {@code last} that is for the group and matches its filter. The cursor is locked. */
+    Optional<Long> find(AckState.AckedPartition partition, String group, long first, long last) {
+        Pipeline pipeline = new Pipeline();
+        Rows<First> stored = pipeline.query(FIRST, row -> new First(row.getString("name"), row.getString("message_filter"),
+            row.getLong("message_offset")), partition.id(), group, first);
+        run(pipeline);
+        return stored.first().filter(next -> next.offset() <= last).flatMap(next -> next.filter() == null ? Optional.of(next.offset())
+            : matches.judge(new FilteredPartition(partition.tenant(), partition.queueId(), partition.queue(), partition.id(),
+                next.partition(), group, next.filter())).next(next.offset(), last + 1, 1, Long.MAX_VALUE).offsets().stream().findFirst());
+    }
+}

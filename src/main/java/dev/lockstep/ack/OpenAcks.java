@@ -1,0 +1,120 @@
+package dev.lockstep.ack;
+
+import dev.lockstep.ack.AckOutcomes.DeadLettered;
+import dev.lockstep.ack.AckOutcomes.Outcome;
+import dev.lockstep.ack.AckOutcomes.Result;
+import dev.lockstep.ack.AckState.FoundMessage;
+import dev.lockstep.ack.AckState.MessageKey;
+import dev.lockstep.ack.AckState.Open;
+import dev.lockstep.ack.AckState.RetryPolicy;
+import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.cursor.OpenMessageWriteRepository.GivenBack;
+import dev.lockstep.step.Ack;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Decides the acks of a work queue. Each settles its own message, or gives it back, and has no effect on any other. */
+@NullMarked
+public final class OpenAcks {
+    private final AckState state;
+    private final Set<Open> decided = new HashSet<>();
+    private final List<Open> closed = new ArrayList<>();
+    private final List<GivenBack> givenBack = new ArrayList<>();
+    private final Consumer<DeadLettered> deadLetters;
+
+    OpenAcks(AckState state, Consumer<DeadLettered> deadLetters) {
+        this.state = state;
+        this.deadLetters = deadLetters;
+    }
+
+    /** What no other call of the same batch may change. */
+    public static Stream<Object> conflicts(Ack ack) {
+        return AckState.needsCursor(ack) ? Stream.of(CursorKey.of(ack), MessageKey.of(ack)) : Stream.of(MessageKey.of(ack));
+    }
+
+    List<Open> closed() {
+        return closed;
+    }
+
+    List<GivenBack> givenBack() {
+        return givenBack;
+    }
+
+    /** The cursors whose consumers may get more now. */
+    Stream<CursorKey> released() {
+        return Stream.concat(givenBack.stream().map(GivenBack::cursor),
+            closed.stream().map(Open::cursor).filter(cursor -> state.open().limited().contains(cursor.partitionId())));
+    }
+
+    /**
+     * Decides acks of one cursor and one lease, and returns a result for each. If messages share a transactionId, each ack means the next
+     * of them. Of several acks of one message the last status in the order of {@link Ack.Status} counts.
+     */
+    List<Result> decide(List<Ack> acks, @Nullable UUID token, RetryPolicy policy) {
+        Map<Open, Ack> counting = new LinkedHashMap<>();
+        List<Optional<Open>> meant = new ArrayList<>();
+        for (Ack ack : acks) {
+            List<Open> own = state.open().open().getOrDefault(MessageKey.of(ack), List.of()).stream()
+                .filter(open -> !decided.contains(open) && (ack.leaseId() == null || isLive(open, token))).toList();
+            Optional<Open> message = own.stream().filter(open -> !counting.containsKey(open)).findFirst().or(own.stream()::findFirst);
+            message.ifPresent(open -> counting.merge(open, ack, BinaryOperator.maxBy(Comparator.comparing(Ack::status))));
+            meant.add(message);
+        }
+        Set<Open> dead = new HashSet<>();
+        counting.forEach((open, ack) -> settle(open, ack, policy, dead));
+        return IntStream.range(0, acks.size()).mapToObj(i -> meant.get(i)
+            .map(open -> new Result(acks.get(i), Outcome.SETTLED, dead.contains(open), dead.contains(open), true))
+            .orElseGet(() -> withoutMessage(acks.get(i), policy))).toList();
+    }
+
+    private boolean isLive(Open open, @Nullable UUID token) {
+        return token != null && token.equals(open.lease()) && open.dueAt().isAfter(state.now());
+    }
+
+    private void settle(Open open, Ack ack, RetryPolicy policy, Set<Open> dead) {
+        Ack.Status status = ack.status();
+        if (open.lease() == null && status != Ack.Status.COMPLETED && status != Ack.Status.DEAD_LETTER) {
+            // there is no delivery that could have failed
+            return;
+        }
+        decided.add(open);
+        if (status == Ack.Status.RETRY || (status == Ack.Status.FAILED && open.failures() < policy.retryLimit())) {
+            givenBack.add(new GivenBack(open.cursor(), open.offset(), status == Ack.Status.FAILED,
+                state.delay(ack, open.offset(), open.failures()), ack.error()));
+            return;
+        }
+        closed.add(open);
+        if (status == Ack.Status.DEAD_LETTER || (status == Ack.Status.FAILED && policy.deadLetters())) {
+            dead.add(open);
+            String payload = state.found(ack).stream().filter(message -> message.offset() == open.offset()).findFirst()
+                .map(FoundMessage::decryptedPayload).orElse(null);
+            deadLetters.accept(new DeadLettered(open.cursor(), open.offset(), open.failures(), ack.error(), payload, null));
+        }
+    }
+
+    /** A settled message leaves no trace of its lease, so an ack that agrees with what became of it counts as a repetition. */
+    private Result withoutMessage(Ack ack, RetryPolicy policy) {
+        boolean isSettled = state.open().settled().contains(MessageKey.of(ack));
+        boolean completes = ack.status() == Ack.Status.COMPLETED;
+        if (ack.leaseId() == null) {
+            return new Result(ack, isSettled && completes ? Outcome.NOOP : Outcome.STALE, false, false, false);
+        }
+        boolean isDead = state.found(ack).stream().anyMatch(FoundMessage::deadLettered);
+        boolean agrees = isDead ? ack.status().isFailure() : completes || (ack.status() == Ack.Status.FAILED && !policy.deadLetters());
+        return isSettled && agrees ? new Result(ack, Outcome.REPEATED, isDead, isDead, true)
+            : new Result(ack, Outcome.INVALID_LEASE, false, false, false);
+    }
+}

@@ -1,0 +1,82 @@
+package dev.lockstep.ack;
+
+import dev.lockstep.ack.AckState.MessageKey;
+import dev.lockstep.ack.AckState.Open;
+import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.cursor.Cursors;
+import dev.lockstep.cursor.LeaseId;
+import dev.lockstep.cursor.OpenMessageWriteRepository;
+import dev.lockstep.group.SharedCursors;
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.platform.database.TransactionIds;
+import dev.lockstep.step.Ack;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+
+/** Locks and reads the open messages that acks name. They are locked after their cursor, in the order of their keys. */
+@NullMarked
+public final class OpenMessageRepository {
+    private static final String ACKED = """
+        (select i.*, m.message_offset, m.priority
+         from unnest(?, ?, ?, ?) as i (partition_id, consumer_group, transaction_id, token)
+         cross join lateral (select s.message_offset, s.priority from lockstep.message s where %s offset 0) m
+         order by i.partition_id, i.consumer_group collate "C", m.message_offset) a"""
+        .formatted(TransactionIds.same("s", "i.partition_id", "i.transaction_id"));
+
+    /** An ack under a lost lease does not wait for the consumer that has the message now. */
+    private static final String LOCK = """
+        select a.transaction_id, o.*
+        from %s
+        cross join lateral (
+            select o.partition_id, o.consumer_group, o.message_offset, o.lease_id, o.due_at, o.failures
+            from lockstep.open_message o where %s and (a.token is null or o.lease_id = a.token) for update) o"""
+        .formatted(ACKED, OpenMessageWriteRepository.SAME);
+
+    private static final String FACTS = """
+        select a.partition_id, a.consumer_group, a.transaction_id, c.scanned is not null and %s as is_settled,
+            (select q.max_leased > 0 or q.ordered from %s p join lockstep.queue q on q.id = p.queue_id) as is_limited
+        from %s cross join lateral %s c""".formatted(SharedCursors.hasSettled("c", "a"),
+            Newest.of("lockstep.partition", "id", "a.partition_id"), ACKED, Cursors.NEWEST);
+
+    private OpenMessageRepository() {
+    }
+
+    /** Adds the statements that lock and read the open messages of acks. The result is there once the pipeline has run. */
+    static Supplier<AckState.Found> lock(Pipeline pipeline, List<Ack> acks) {
+        if (acks.isEmpty()) {
+            return () -> AckState.Found.NOTHING;
+        }
+        Object[] acked = {SqlArray.bigints(acks, Ack::partitionId), SqlArray.texts(acks, Ack::consumerGroup),
+            SqlArray.texts(acks, Ack::transactionId),
+            SqlArray.uuids(acks, ack -> Optional.ofNullable(ack.leaseId()).flatMap(LeaseId::parse).map(LeaseId::token).orElse(null))};
+        Map<MessageKey, List<Open>> open = new HashMap<>();
+        Map<MessageKey, Boolean> settled = new HashMap<>();
+        Set<Long> limited = new HashSet<>();
+        pipeline.query(LOCK, row -> open.computeIfAbsent(key(row), any -> new ArrayList<>()).add(new Open(key(row).cursor(),
+            row.getLong("message_offset"), Columns.uuid(row, "lease_id"), Columns.instant(row, "due_at"), row.getLong("failures"))), acked);
+        pipeline.query(FACTS, row -> {
+            settled.merge(key(row), row.getBoolean("is_settled"), Boolean::logicalAnd);
+            return row.getBoolean("is_limited") && limited.add(row.getLong("partition_id"));
+        }, acked);
+        return () -> {
+            settled.values().removeIf(all -> !all);
+            return new AckState.Found(open, settled.keySet(), limited);
+        };
+    }
+
+    private static MessageKey key(ResultSet row) throws SQLException {
+        return new MessageKey(new CursorKey(row.getLong("partition_id"), row.getString("consumer_group")), row.getString("transaction_id"));
+    }
+}

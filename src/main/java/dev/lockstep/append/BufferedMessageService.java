@@ -1,0 +1,61 @@
+package dev.lockstep.append;
+
+import dev.lockstep.message.BufferedMessageRepository;
+import dev.lockstep.message.BufferedMessageRepository.Buffered;
+import dev.lockstep.message.NewMessage;
+import dev.lockstep.message.PartitionName;
+import dev.lockstep.message.PushState;
+import dev.lockstep.platform.database.ConcurrentChangeException;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.Rows;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/**
+ * Stores messages that were buffered during push maintenance, once it is over (contract section K.8): in their order, and with the same
+ * check for duplicates as a push.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.REQUIRED)
+public class BufferedMessageService {
+    @Inject
+    private Appends appends;
+    @Inject
+    private BufferedMessageRepository buffered;
+
+    /** Stores the first messages of some partitions. False if none is left, during push maintenance, or while another node stores some. */
+    public boolean storeNext(UUID tenant, List<PartitionName> partitions) {
+        Pipeline pipeline = new Pipeline();
+        Rows<Boolean> token = buffered.takeToken(pipeline);
+        Rows<Buffered> next = buffered.next(pipeline, tenant, partitions);
+        buffered.run(pipeline);
+        List<Buffered> batch = next.list();
+        boolean mayStore = token.first().map(isMaintenance -> !isMaintenance).orElse(false);
+        if (!mayStore || batch.isEmpty()) {
+            return false;
+        }
+        List<NewMessage> pushed = batch.stream().map(Buffered::message).toList();
+        Pipeline loading = new Pipeline();
+        Supplier<PushState> state = appends.lock(loading, Origin.BUFFER, tenant, pushed, Appends.Locking.WAIT);
+        Rows<Integer> stillThere = buffered.stillThere(loading, batch);
+        buffered.run(loading);
+        if (stillThere.first().orElse(0) < batch.size()) {
+            throw new ConcurrentChangeException("a queue was deleted while its buffered messages were being stored");
+        }
+        Pipeline writing = new Pipeline();
+        appends.write(writing, Origin.BUFFER, tenant, List.of(pushed), state.get());
+        buffered.delete(writing, batch);
+        buffered.run(writing);
+        return true;
+    }
+
+    /** The number of buffered messages. */
+    public long count() {
+        return buffered.count();
+    }
+}

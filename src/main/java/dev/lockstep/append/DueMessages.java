@@ -1,0 +1,93 @@
+package dev.lockstep.append;
+
+import dev.lockstep.platform.database.DatabaseFailure;
+import dev.lockstep.platform.job.PeriodicJob.Run;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Appends messages that wait outside their partitions: delayed ones, buffered ones and those of timers. If a transaction fails, its batch
+ * is split until the cause stands alone. That is set aside, so it does not stop the others.
+ */
+@NullMarked
+public final class DueMessages {
+    /**
+     * Where messages wait.
+     *
+     * @param <T> names one of them, or those of a partition
+     */
+    public interface Source<T> {
+        /** What is due and not set aside, in batches for one transaction each. */
+        List<List<T>> due();
+
+        /** Whether to go on with the next batch. */
+        default boolean isOn() {
+            return true;
+        }
+
+        /** Appends a batch and takes it from here, in one transaction. False if another node has all of it. */
+        boolean append(List<T> batch);
+
+        /** The parts of a failed batch that are tried alone. Fewer than two if it cannot be split. */
+        default List<List<T>> split(List<T> batch, Scope scope) {
+            return batch.stream().map(List::of).toList();
+        }
+
+        void setAside(List<T> batch, RuntimeException failure, Run run);
+    }
+
+    /** Which messages a failure concerns. */
+    public enum Scope {
+        /** All: the database is unavailable or full. */
+        DATABASE,
+        /** Those of the transaction, for a moment: something that they need is locked. */
+        MOMENT,
+        /** Those of the transaction, or one of them. */
+        MESSAGE;
+
+        public static Scope of(Throwable failure) {
+            return switch (DatabaseFailure.of(failure)) {
+                case DISCONNECTED, POOL_EXHAUSTED, DISK_FULL, OUTCOME_UNKNOWN -> DATABASE;
+                case CONTENTION, LOCKED, DEADLINE, MEMORY_EXHAUSTED -> MOMENT;
+                case NONE -> MESSAGE;
+            };
+        }
+    }
+
+    private DueMessages() {
+    }
+
+    /** Appends until nothing is due. Returns false if it stops earlier because others have locked what is. */
+    public static <T> boolean appendAll(Source<T> source, Run run) {
+        for (List<List<T>> due = source.due(); !due.isEmpty(); due = source.due()) {
+            boolean wentOn = false;
+            for (List<T> batch : due) {
+                if (!run.continues() || !source.isOn()) {
+                    return true;
+                }
+                wentOn |= append(source, batch, run);
+            }
+            if (!wentOn) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static <T> boolean append(Source<T> source, List<T> batch, Run run) {
+        try {
+            return source.append(batch);
+        } catch (RuntimeException e) {
+            if (Scope.of(e) == Scope.DATABASE) {
+                throw e;
+            }
+            List<List<T>> parts = source.split(batch, Scope.of(e));
+            if (parts.size() > 1) {
+                parts.forEach(part -> append(source, part, run));
+            } else {
+                source.setAside(batch, e, run);
+            }
+            return true;
+        }
+    }
+}

@@ -1,0 +1,4 @@
+/**
+ * Messages that handlers have archived.
+ */
+package dev.lockstep.archive;

@@ -1,0 +1,317 @@
+package dev.lockstep.claim;
+
+import dev.lockstep.claim.Candidate.Measured;
+import dev.lockstep.claim.ClaimDecision.Candidates;
+import dev.lockstep.cursor.CursorState.Lease;
+import dev.lockstep.cursor.Cursors;
+import dev.lockstep.group.SubscriptionMode;
+import dev.lockstep.limit.Limits;
+import dev.lockstep.limit.Uptime;
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.RareNeeds;
+import dev.lockstep.platform.database.RowReader;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.step.Ack;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Locks and loads what pops may claim. {@link ClaimDecision} chooses among it, and {@link PopRepository} claims that. */
+@ApplicationScoped
+public class CandidateRepository extends PipelineRepository {
+    private static final String PARTITION = Newest.of("lockstep.partition", "id", "a.partition_id");
+    private static final String CURSOR = Cursors.narrow("partition_id", "committed", "lease_end", "lease_until", "attempt_offset",
+        "expired_offset", "expired_count", "last_consumed_at", "scanned", "next_due");
+
+    /** Until when the cursor {@code a} is reserved; null if it is not. */
+    private static final String RESERVED_UNTIL = """
+        (select r.until from lockstep.reservation r where r.partition_id = a.partition_id and r.consumer_group = a.consumer_group)""";
+
+    private static final String BY_ID = "select ?::text, i.id from unnest(?) as i (id)";
+    private static final String BY_NAME = """
+        select w.consumer_group, n.id
+        from (select ?::text as consumer_group, ?::uuid as tenant, ?::text as queue, ?::text as partition) w
+        join lockstep.queue o on o.tenant = w.tenant and o.name = w.queue
+        cross join lateral %s n""".formatted(Newest.of("lockstep.partition", "queue_id, name", "o.id, w.partition"));
+
+    /** Locks the candidates' cursors that are free, in lock order, and reads them under the lock. */
+    private static final String LOCK = """
+        select c.partition_id, c.committed, c.lease_id, c.lease_start, c.lease_end, c.lease_until, c.not_before, c.attempt_offset,
+            c.attempt_count
+        from (%s) as a (consumer_group, partition_id)
+        cross join lateral %s newest
+        join lockstep.cursor c on c.ctid = newest.place
+        order by c.partition_id
+        for no key update of c skip locked""";
+
+    /** A column that is null unless its condition holds, which it does for few queues. */
+    private record Rare(String name, String type, String condition, String value) {
+        String column(boolean isRead) {
+            return (isRead ? "case when " + condition + " then " + value + " end" : "null::" + type) + " as " + name;
+        }
+    }
+
+    /**
+     * Where the next messages may be large, {@code measured} has how many of them fit into one claim, and their bytes: a length is read
+     * without the text itself. {@code limit_run} has what the next message counts for if a field of the payload decides that, and the first
+     * offset behind it that counts for something else.
+     */
+    private static final List<Rare> RARE = List.of(
+        new Rare("ripe_at", "timestamptz", "q.delayed_processing > 0", """
+            (select m.created_at + d.delay from lockstep.message m
+             where m.partition_id = p.id and m.message_offset = greatest(s.next_read, p.log_start))"""),
+        new Rare("measured", "bigint[]",
+            "(p.largest_message + b.per_message) * least(b.messages, p.next_offset - greatest(s.next_read, p.log_start)) > b.share", """
+            (select array[count(*), coalesce(max(n.bytes), 0)]::bigint[]
+             from (select sum(octet_length(m.payload) + octet_length(m.transaction_id) + b.per_message
+                              + coalesce(octet_length(m.headers), 0))
+                              over (order by m.message_offset) as bytes
+                   from lockstep.message m
+                   where m.partition_id = p.id and m.message_offset >= greatest(s.next_read, p.log_start)
+                     and m.message_offset < greatest(s.next_read, p.log_start) + least(b.messages, b.most / b.per_message)) n
+             where n.bytes <= b.most)"""),
+        new Rare("not_for_group", "bigint[]", "p.only_group_end > greatest(s.next_read, p.log_start)", """
+            array(select m.message_offset from lockstep.message m
+                  where m.partition_id = p.id and m.message_offset >= greatest(s.next_read, p.log_start)
+                    and m.message_offset < greatest(s.next_read, p.log_start) + b.ahead and m.only_group <> a.consumer_group
+                  order by m.message_offset)"""),
+        new Rare("limit_run", "text[]", "q.limit_key like '/%' and q.max_leased + q.rate_limit > 0", """
+            (select array[coalesce(m.limit_key::text, ''), coalesce(
+                 (select min(o.message_offset) from lockstep.message o
+                  where o.partition_id = p.id and o.message_offset > m.message_offset
+                    and o.message_offset < m.message_offset + least(b.messages, b.most / b.per_message)
+                    and o.limit_key is distinct from m.limit_key),
+                 p.next_offset)::text]
+             from lockstep.message m
+             where m.partition_id = p.id and m.message_offset >= greatest(s.next_read, p.log_start)
+               and m.message_offset < greatest(s.next_read, p.log_start) + b.ahead
+               and coalesce(m.only_group, a.consumer_group) = a.consumer_group
+             order by m.message_offset limit 1)"""),
+        new Rare("next_since", "timestamptz", "q.max_deliveries > 0", """
+            greatest(c.last_consumed_at, (select m.created_at from lockstep.message m
+                where m.partition_id = p.id and m.message_offset = greatest(s.next_read, p.log_start)))"""));
+
+    /**
+     * Reads the candidates: what is in them, what delays them, and where the group starts on those without a cursor. The registration
+     * decides that, or the pop if the group is not registered. {@code is_aging} says whether the next message may be removed for its age
+     * before this transaction ends.
+     */
+    private static final String CANDIDATES = """
+        select p.id, p.name, q.id as queue_id, q.name as queue, q.tenant, p.log_start, p.next_offset, p.last_created_at, q.lease_time,
+            c.partition_id is not null as has_cursor, g.queue_id is not null as registered, s.next_read,
+            case when q.delayed_processing > 0
+                 then lockstep.first_offset_since(p.id, p.log_start, p.next_offset, clock_timestamp() - d.delay + interval '1 microsecond')
+                 else p.next_offset end as ripe_end,
+            case when q.window_buffer > 0 then p.last_created_at + d.quiet end as quiet_at,
+            coalesce(g.conflation, ? and q.ordered) as conflation,
+            r.age is not null and coalesce(
+                (select m.created_at < clock_timestamp() - r.age + interval '2 minutes' from lockstep.message m
+                 where m.partition_id = p.id and m.message_offset = greatest(s.next_read, p.log_start)), true) as is_aging,
+            p.largest_message,
+            q.max_leased, q.rate_limit, q.rate_interval, q.limit_key, q.shared_limits, q.max_deliveries, q.dead_letter_queue,
+            case when c.attempt_offset is not null then c.expired_offset end as expired_offset,
+            c.expired_count,
+            g.message_filter, p.expiring_end > s.next_read as may_expire, p.swept_end > greatest(s.next_read, p.log_start) as has_gaps,
+            c.scanned is not null as is_shared, not q.ordered and p.name = 'Default' as is_to_share, c.next_due,
+            q.max_wait_time_seconds > 0 or q.retention_enabled and q.retention_seconds > 0 as may_be_removed,
+            %s as reserved_until, (select clock_timestamp()) as now,
+            %s,
+            %s as has_rare
+        from (%s) as a (consumer_group, partition_id)
+        cross join (select ?::bigint as messages, ?::bigint as share, ?::bigint as most, ?::bigint as per_message, ?::bigint as ahead) b
+        cross join lateral %s p
+        cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
+        left join lateral %s c on true
+        left join lockstep.consumer_group g on g.queue_id = p.queue_id and g.name = a.consumer_group
+        cross join lateral (
+            select make_interval(secs => least(q.delayed_processing, 3155760000)) as delay,
+                   make_interval(secs => least(q.window_buffer, 3155760000)) as quiet) d
+        cross join lateral (
+            select lockstep.retention_age(q.retention_enabled, q.retention_seconds, q.completed_retention_seconds,
+                                 q.max_wait_time_seconds) as age) r
+        cross join lateral (
+            select case when c.partition_id is not null then c.committed + 1
+                        when coalesce(g.mode, ?) = 'all' then p.log_start
+                        else lockstep.first_offset_since(p.id, p.log_start, p.next_offset, coalesce(g.start_at, ?::timestamptz, clock_timestamp()))
+                   end as next_read) s
+        where q.tenant = ?""";
+
+    /** The statements for one way to choose candidates. The lean one reads nothing that is {@link #RARE}. */
+    private record Statements(String lock, String lean, String full) {
+        static Statements of(String chosen) {
+            return new Statements(LOCK.formatted(chosen, Cursors.PLACE), candidates(chosen, false), candidates(chosen, true));
+        }
+
+        private static String candidates(String chosen, boolean withRare) {
+            return CANDIDATES.formatted(RESERVED_UNTIL,
+                RARE.stream().map(rare -> rare.column(withRare)).collect(Collectors.joining(",\n")),
+                RARE.stream().map(Rare::condition).collect(Collectors.joining(" or ")), chosen, PARTITION, CURSOR);
+        }
+    }
+
+    private static final Statements OF_IDS = Statements.of(BY_ID);
+    private static final Statements OF_NAME = Statements.of(BY_NAME);
+
+    /** Pops by id do not know their queue. */
+    private record Reader(UUID tenant, String group) {
+    }
+
+    private record Found(Candidate candidate, Instant now, boolean hasRare) {
+    }
+
+    /** What only the lock of a cursor guarantees. */
+    private record LockedCursor(long partitionId, long committed, Lease lease, Instant notBefore, Long attemptOffset, int attemptCount) {
+    }
+
+    private final RareNeeds<Reader> rare = new RareNeeds<>();
+
+    /**
+     * Locks and loads candidates by their ids. Their group has to be registered, unless it is queue mode.
+     *
+     * @param requests of pops of one kind
+     */
+    public Candidates lockById(UUID tenant, List<PopRequest> requests, List<Long> partitionIds) {
+        Pipeline pipeline = new Pipeline();
+        Supplier<Candidates> candidates = lockById(pipeline, tenant, requests, partitionIds);
+        run(pipeline);
+        return candidates.get();
+    }
+
+    /** The same, once the pipeline has run. */
+    public Supplier<Candidates> lockById(Pipeline pipeline, UUID tenant, List<PopRequest> requests, List<Long> partitionIds) {
+        boolean mustBeRegistered = !requests.get(0).group().equals(Ack.QUEUE_MODE);
+        return load(pipeline, OF_IDS, tenant, requests, mustBeRegistered, SqlArray.bigints(partitionIds));
+    }
+
+    /** Locks and loads one candidate by its name. */
+    public Candidates lockByName(UUID tenant, PopRequest request, PopTarget target) {
+        Pipeline pipeline = new Pipeline();
+        Supplier<Candidates> candidates = lockByName(pipeline, tenant, request, target);
+        run(pipeline);
+        return candidates.get();
+    }
+
+    /** The same, once the pipeline has run. */
+    public Supplier<Candidates> lockByName(Pipeline pipeline, UUID tenant, PopRequest request, PopTarget target) {
+        return load(pipeline, OF_NAME, tenant, List.of(request), false, tenant, target.queue(), target.partition());
+    }
+
+    private Supplier<Candidates> load(Pipeline pipeline, Statements statements, UUID tenant, List<PopRequest> requests,
+                                      boolean mustBeRegistered, Object... chosen) {
+        PopRequest request = requests.get(0);
+        boolean queueMode = request.group().equals(Ack.QUEUE_MODE);
+        List<Object> locking = new ArrayList<>(List.of(request.group()));
+        locking.addAll(List.of(chosen));
+        List<Object> loading = new ArrayList<>(List.of(request.conflation()));
+        loading.addAll(locking);
+        long partitions = requests.stream().mapToLong(PopRequest::partitions).max().orElseThrow();
+        loading.add(requests.stream().mapToLong(PopRequest::batch).max().orElseThrow());
+        loading.add(ClaimDecision.MAX_BATCHED_BYTES / partitions);
+        loading.add(ClaimDecision.MAX_BYTES);
+        loading.add((long) Candidate.BYTES_PER_MESSAGE);
+        loading.add(Candidate.LOOK_AHEAD);
+        loading.add((queueMode ? SubscriptionMode.ALL : request.subscription().mode()).wireName());
+        loading.add(request.subscription().from());
+        loading.add(tenant);
+        long askedAt = Uptime.now();
+        Map<Long, LockedCursor> locked = new HashMap<>();
+        pipeline.query(statements.lock(), row -> locked.put(row.getLong("partition_id"), lockedCursor(row)), locking.toArray());
+        RowReader<Found> reader = row -> new Found(candidate(row, locked.get(row.getLong("id")), mustBeRegistered, askedAt),
+            Columns.instant(row, "now"), row.getBoolean("has_rare"));
+        return read(pipeline, statements, new Reader(tenant, request.group()), reader, loading.toArray());
+    }
+
+    private Supplier<Candidates> read(Pipeline pipeline, Statements statements, Reader by, RowReader<Found> reader, Object[] values) {
+        boolean isFull = rare.isExpected(by);
+        Rows<Found> first = pipeline.query(isFull ? statements.full() : statements.lean(), reader, values);
+        return () -> {
+            if (first.list().stream().noneMatch(Found::hasRare)) {
+                return candidates(first);
+            }
+            rare.note(by);
+            if (isFull) {
+                return candidates(first);
+            }
+            Pipeline again = new Pipeline();
+            Rows<Found> full = again.query(statements.full(), reader, values);
+            run(again);
+            return candidates(full);
+        };
+    }
+
+    private static Candidates candidates(Rows<Found> rows) {
+        Map<Long, Candidate> byId = new HashMap<>();
+        rows.list().forEach(row -> byId.put(row.candidate().partitionId(), row.candidate()));
+        // without a candidate, the clock decides nothing
+        return new Candidates(rows.first().map(Found::now).orElse(Instant.EPOCH), byId);
+    }
+
+    private static LockedCursor lockedCursor(ResultSet row) throws SQLException {
+        UUID token = Columns.uuid(row, "lease_id");
+        Lease lease = token == null ? null
+            : new Lease(token, row.getLong("lease_start"), row.getLong("lease_end"), Columns.instant(row, "lease_until"));
+        return new LockedCursor(row.getLong("partition_id"), row.getLong("committed"), lease, Columns.instant(row, "not_before"),
+            Columns.longOrNull(row, "attempt_offset"), row.getInt("attempt_count"));
+    }
+
+    private Candidate candidate(ResultSet row, LockedCursor locked, boolean mustBeRegistered, long askedAt) throws SQLException {
+        boolean isLocked = locked != null;
+        List<String> run = Columns.texts(row, "limit_run");
+        // the group gets only the newest message, whatever it counts for
+        boolean endsAtKey = run != null && !row.getBoolean("conflation");
+        String filter = row.getString("message_filter");
+        return new Candidate(row.getLong("id"), row.getString("name"), row.getLong("queue_id"), row.getString("queue"),
+            Columns.uuid(row, "tenant"), row.getLong("log_start"), row.getLong("next_offset"), Columns.instant(row, "last_created_at"),
+            rule(row), !mustBeRegistered || row.getBoolean("registered"), isLocked || row.getBoolean("has_cursor"),
+            isLocked, isLocked ? locked.committed() + 1 : row.getLong("next_read"), endsAtKey ? Math.min(row.getLong("ripe_end"), Long.parseLong(run.get(1))) : row.getLong("ripe_end"),
+            Columns.instant(row, "ripe_at"), Columns.instant(row, "quiet_at"), row.getBoolean("conflation"), row.getBoolean("is_aging"),
+            isLocked ? locked.lease() : null,
+            isLocked ? ClaimDecision.latest(locked.notBefore(), Columns.instant(row, "reserved_until")) : null,
+            isLocked ? locked.attemptOffset() : null, isLocked ? locked.attemptCount() : 0,
+            row.getLong("largest_message"), filter == null ? measured(row) : null,
+            filter == null ? Columns.longs(row, "not_for_group") : null, isLocked ? cap(row) : null,
+            run == null ? null : run.get(0), sharing(row, askedAt),
+            Sieve.of(filter, row.getBoolean("may_expire"), row.getBoolean("has_gaps")));
+    }
+
+    /** A group that was conflating before its queue became a work queue goes on so. */
+    private static Sharing sharing(ResultSet row, long askedAt) throws SQLException {
+        if (!row.getBoolean("is_shared") && (!row.getBoolean("is_to_share") || row.getBoolean("conflation"))) {
+            return null;
+        }
+        Instant nextDue = Columns.instant(row, "next_due");
+        return new Sharing(row.getBoolean("is_shared"), nextDue, nextDue != null && !nextDue.isAfter(Columns.instant(row, "now")),
+            !row.getBoolean("is_to_share"), row.getBoolean("may_be_removed"), askedAt);
+    }
+
+    private static DeliveryRule rule(ResultSet row) throws SQLException {
+        long maxLeased = row.getLong("max_leased");
+        long rate = row.getLong("rate_limit");
+        Limits limits = maxLeased == 0 && rate == 0 ? null
+            : new Limits(maxLeased, rate, row.getLong("rate_interval"), row.getString("limit_key"), row.getBoolean("shared_limits"));
+        return new DeliveryRule(row.getLong("lease_time"), row.getLong("max_deliveries"), row.getBoolean("dead_letter_queue"), limits);
+    }
+
+    private static DeliveryCap cap(ResultSet row) throws SQLException {
+        Long offset = Columns.longOrNull(row, "expired_offset");
+        return row.getLong("max_deliveries") == 0 ? null
+            : new DeliveryCap(offset == null ? -1 : offset, offset == null ? 0 : row.getInt("expired_count"), Columns.instant(row, "next_since"));
+    }
+
+    private static Measured measured(ResultSet row) throws SQLException {
+        List<Long> measured = Columns.longs(row, "measured");
+        return measured == null ? null : new Measured(measured.get(0), measured.get(1));
+    }
+}

@@ -1,0 +1,62 @@
+package dev.lockstep.claim;
+
+import dev.lockstep.claim.Claims.MessageRow;
+import dev.lockstep.message.AttributesRepository;
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.platform.security.PayloadCipher;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.NullMarked;
+
+/** Reads and decrypts the messages that are delivered. */
+@NullMarked
+@ApplicationScoped
+public class ClaimedMessageRepository {
+    private static final String OF_RANGES = AttributesRepository.DELIVERED.in("""
+        select m.*
+        from unnest(?, ?, ?) as a (partition_id, first, last)
+        cross join lateral (
+            select partition_id, message_offset, message_id, transaction_id, payload, created_at, encrypted, :attributes
+            from lockstep.message where partition_id = a.partition_id and message_offset between a.first and a.last
+            order by message_offset offset 0) m""");
+
+    private static final String OF_OFFSETS = AttributesRepository.DELIVERED.in("""
+        select m.partition_id, m.message_offset, m.message_id, m.transaction_id, m.payload, m.created_at, m.encrypted, :attributes
+        from unnest(?) as a (message_offset)
+        cross join lateral (select * from lockstep.message where partition_id = ? and message_offset = a.message_offset offset 0) m""");
+
+    @Inject
+    private PayloadCipher cipher;
+
+    /** Adds the statement that reads the batches of ordered partitions. */
+    Rows<MessageRow> read(Pipeline pipeline, Claims claims) {
+        return pipeline.query(OF_RANGES, row -> {
+            long partitionId = row.getLong("partition_id");
+            return message(row, (id, payload) -> cipher.decryptJson(payload, claims.place(partitionId, id)));
+        }, claims.batches());
+    }
+
+    /** Adds the statement that reads single messages. */
+    public Rows<MessageRow> read(Pipeline pipeline, Candidate partition, List<Long> offsets) {
+        return offsets.isEmpty() ? Rows.none() : pipeline.query(OF_OFFSETS, row -> message(row, (id, payload) ->
+                cipher.decryptJson(payload, new PayloadCipher.Place(partition.tenant(), partition.queue(), partition.partition(), id))),
+            SqlArray.bigints(offsets), partition.partitionId());
+    }
+
+    /** @param decrypt for the payload of an encrypted message, by its id */
+    public static MessageRow message(ResultSet row, BiFunction<UUID, String, String> decrypt) throws SQLException {
+        UUID id = Columns.uuid(row, "message_id");
+        String stored = row.getString("payload");
+        return new MessageRow(row.getLong("partition_id"), row.getLong("message_offset"), id, row.getString("transaction_id"),
+            row.getBoolean("encrypted") ? decrypt.apply(id, stored) : stored, Columns.instant(row, "created_at"),
+            AttributesRepository.read(row));
+    }
+}

@@ -1,0 +1,145 @@
+package dev.lockstep.claim;
+
+import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.cursor.CursorWrites.Move;
+import dev.lockstep.cursor.CursorWrites.NewCursor;
+import dev.lockstep.cursor.CursorWrites.NewLease;
+import dev.lockstep.cursor.LeaseId;
+import dev.lockstep.message.MessageAttributes;
+import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.platform.trace.TraceContext;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The claims of several pops of one kind, for common statements. Each pop has a lease of its own. */
+public final class Claims {
+    /** A message of a claimed batch, as it is stored. */
+    public record MessageRow(long partitionId, long offset, UUID id, String transactionId, String payload, Instant createdAt,
+                      MessageAttributes attributes) {
+        public PoppedMessage popped(String queue, String partition, int attempt, String leaseId, String group) {
+            TraceContext trace = attributes.trace();
+            return new PoppedMessage(id, transactionId, attributes.traceId(), payload, attributes.producerSub(), createdAt,
+                Long.toString(partitionId), partition, queue, leaseId, group, attempt, offset,
+                trace == null ? null : trace.traceparent(), trace == null ? null : trace.tracestate(), attributes.headers());
+        }
+    }
+
+    private record LeasedClaim(Claim claim, UUID token) {
+    }
+
+    /** What one pop claims. @param lease null where it claims nothing */
+    private record PopClaims(ClaimDecision decision, LeaseId lease) {
+        static PopClaims of(ClaimDecision decision) {
+            List<Long> partitionIds = decision.claims().stream().map(Claim::partitionId).toList();
+            return new PopClaims(decision, partitionIds.isEmpty() ? null : LeaseId.of(partitionIds));
+        }
+
+        Stream<LeasedClaim> leased() {
+            return decision.claims().stream().map(claim -> new LeasedClaim(claim, lease.token()));
+        }
+
+        Delivery delivery(Map<Long, List<MessageRow>> byPartition) {
+            PopRequest request = decision.request();
+            List<Claim> kept = decision.claims().stream().filter(claim -> byPartition.containsKey(claim.partitionId())).toList();
+            if (kept.isEmpty()) {
+                return Delivery.nothing(decision);
+            }
+            String leaseId = request.autoAck() ? "" : lease.text();
+            List<PoppedMessage> messages = kept.stream().flatMap(claim -> byPartition.get(claim.partitionId()).stream()
+                .map(row -> row.popped(claim.candidate().queue(), claim.candidate().partition(), claim.attempt(), leaseId, request.group())))
+                .toList();
+            return new Delivery(messages, kept, decision, request.autoAck() ? null : lease.token(), leaseId);
+        }
+    }
+
+    private final PopRequest common;
+    private final List<PopClaims> pops;
+    private final List<LeasedClaim> claims;
+
+    private Claims(PopRequest common, List<PopClaims> pops) {
+        this.common = common;
+        this.pops = pops;
+        this.claims = pops.stream().flatMap(PopClaims::leased).toList();
+    }
+
+    public static Claims of(List<ClaimDecision> decisions) {
+        return new Claims(decisions.get(0).request(), decisions.stream().map(PopClaims::of).toList());
+    }
+
+    boolean isEmpty() {
+        return claims.isEmpty();
+    }
+
+    boolean settlesAtOnce() {
+        return common.autoAck();
+    }
+
+    /** Where a message of a claimed partition is stored. */
+    PayloadCipher.Place place(long partitionId, UUID messageId) {
+        Candidate partition = claims.stream().map(leased -> leased.claim().candidate())
+            .filter(candidate -> candidate.partitionId() == partitionId).findFirst().orElseThrow();
+        return new PayloadCipher.Place(partition.tenant(), partition.queue(), partition.partition(), messageId);
+    }
+
+    /** The partitions to lock first: retention may remove messages of them at any moment, or the group has no cursor there yet. */
+    List<Long> toKeep() {
+        return claims.stream().map(leased -> leased.claim().candidate()).filter(candidate -> candidate.isAging() || !candidate.hasCursor())
+            .map(Candidate::partitionId).toList();
+    }
+
+    /** Whether the statement may have to wait: for a transaction that creates the same cursor, or removes messages of a partition. */
+    boolean mayWait() {
+        return !toKeep().isEmpty();
+    }
+
+    /** The leases on partitions where the group has a cursor. @param areHeld whether they last as long as this transaction */
+    List<NewLease> leases(boolean areHeld) {
+        return of(true).map(leased -> lease(leased, areHeld)).toList();
+    }
+
+    /** How these cursors move if the delivery settles its messages. */
+    List<Move> moves() {
+        return of(true).map(LeasedClaim::claim).map(claim -> Move.to(cursor(claim), claim.end(), claim.end() - claim.start() + 1)).toList();
+    }
+
+    /** The cursors of the other partitions. */
+    List<NewCursor> newCursors() {
+        return of(false).map(leased -> {
+            Claim claim = leased.claim();
+            return settlesAtOnce() ? new NewCursor(cursor(claim), claim.end(), null, claim.end() - claim.start() + 1, null)
+                : new NewCursor(cursor(claim), claim.start() - 1, null, 0, lease(leased, false));
+        }).toList();
+    }
+
+    private Stream<LeasedClaim> of(boolean hasCursor) {
+        return claims.stream().filter(leased -> leased.claim().candidate().hasCursor() == hasCursor);
+    }
+
+    private NewLease lease(LeasedClaim leased, boolean isHeld) {
+        Claim claim = leased.claim();
+        return new NewLease(cursor(claim), leased.token(), claim.start(), claim.end(), claim.attempt(),
+            isHeld ? null : Long.valueOf(claim.leaseSeconds()), claim.candidate().isAging(), claim.mayHaveGaps() ? claim.matches() : List.of());
+    }
+
+    private CursorKey cursor(Claim claim) {
+        return new CursorKey(claim.partitionId(), common.group());
+    }
+
+    /** The partitions of all claims, and their first and last messages. */
+    Object[] batches() {
+        List<Claim> all = claims.stream().flatMap(leased -> leased.claim().runs()).toList();
+        return new Object[] {SqlArray.bigints(all, Claim::partitionId), SqlArray.bigints(all, Claim::deliverFrom),
+            SqlArray.bigints(all, Claim::end)};
+    }
+
+    /** What each pop is delivered. A partition without rows was claimed by another pop, and is left out. */
+    List<Delivery> deliveries(List<MessageRow> rows) {
+        Map<Long, List<MessageRow>> byPartition = rows.stream().collect(Collectors.groupingBy(MessageRow::partitionId));
+        return pops.stream().map(pop -> pop.delivery(byPartition)).toList();
+    }
+}

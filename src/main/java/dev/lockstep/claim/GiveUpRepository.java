@@ -1,0 +1,70 @@
+package dev.lockstep.claim;
+
+import dev.lockstep.ack.AckNotifier;
+import dev.lockstep.ack.AckOutcomes.DeadLettered;
+import dev.lockstep.ack.DeadLetterWriteRepository;
+import dev.lockstep.claim.Claims.MessageRow;
+import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Makes dead letters of the messages that pops give up, and counts them. The caller settles them afterwards. */
+@NullMarked
+@ApplicationScoped
+public class GiveUpRepository extends PipelineRepository {
+    private static final String NO_ACK = "Deliveries without an ack: %d. The consumer crashed, or its lease expired";
+
+    private static final String ENCRYPTED = """
+        select a.message_offset from unnest(?) as a (message_offset)
+        cross join lateral (select encrypted from lockstep.message where partition_id = ? and message_offset = a.message_offset offset 0) m
+        where m.encrypted""";
+
+    @Inject
+    private ClaimedMessageRepository messages;
+    @Inject
+    private AckNotifier notifier;
+
+    /** The group's cursor is locked. Dead letters are stored decrypted, so encrypted messages pass through memory, one by one. */
+    public void giveUp(Candidate partition, String group, List<GivenUp> all) {
+        notifier.countExpiredAfterCommit(all.stream().filter(one -> one.why() == DeliveryRule.Verdict.EXPIRED).count());
+        if (all.isEmpty() || !partition.rule().keepsDeadLetters()) {
+            return;
+        }
+        notifier.countDeadLettersAfterCommit(all.size());
+        CursorKey cursor = new CursorKey(partition.partitionId(), group);
+        Set<Long> encrypted = new HashSet<>();
+        Pipeline pipeline = new Pipeline();
+        pipeline.query(ENCRYPTED, row -> encrypted.add(row.getLong("message_offset")), SqlArray.bigints(all, GivenUp::offset),
+            partition.partitionId());
+        run(pipeline);
+        pipeline = new Pipeline();
+        add(pipeline, all.stream().filter(one -> !encrypted.contains(one.offset())).map(one -> deadLetter(cursor, one, null)));
+        for (GivenUp one : all.stream().filter(any -> encrypted.contains(any.offset())).toList()) {
+            Rows<MessageRow> message = messages.read(pipeline, partition, List.of(one.offset()));
+            run(pipeline);
+            pipeline = new Pipeline();
+            add(pipeline, message.list().stream().map(row -> deadLetter(cursor, one, row.payload())));
+        }
+        run(pipeline);
+    }
+
+    private static void add(Pipeline pipeline, Stream<DeadLettered> all) {
+        DeadLetterWriteRepository.add(pipeline, all.toList(), null, true);
+    }
+
+    private static DeadLettered deadLetter(CursorKey cursor, GivenUp message, @Nullable String decrypted) {
+        String error = message.why() == DeliveryRule.Verdict.EXHAUSTED ? NO_ACK.formatted(message.expiries())
+            : DeadLetterWriteRepository.EXPIRED + (message.attempts() > 0 ? "completed" : "delivered");
+        return new DeadLettered(cursor, message.offset(), Math.max(0, message.attempts() - 1), error, decrypted, null);
+    }
+}

@@ -1,0 +1,194 @@
+package dev.lockstep.claim;
+
+import dev.lockstep.cursor.LeaseId;
+import dev.lockstep.filter.WhereParser;
+import dev.lockstep.group.SubscriptionMode;
+import dev.lockstep.platform.configuration.Setting;
+import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Booleans;
+import dev.lockstep.platform.input.KnownNames;
+import dev.lockstep.platform.input.Warnings;
+import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.step.Ack;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/**
+ * How much a pop takes, for which group and for how long (contract section B.3).
+ *
+ * @param batch messages of all partitions together, at least 1
+ * @param partitions how many partitions it may claim, 1 to 64
+ * @param waits whether it waits if there are no messages
+ * @param timeoutMillis how long it waits
+ * @param autoAck whether the delivery settles the messages: at most once, without a lease
+ * @param leaseSeconds 0 for the queue's leaseTime
+ * @param subscription where the group starts if it is new
+ * @param conflation whether the group, if it is new, is delivered only the newest message
+ * @param where the stored form of the filter that the group must have; null for any or none
+ */
+public record PopRequest(int batch, int partitions, boolean waits, long timeoutMillis, String group, boolean autoAck,
+                         long leaseSeconds, Subscription subscription, boolean conflation, String where, Autopilot autopilot) {
+    private static final Pattern INTEGER = Pattern.compile("[+-]?[0-9]{1,30}");
+
+    /** Whether the client leaves sizes to the server. */
+    public enum Autopilot { OFF, WITH_GIVEN_PARTITIONS, CHOOSES_PARTITIONS }
+
+    /** A pop without a filter that says its sizes. */
+    public PopRequest(int batch, int partitions, boolean waits, long timeoutMillis, String group, boolean autoAck, long leaseSeconds,
+                      Subscription subscription, boolean conflation) {
+        this(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, null, Autopilot.OFF);
+    }
+
+    /**
+     * Where a new group starts to read.
+     *
+     * @param from the instant of mode {@code timestamp}. Null in the other modes, but not for a pinned pop that waits for new messages
+     */
+    public record Subscription(SubscriptionMode mode, Instant from) {
+    }
+
+    /** The parameters of all pops. Clients send namespace, task and autopilot unasked. */
+    public static final KnownNames PARAMETERS = KnownNames.of("parameter of a pop", "batch", "partitions", "wait", "timeout", "consumerGroup",
+            "autoAck", "commitOnDelivery", "leaseSeconds", "subscriptionMode", "subscriptionFrom", "conflation", "namespace", "task",
+            "autopilot", "where", "frames")
+        .advising("the path names it: /api/v1/pop/queue/{queue}/partition/{partition}", "queue", "partition")
+        .advising("use batch", "limit", "count", "max", "batchSize")
+        .advising("use leaseSeconds", "leaseTime", "visibilityTimeout");
+    static final int DEFAULT_BATCH = 200;
+    static final int AUTOPILOT_BATCH = 100;
+    static final int MAX_PARTITIONS = 64;
+    public static final long MAX_TIMEOUT_MILLIS = 60_000;
+    /** The lease of a discovery that names none: it may find queues with different leaseTimes. */
+    private static final long DISCOVERY_LEASE_SECONDS = 60;
+
+    /**
+     * Reads the parameters of a pop.
+     *
+     * @param query returns the text of a parameter, null if it is absent
+     * @throws Refusal bad_request if a parameter cannot be read
+     */
+    public static PopRequest of(UnaryOperator<String> query, Settings settings) {
+        String group = text(query, "consumerGroup");
+        String where = Objects.requireNonNullElse(query.apply("where"), "");
+        if (!where.isBlank() && (group.isEmpty() || group.equals(Ack.QUEUE_MODE))) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, "where needs a consumerGroup: the filter belongs to the group");
+        }
+        return new PopRequest(
+            (int) number(query, "batch", DEFAULT_BATCH, 1, Integer.MAX_VALUE),
+            (int) number(query, "partitions", 1, 1, MAX_PARTITIONS),
+            flag(query, "wait"),
+            number(query, "timeout", Math.min(settings.number(Setting.POP_DEFAULT_TIMEOUT_MS), MAX_TIMEOUT_MILLIS), 1, MAX_TIMEOUT_MILLIS),
+            group.isEmpty() ? Ack.QUEUE_MODE : group,
+            flag(query, "autoAck") || flag(query, "commitOnDelivery"),
+            number(query, "leaseSeconds", 0, 0, LeaseId.MAX_SECONDS),
+            subscription(query, settings),
+            flag(query, "conflation"),
+            WhereParser.storedOrNull(where),
+            Autopilot.OFF);
+    }
+
+    /** A query parameter as it was sent, empty if it is absent. */
+    public static String text(UnaryOperator<String> query, String name) {
+        String text = query.apply(name);
+        if (text != null && text.indexOf('\0') >= 0) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, name + " holds a NUL");
+        }
+        return text == null ? "" : text;
+    }
+
+    private static Subscription subscription(UnaryOperator<String> query, Settings settings) {
+        String from = text(query, "subscriptionFrom");
+        if ("now".equalsIgnoreCase(from)) {
+            return new Subscription(SubscriptionMode.NEW, null);
+        }
+        String word = text(query, "subscriptionMode");
+        SubscriptionMode mode = SubscriptionMode.of(word.isEmpty() ? settings.text(Setting.DEFAULT_SUBSCRIPTION_MODE) : word);
+        if (!from.isEmpty()) {
+            if (mode != SubscriptionMode.ALL || WireTime.parse(from).isPresent()) {
+                return new Subscription(SubscriptionMode.TIMESTAMP, WireTime.read("subscriptionFrom", from));
+            }
+            Warnings.add("subscriptionFrom is no time such as 2026-10-01T09:00:00Z and was ignored; a new group gets all messages");
+        }
+        if (!word.isEmpty() && !SubscriptionMode.isKnown(word)) {
+            Warnings.add("subscriptionMode '" + Warnings.shown(word) + "' is unknown and counts as all; use new or all");
+        }
+        return new Subscription(mode, null);
+    }
+
+    private static long number(UnaryOperator<String> query, String name, long absent, long least, long most) {
+        String text = text(query, name);
+        if (text.isEmpty()) {
+            return absent;
+        }
+        if (!INTEGER.matcher(text).matches()) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, name + " must be an integer");
+        }
+        BigInteger number = new BigInteger(text);
+        return number.max(BigInteger.valueOf(least)).min(BigInteger.valueOf(most)).longValue();
+    }
+
+    private static boolean flag(UnaryOperator<String> query, String name) {
+        return Booleans.read(name, text(query, name), false);
+    }
+
+    /** Whether the text of a flag, null if it is absent, sets it. */
+    public static boolean isTrue(String text) {
+        return Booleans.parse(text).orElse(false);
+    }
+
+    /** The same request with the sizes left to the server that the query does not name, if it asks for that. */
+    public PopRequest withAutopilot(UnaryOperator<String> query) {
+        return !isTrue(query.apply("autopilot")) ? this : sized(text(query, "batch").isEmpty() ? AUTOPILOT_BATCH : batch, partitions,
+            text(query, "partitions").isEmpty() ? Autopilot.CHOOSES_PARTITIONS : Autopilot.WITH_GIVEN_PARTITIONS);
+    }
+
+    /** The same request for a fair share of the ready partitions. */
+    public PopRequest sharing(int ready, int pops) {
+        return sized(batch, Math.max(1, Math.min(MAX_PARTITIONS, (ready + pops - 1) / pops)), autopilot);
+    }
+
+    /** The same request for another number of messages. */
+    public PopRequest withBatch(int messages) {
+        return sized(messages, partitions, autopilot);
+    }
+
+    private PopRequest sized(int messages, int claimed, Autopilot by) {
+        return new PopRequest(messages, claimed, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where, by);
+    }
+
+    /** Whether it may get the messages of a group with this filter, which is null for none. */
+    public boolean accepts(String filter) {
+        return where == null || where.equals(filter);
+    }
+
+    /** The same request as a discovery makes it. */
+    public PopRequest discovering() {
+        long seconds = leaseSeconds > 0 ? leaseSeconds : DISCOVERY_LEASE_SECONDS;
+        return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, seconds, subscription, conflation, where, autopilot);
+    }
+
+    /**
+     * The same request of a pinned pop that has found nothing and waits for messages created from this instant on. Such pops register no
+     * group, so nothing else says which messages are new.
+     */
+    public PopRequest waitingFrom(Instant start) {
+        return subscription.mode() != SubscriptionMode.NEW ? this : new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck,
+            leaseSeconds, new Subscription(SubscriptionMode.NEW, start), conflation, where, autopilot);
+    }
+
+    /** Why the parameters contradict each other, null if they do not (contract section B.3). */
+    public String contradiction() {
+        if (!conflation) {
+            return null;
+        }
+        if (group.equals(Ack.QUEUE_MODE)) {
+            return "conflation needs a consumerGroup";
+        }
+        return autoAck ? "conflation cannot be combined with autoAck" : null;
+    }
+}

@@ -1,0 +1,30 @@
+package dev.lockstep.claim;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonRawValue;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.platform.trace.TraceContext;
+import java.time.Instant;
+import java.util.UUID;
+
+/**
+ * A delivered message (contract section B.3).
+ *
+ * @param data the payload, JSON text
+ * @param leaseId empty when delivery settled it
+ * @param traceparent of the request that pushed it, absent when that had none, as tracestate is
+ * @param headers JSON text; absent without any
+ */
+public record PoppedMessage(UUID id, String transactionId, UUID traceId, @JsonRawValue String data, String producerSub,
+                            @JsonSerialize(using = WireTime.Micros.class) Instant createdAt,
+                            String partitionId, String partition, String queue, String leaseId,
+                            String consumerGroup, int deliveryAttempt, long offset,
+                            @JsonInclude(JsonInclude.Include.NON_NULL) String traceparent,
+                            @JsonInclude(JsonInclude.Include.NON_NULL) String tracestate,
+                            @JsonInclude(JsonInclude.Include.NON_NULL) @JsonRawValue String headers) {
+    /** The trace context of the push; null if it had none. */
+    TraceContext origin() {
+        return traceparent == null ? null : new TraceContext(traceparent, tracestate);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.lockstep.claim;
+
+import dev.lockstep.group.ExpiryRepository;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+
+/** The statements of {@link Sifter}. */
+@NullMarked
+@ApplicationScoped
+public class SieveRepository extends PipelineRepository {
+    private static final String LOST = """
+        select a.message_offset, m.message_id is not null as is_stored, f.attempt
+        from (select ?::bigint as partition_id, ?::text as consumer_group) w
+        cross join unnest(?) as a (message_offset)
+        left join lateral (
+            select * from lockstep.message where partition_id = w.partition_id and message_offset = a.message_offset offset 0) m on true
+        left join lockstep.failed_attempt f on f.partition_id = w.partition_id and f.consumer_group = w.consumer_group
+            and f.message_offset = a.message_offset
+        where m.message_id is null or %s""".formatted(ExpiryRepository.hasExpired("statement_timestamp()", "w.consumer_group"));
+
+    private static final String FIRST_STORED = """
+        select message_offset from lockstep.message where partition_id = ? and message_offset >= ? order by message_offset limit 1""";
+
+    /**
+     * A message that cannot be delivered any more.
+     *
+     * @param isStored true if it has expired, false if retention has deleted it
+     * @param failures how often the group has reported that it failed
+     */
+    record Lost(boolean isStored, int failures) {
+    }
+
+    /** Those of the messages that have expired or are gone. */
+    Map<Long, Lost> lost(Candidate partition, String group, List<Long> offsets) {
+        Map<Long, Lost> lost = new HashMap<>();
+        Sieve sieve = Objects.requireNonNull(partition.sieve());
+        if ((sieve.mayExpire() || sieve.hasGaps()) && !offsets.isEmpty()) {
+            Pipeline pipeline = new Pipeline();
+            pipeline.query(LOST, row -> lost.put(row.getLong("message_offset"),
+                    new Lost(row.getBoolean("is_stored"), row.getInt("attempt"))),
+                partition.partitionId(), group, SqlArray.bigints(offsets));
+            run(pipeline);
+        }
+        return lost;
+    }
+
+    /** The first offset that the group has not read and that has a message, or the end. */
+    long firstStored(Candidate partition) {
+        if (!Objects.requireNonNull(partition.sieve()).hasGaps()) {
+            return partition.next();
+        }
+        Pipeline pipeline = new Pipeline();
+        Rows<Long> first = pipeline.query(FIRST_STORED, row -> row.getLong("message_offset"), partition.partitionId(), partition.next());
+        run(pipeline);
+        return Math.min(partition.nextOffset(), first.first().orElse(Long.MAX_VALUE));
+    }
+}

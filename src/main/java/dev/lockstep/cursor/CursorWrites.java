@@ -1,0 +1,58 @@
+package dev.lockstep.cursor;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** What {@link CursorWriteRepository} writes. */
+@NullMarked
+public final class CursorWrites {
+    private CursorWrites() {
+    }
+
+    /** @param consumed how many messages its first delivery has settled */
+    public record NewCursor(CursorKey cursor, long committed, @Nullable String metadata, long consumed, @Nullable NewLease lease) {
+        public static NewCursor at(CursorKey cursor, long committed) {
+            return new NewCursor(cursor, committed, null, 0, null);
+        }
+    }
+
+    /**
+     * A lease on the messages from {@code start} to {@code end}.
+     *
+     * @param seconds null if a handler's transaction holds the messages. It keeps the cursor locked, so nobody sees this lease
+     * @param isAging whether retention may have removed the first message since it was read
+     * @param matches the offsets of the messages if a filter leaves some out, otherwise empty
+     */
+    public record NewLease(CursorKey cursor, UUID token, long start, long end, int attempt, @Nullable Long seconds, boolean isAging,
+                           List<Long> matches) {
+        @Nullable String matchesAsArray() {
+            return matches.isEmpty() ? null : matches.stream().map(String::valueOf).collect(Collectors.joining(",", "{", "}"));
+        }
+    }
+
+    /**
+     * A move to a new {@code committed}.
+     *
+     * @param consumed how many messages it settles; negative if it undoes that
+     * @param holder if not null, it happens only if this transaction holds the messages under that lease
+     * @param was if not null, it happens only if the cursor stands there without a lease
+     */
+    public record Move(CursorKey cursor, long committed, long consumed, @Nullable UUID holder, @Nullable Long was) {
+        public static Move to(CursorKey cursor, long committed, long consumed) {
+            return new Move(cursor, committed, consumed, null, null);
+        }
+    }
+
+    /**
+     * Where a shared cursor stands after a pop.
+     *
+     * @param firstDue of the messages that have become open
+     * @param messages how many have left the log for the group
+     */
+    public record HandedOut(long committed, long scanned, long ahead, @Nullable Instant firstDue, long messages) {
+    }
+}

@@ -1,0 +1,259 @@
+package dev.lockstep.cursor;
+
+import dev.lockstep.group.SharedCursors;
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.step.Push;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The only Java code that writes the open messages of work queues, with one statement for each change of state. They are locked after their
+ * cursor, in the order of their keys. Whoever makes one due earlier must have locked the cursor.
+ */
+@NullMarked
+public final class OpenMessageWriteRepository {
+    private static final String ONE = "(select ?::bigint as partition_id, ?::text as consumer_group) a";
+    /** Whether {@code o} is the open message that {@code a} names. */
+    public static final String SAME =
+        "o.partition_id = a.partition_id and o.consumer_group = a.consumer_group and o.message_offset = a.message_offset";
+    private static final long CENTURY_MILLIS = LeaseId.MAX_SECONDS * 1000;
+
+    private static final String OPEN = """
+        insert into lockstep.open_message (partition_id, consumer_group, message_offset, priority, lease_id, due_at, attempts, failures,
+            alone, expiries)
+        select ?, ?, a.message_offset, a.priority, a.token, timestamptz 'epoch' + a.due_at * interval '1 microsecond', a.attempts, 0,
+            a.alone, a.expiries
+        from unnest(?, ?, ?, ?, ?, ?, ?) as a (message_offset, priority, token, due_at, attempts, alone, expiries)""";
+
+    private static final String OPEN_OR_LEASE = OPEN + """
+
+        on conflict (partition_id, consumer_group, message_offset) do update
+        set lease_id = excluded.lease_id, due_at = excluded.due_at, attempts = excluded.attempts, alone = excluded.alone,
+            expiries = excluded.expiries""";
+
+    /**
+     * What the cursor has leased or is about to retry becomes open messages, so that its consumer can still ack them. No filter judges open
+     * messages, so only those become open that the group has got.
+     */
+    private static final String OPEN_LEASE = """
+        insert into lockstep.open_message (partition_id, consumer_group, message_offset, priority, lease_id, due_at, attempts, failures,
+            alone, error, detail, failed_at)
+        select a.partition_id, a.consumer_group, n, coalesce(m.priority, %d), c.lease_id,
+            coalesce(c.lease_until, c.not_before, clock_timestamp()), c.attempt_count,
+            case when n = c.committed + 1 then c.retries_used else 0 end, c.lease_start is not distinct from c.lease_end,
+            f.error, f.detail, f.failed_at
+        from %s
+        cross join lateral %s c
+        cross join generate_series(greatest(c.committed + 1, c.lease_start), coalesce(c.lease_end, c.committed + 1)) n
+        cross join lateral (select priority from lockstep.message where partition_id = a.partition_id and message_offset = n offset 0) m
+        left join lockstep.failed_attempt f on f.partition_id = a.partition_id and f.consumer_group = a.consumer_group
+            and f.message_offset = n
+        where c.scanned is null and c.attempt_offset is not null
+          and case when c.lease_id is not null then coalesce(n in (c.lease_start, c.lease_end) or n = any (c.lease_matches), true)
+                   else c.attempt_offset = n or c.not_before is not null or c.retries_used > 0 and f.message_offset is not null end"""
+        .formatted(Push.DEFAULT_PRIORITY, ONE, Cursors.NEWEST);
+
+    private static final String CLOSE = """
+        delete from lockstep.open_message o
+        using unnest(?, ?, ?, ?) as a (partition_id, consumer_group, message_offset, token)
+        where %s and o.lease_id is not distinct from a.token""".formatted(SAME);
+
+    private static final String GIVE_BACK = """
+        update lockstep.open_message o
+        set lease_id = null, due_at = a.due_at,
+            failures = o.failures + a.failed::int, error = coalesce(left(a.error, 10000), o.error),
+            detail = case when a.error is null then o.detail else ? end,
+            failed_at = case when a.failed or a.error is not null then a.now else o.failed_at end
+        from (select *, statement_timestamp() as now, statement_timestamp() + millis::float8 * interval '1 millisecond' as due_at
+              from unnest(?, ?, ?, ?, ?, ?) as i (partition_id, consumer_group, message_offset, failed, millis, error) offset 0) a
+        where %s""".formatted(SAME);
+
+    /** Unless a seek has moved the group since. */
+    private static final String REOPEN = """
+        insert into lockstep.open_message (partition_id, consumer_group, message_offset, priority, due_at, attempts, failures, alone)
+        select a.partition_id, a.consumer_group, m.message_offset, coalesce(m.priority, %d), (select clock_timestamp()), 0, 0, false
+        from (select ?::bigint as partition_id, ?::text as consumer_group) a
+        cross join lateral %s c
+        join lockstep.message m on m.partition_id = a.partition_id and m.message_offset = any (?)
+        where c.scanned is not null and %s"""
+        .formatted(Push.DEFAULT_PRIORITY, Cursors.NEWEST, SharedCursors.hasSettled("c", "m"));
+
+    /** Never shortens a lease. Skips messages that are being settled, and returns them too. */
+    private static final String EXTEND = """
+        with leased as materialized (
+            select o.partition_id, o.consumer_group, o.message_offset,
+                greatest(o.due_at, statement_timestamp() + make_interval(secs => ?)) as until
+            from (select ?::uuid as token, unnest(?) as partition_id offset 0) k
+            cross join lateral (select * from lockstep.open_message o
+                                where uuid_hash(o.lease_id) = uuid_hash(k.token) and o.lease_id = k.token offset 0) o
+            where o.partition_id = k.partition_id and o.due_at > statement_timestamp() and exists (
+                select from %2$s p join lockstep.queue q on q.id = p.queue_id where q.tenant = coalesce(?::uuid, q.tenant) offset 0)),
+        free as materialized (
+            select a.* from leased a
+            cross join lateral (select from lockstep.open_message o where %1$s and o.lease_id = ? for update skip locked) o),
+        extended as (update lockstep.open_message o set due_at = a.until from free a where %1$s)
+        select min(until) as until from leased group by partition_id"""
+        .formatted(SAME, Newest.of("lockstep.partition", "id", "k.partition_id"));
+
+    private static final String END_LEASES = """
+        update lockstep.open_message set lease_id = null, due_at = statement_timestamp()
+        where partition_id = ? and consumer_group = ? and due_at > statement_timestamp() and (lease_id is not null) = ? and attempts > 0
+          and message_offset between ? and ?""";
+
+    /** Skips messages that are being settled. */
+    private static final String END_EXPIRED = """
+        with expired as materialized (
+            select o.* from (select ?::bigint as partition_id, ?::text as consumer_group) a
+            cross join lateral %s c
+            cross join lateral (select o.partition_id, o.consumer_group, o.message_offset from lockstep.open_message o
+                                where %s and o.due_at between c.next_due and statement_timestamp() for update skip locked) o)
+        update lockstep.open_message o set lease_id = null, expiries = coalesce(o.expiries, 0) + o.alone::int from expired a where %s"""
+        .formatted(Cursors.narrow("next_due"), SharedCursors.inLane("a", SharedCursors.LEASED), SAME);
+
+    /** No open message is due before {@code next_due}, so without a delay these come first again. */
+    private static final String RELEASE = """
+        update lockstep.open_message o
+        set lease_id = null, attempts = o.attempts - 1, due_at = coalesce(w.due_at, c.next_due)
+        from (select statement_timestamp() + nullif(?::bigint, 0) * interval '1 millisecond' as due_at offset 0) w
+        cross join %s cross join lateral %s c
+        where o.partition_id = a.partition_id and o.consumer_group = a.consumer_group and o.message_offset = any (?) and o.lease_id = ?"""
+        .formatted(ONE, Cursors.narrow("next_due"));
+
+    private static final String REDATE = """
+        update lockstep.open_message o
+        set due_at = m.created_at + make_interval(secs => least(?::bigint, 3155760000))
+        from (select ?::bigint as partition_id, ?::text as consumer_group) a, lockstep.message m
+        where o.partition_id = a.partition_id and o.consumer_group = a.consumer_group and o.attempts = 0 and o.lease_id is null
+          and m.partition_id = o.partition_id and m.message_offset = o.message_offset""";
+
+    private static final String DROP = """
+        delete from lockstep.open_message o using unnest(?, ?) as a (partition_id, consumer_group)
+        where o.partition_id = a.partition_id and o.consumer_group = a.consumer_group""";
+
+    /**
+     * A message that a pop opens or leases.
+     *
+     * @param token null if it only waits
+     * @param alone whether its lease has no other message
+     */
+    public record Opened(long offset, int priority, @Nullable UUID token, Instant dueAt, int attempts, boolean alone,
+                         @Nullable Integer expiries) {
+    }
+
+    /** @param token null if it has no lease */
+    public record Closed(CursorKey cursor, long offset, @Nullable UUID token) {
+    }
+
+    /** A message that is delivered again. */
+    public record GivenBack(CursorKey cursor, long offset, boolean failed, Duration delay, @Nullable String error) {
+    }
+
+    private OpenMessageWriteRepository() {
+    }
+
+    /**
+     * Adds the statement that opens or leases messages.
+     *
+     * @param mayBeOpen whether some of them are open already
+     */
+    public static void open(Pipeline pipeline, CursorKey cursor, List<Opened> all, boolean mayBeOpen) {
+        if (!all.isEmpty()) {
+            pipeline.update(mayBeOpen ? OPEN_OR_LEASE : OPEN, cursor.partitionId(), cursor.group(), SqlArray.bigints(all, Opened::offset),
+                SqlArray.bigints(all, one -> (long) one.priority()), SqlArray.uuids(all, Opened::token),
+                SqlArray.bigints(all, one -> ChronoUnit.MICROS.between(Instant.EPOCH, one.dueAt())),
+                SqlArray.bigints(all, one -> (long) one.attempts()), SqlArray.booleans(all, Opened::alone),
+                SqlArray.bigints(all, one -> Optional.ofNullable(one.expiries()).map(Long::valueOf).orElse(null)));
+        }
+    }
+
+    /** Adds the statements that move locked cursors, and end all their leases and retries. */
+    public static void reset(Pipeline pipeline, Map<CursorKey, Long> committed, boolean onlyForward) {
+        if (!committed.isEmpty()) {
+            pipeline.update(DROP, Cursors.partitions(committed.keySet()), Cursors.groups(committed.keySet()));
+            CursorWriteRepository.reset(pipeline, committed, onlyForward);
+        }
+    }
+
+    /** Adds the statements that make a locked cursor an ordinary one, where it stands. */
+    public static void unshare(Pipeline pipeline, CursorKey cursor) {
+        reset(pipeline, Map.of(cursor, -1L), true);
+    }
+
+    /** Adds the statements that make a locked cursor a shared one. */
+    public static void share(Pipeline pipeline, CursorKey cursor) {
+        pipeline.update(OPEN_LEASE, cursor.partitionId(), cursor.group());
+        CursorWriteRepository.share(pipeline, cursor);
+    }
+
+    /** Adds the statements that end the leases of messages which are delivered again. Their cursors are locked. */
+    public static void giveBack(Pipeline pipeline, List<GivenBack> all, @Nullable String detail) {
+        if (all.isEmpty()) {
+            return;
+        }
+        Map<CursorKey, Long> earliest = new HashMap<>();
+        all.forEach(back -> earliest.merge(back.cursor(), back.delay().toMillis(), Math::min));
+        earliest.forEach((cursor, millis) -> CursorWriteRepository.lowerNextDue(pipeline, cursor, millis));
+        pipeline.update(GIVE_BACK, detail, SqlArray.bigints(all, back -> back.cursor().partitionId()),
+            SqlArray.texts(all, back -> back.cursor().group()), SqlArray.bigints(all, GivenBack::offset),
+            SqlArray.booleans(all, GivenBack::failed), SqlArray.bigints(all, back -> back.delay().toMillis()),
+            SqlArray.texts(all, GivenBack::error));
+    }
+
+    /** Adds the statement that settles messages, and forgets their attempts. It counts those that still have their lease, or still none. */
+    public static Rows<Void> close(Pipeline pipeline, List<Closed> all) {
+        return all.isEmpty() ? Rows.none() : pipeline.update(CLOSE, SqlArray.bigints(all, one -> one.cursor().partitionId()),
+            SqlArray.texts(all, one -> one.cursor().group()), SqlArray.bigints(all, Closed::offset), SqlArray.uuids(all, Closed::token));
+    }
+
+    /** Adds the statement that extends a lease of a tenant, or of any. It has a row with the new end if the lease is live. */
+    public static Rows<Instant> extend(Pipeline pipeline, @Nullable UUID tenant, LeaseId lease, long seconds) {
+        return pipeline.query(EXTEND, row -> Columns.instant(row, "until"), seconds, lease.token(), SqlArray.bigints(lease.partitionIds()),
+            tenant, lease.token());
+    }
+
+    /**
+     * Adds the statements that make the leased messages of a locked cursor due now, or those that wait for a retry, and count them.
+     *
+     * @param offset of the only message; null for all
+     */
+    public static Rows<Void> makeDue(Pipeline pipeline, CursorKey cursor, boolean leased, @Nullable Long offset) {
+        CursorWriteRepository.lowerNextDue(pipeline, cursor, 0);
+        return pipeline.update(END_LEASES, cursor.partitionId(), cursor.group(), leased,
+            offset == null ? 0L : offset, offset == null ? Long.MAX_VALUE : offset);
+    }
+
+    /** Adds the statement that ends and counts the expired leases of a locked cursor. Their messages wait by their priority again. */
+    public static void endExpiredLeases(Pipeline pipeline, CursorKey cursor) {
+        pipeline.update(END_EXPIRED, cursor.partitionId(), cursor.group());
+    }
+
+    /** Adds the statements that end the lease of messages without counting their attempt. The cursor is locked. */
+    static void release(Pipeline pipeline, CursorKey cursor, UUID token, List<Long> offsets, long delayMillis) {
+        CursorWriteRepository.lowerNextDue(pipeline, cursor, delayMillis);
+        pipeline.update(RELEASE, delayMillis, cursor.partitionId(), cursor.group(), SqlArray.bigints(offsets), token);
+    }
+
+    /** Adds the statements that open messages again which a delivery has settled and no client has got. The cursor is locked. */
+    public static void reopen(Pipeline pipeline, CursorKey cursor, List<Long> offsets) {
+        CursorWriteRepository.lowerNextDue(pipeline, cursor, 0);
+        pipeline.update(REOPEN, cursor.partitionId(), cursor.group(), SqlArray.bigints(offsets));
+    }
+
+    /** Adds the statements that make the messages of a locked cursor that nobody has got yet due at this age. */
+    static void redate(Pipeline pipeline, CursorKey cursor, long seconds) {
+        CursorWriteRepository.lowerNextDue(pipeline, cursor, -CENTURY_MILLIS);
+        pipeline.update(REDATE, seconds, cursor.partitionId(), cursor.group());
+    }
+}

@@ -1,0 +1,89 @@
+package dev.lockstep.cursor;
+
+import dev.lockstep.cursor.CursorWrites.NewCursor;
+import dev.lockstep.group.GroupCursors;
+import dev.lockstep.group.GroupCursors.QueuePartition;
+import dev.lockstep.group.GroupCursors.SeekCursors;
+import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Rows;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Moves and deletes all cursors of a group. */
+@NullMarked
+@ApplicationScoped
+public class SeekRepository extends PipelineRepository implements GroupCursors {
+    private static final String KEEP_QUEUE = "select id from lockstep.queue where tenant = ? and name = ? for key share";
+
+    private static final String PARTITIONS_TO_SEEK = """
+        from (select ?::text as consumer_group) w cross join lockstep.queue q join lockstep.partition p on p.queue_id = q.id
+            where q.tenant = ? and q.name = ? and (?::text is null or p.name = ?)
+            order by p.id""";
+
+    private static final String LOCK_CURSORS = """
+        select c.partition_id
+        from (select p.id, w.consumer_group
+            %s) a
+        cross join lateral %s c""".formatted(PARTITIONS_TO_SEEK,
+        Newest.locked("lockstep.cursor", "partition_id, consumer_group", "a.id, a.consumer_group", "for no key update"));
+
+    /** Reads the partitions after the cursors are locked, so that no message settled in the meantime comes back. */
+    private static final String TARGETS = """
+        select p.id, case when ?::timestamptz is null then p.next_offset
+                          else lockstep.first_offset_since(p.id, p.log_start, p.next_offset, ?::timestamptz) end - 1 as committed
+        """ + PARTITIONS_TO_SEEK;
+
+    /** In the order of the partitions; waits until a transaction that holds a cursor has settled. */
+    private static final String LOCK_TO_DELETE = """
+        select c.partition_id, q.id as queue_id, q.name as queue
+        from lockstep.queue q
+        join lockstep.partition p on p.queue_id = q.id
+        join lockstep.cursor c on c.partition_id = p.id and c.consumer_group = ?
+        where q.tenant = ? and (?::text is null or q.name = ?)
+        order by c.partition_id
+        for update of c""";
+
+    @Override
+    public SeekCursors seek(UUID tenant, String group, String queue, @Nullable String partition, @Nullable Instant from) {
+        Map<CursorKey, Long> existing = new HashMap<>();
+        Pipeline locking = new Pipeline();
+        locking.query(LOCK_CURSORS, row -> existing.put(new CursorKey(row.getLong("partition_id"), group), -1L), group, tenant, queue,
+            partition, partition);
+        Rows<Long> queueId = locking.query(KEEP_QUEUE, row -> row.getLong("id"), tenant, queue);
+        Rows<NewCursor> targets = locking.query(TARGETS,
+            row -> NewCursor.at(new CursorKey(row.getLong("id"), group), row.getLong("committed")), from, from, group, tenant, queue,
+            partition, partition);
+        run(locking);
+        targets.list().forEach(target -> existing.replace(target.cursor(), target.committed()));
+        Pipeline writing = new Pipeline();
+        OpenMessageWriteRepository.reset(writing, existing, false);
+        CursorWriteRepository.createAll(writing, targets.list().stream().filter(target -> !existing.containsKey(target.cursor())).toList());
+        run(writing);
+        return new SeekCursors(queueId.first().orElse(0L), targets.list().stream().map(target -> target.cursor().partitionId()).toList());
+    }
+
+    @Override
+    public List<QueuePartition> deleteCursors(UUID tenant, String group, @Nullable String queue) {
+        Pipeline locking = new Pipeline();
+        Rows<QueuePartition> locked = locking.query(LOCK_TO_DELETE, SeekRepository::queuePartition, group, tenant, queue, queue);
+        run(locking);
+        Pipeline writing = new Pipeline();
+        CursorWriteRepository.delete(writing, locked.list().stream().map(one -> new CursorKey(one.partitionId(), group)).toList());
+        run(writing);
+        return locked.list();
+    }
+
+    private static QueuePartition queuePartition(ResultSet row) throws SQLException {
+        return new QueuePartition(row.getLong("queue_id"), row.getString("queue"), row.getLong("partition_id"));
+    }
+}

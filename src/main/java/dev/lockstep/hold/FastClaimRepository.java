@@ -1,0 +1,93 @@
+package dev.lockstep.hold;
+
+import dev.lockstep.claim.ClaimedMessageRepository;
+import dev.lockstep.claim.Claims.MessageRow;
+import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.cursor.LeaseId;
+import dev.lockstep.message.AttributesRepository;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.queue.QueueVersionRepository;
+import dev.lockstep.queue.QueueVersionRepository.Version;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Claims for a handler in one round trip where there is nothing to decide: the first attempt at the next message of a cursor at rest.
+ * Everything else is left to {@code ClaimDecision}, and so is every queue with an option that is not listed here.
+ *
+ * <p>The claim also completes the message, so the cursor is written once. A guard keeps the handler from committing that by itself.
+ */
+@NullMarked
+@ApplicationScoped
+public class FastClaimRepository extends PipelineRepository {
+    /** Options that have no say in such a claim, and those of retention, which the statement looks at. */
+    private static final Set<String> KNOWN_OPTIONS = Set.of("leaseTime", "retryLimit", "deadLetterQueue", "dlqAfterMaxRetries",
+        "dedupWindowSeconds", "encryptionEnabled", "priority", "retryDelay", "ttl", "maxSize", "minPopWaitTime", "retentionSinkHold",
+        "retentionSinkHoldMaxSeconds", "rateInterval", "limitKey", "sharedLimits", "retentionEnabled", "retentionSeconds",
+        "completedRetentionSeconds", "maxWaitTimeSeconds", "retryBackoff", "maxBacklog", "keepWithoutReaders");
+
+    /** A message that retention may remove so soon is left to the general claim. */
+    private static final long AGING_SECONDS = 120;
+
+    private static final String TAKE_NEXT = AttributesRepository.DELIVERED.in("""
+        select ?::bigint as partition_id, partition, next_offset, message_offset, message_id, transaction_id, payload, created_at,
+            encrypted, :attributes, %s
+        from lockstep.take_next_message(?, ?::tid, ?::xid, ?, ?, ?::bigint)
+        where message_offset is not null""".formatted(HeldRepository.SESSION));
+
+    @Inject
+    private PayloadCipher cipher;
+    @Inject
+    private QueueVersionRepository queues;
+
+    /** Whether a queue that has set these options can be claimed from. */
+    static boolean knows(List<String> options) {
+        return KNOWN_OPTIONS.containsAll(options);
+    }
+
+    /** Holds the next message of a partition until this transaction ends. Empty if the general claim has to look, which must follow. */
+    Optional<HeldMessage> holdNext(UUID tenant, String queue, String group, long partitionId) {
+        if (!planner.makesSettings()) {
+            return Optional.empty();
+        }
+        Optional<Version> version = queues.lastSeen(tenant, queue).filter(seen -> knows(seen.setOptions()));
+        Optional<HeldMessage> held = version.flatMap(seen -> take(tenant, queue, seen, new CursorKey(partitionId, group)));
+        if (held.isPresent()) {
+            planner.share();
+        } else {
+            Pipeline beforeGeneralClaim = new Pipeline();
+            version.ifPresent(tried -> HeldRepository.endGuard(beforeGeneralClaim));
+            queues.renew(beforeGeneralClaim, tenant, queue);
+            runWithNext(beforeGeneralClaim);
+        }
+        return held;
+    }
+
+    private Optional<HeldMessage> take(UUID tenant, String queue, Version version, CursorKey cursor) {
+        LeaseId lease = LeaseId.of(List.of(cursor.partitionId()));
+        Long retention = version.retentionSeconds();
+        Pipeline pipeline = new Pipeline();
+        Rows<HeldMessage> held = pipeline.call(TAKE_NEXT, row -> {
+            String partition = row.getString("partition");
+            MessageRow message = ClaimedMessageRepository.message(row,
+                (id, payload) -> cipher.decryptJson(payload, new PayloadCipher.Place(tenant, queue, partition, id)));
+            long offset = message.offset();
+            HeldMessage.Taken taken = new HeldMessage.Taken(message.popped(queue, partition, 1, lease.text(), cursor.group()), cursor,
+                lease.token(), offset - 1, offset, row.getLong("next_offset") - offset - 1);
+            return new HeldMessage.Locked(taken, row.getString("session"), true, null);
+        }, cursor.partitionId(), version.queueId(), version.place(), version.writer(), cursor.partitionId(), cursor.group(),
+            retention == null ? null : Long.toString(retention - AGING_SECONDS));
+        pipeline.command(HeldRepository.GUARD);
+        pipeline.command(HeldRepository.SAVEPOINT);
+        run(pipeline);
+        return held.first();
+    }
+}

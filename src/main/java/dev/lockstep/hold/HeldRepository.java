@@ -1,0 +1,128 @@
+package dev.lockstep.hold;
+
+import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.cursor.LeaseId;
+import dev.lockstep.cursor.OpenMessageWriteRepository;
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.RowReader;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** Guards the transactions of handlers and their database sessions, and renews their leases. */
+@ApplicationScoped
+public class HeldRepository extends PipelineRepository {
+    /** Set after the claim. Without it PostgreSQL would free the cursor's lock as soon as a statement of the handler fails. */
+    static final String SAVEPOINT = "savepoint lockstep_handler";
+
+    /** What a handler may leave behind in a database session, without a look at all 350 settings, which would take a millisecond. */
+    static final String SESSION = """
+        concat_ws('|', current_user, current_setting('search_path'), current_setting('TimeZone'), current_setting('DateStyle'),
+            current_setting('IntervalStyle'), current_setting('statement_timeout'), current_setting('lock_timeout'),
+            current_setting('default_transaction_read_only'), current_setting('work_mem'), pg_my_temp_schema()) as session""";
+    private static final String RESET_SESSION = "reset role; reset all; discard temp";
+
+    /** Makes a COMMIT fail that the handler sends itself. After its own ROLLBACK there is nothing to close. */
+    static final String GUARD = "declare lockstep_guard cursor with hold for select lockstep.refuse_commit()";
+    private static final String END_GUARD = "close lockstep_guard";
+
+    private static final String CLOSE_ONE = "select " + SESSION + " where lockstep.close_open_message(?, ?, ?, ?)";
+
+    private static final String ARCHIVE = "select lockstep.archive_message(?, ?, ?)";
+
+    /** In lock order, like all statements that lock cursors. */
+    private static final String RENEW = """
+        select r.lease_id, r.is_live
+        from (select a.lease_id, lockstep.renew_lease(a.partition_id, a.consumer_group, a.lease_id, a.seconds) as is_live
+              from (select * from unnest(?, ?, ?, ?) as i (partition_id, consumer_group, lease_id, seconds)
+                    order by i.partition_id, i.consumer_group collate "C") a
+              offset 0) r
+        where r.is_live is not null""";
+
+    private static final RowReader<String> SETTINGS = row -> row.getString("session");
+
+    private record Renewal(UUID token, boolean isLive) {
+    }
+
+    /** Begins the transaction of a handler whose messages only their lease holds. Returns the settings of the session. */
+    String guard() {
+        Pipeline pipeline = Pipeline.ofCommand(GUARD);
+        Rows<String> session = pipeline.query("select " + SESSION, SETTINGS);
+        run(pipeline);
+        planner.share();
+        return session.list().get(0);
+    }
+
+    /** Runs the statements of a claim, and behind them what a handler needs. Returns the settings of the session. */
+    String beginHandler(Pipeline claim) {
+        Rows<String> session = claim.query("select " + SESSION, SETTINGS);
+        planner.restoration().ifPresent(sql -> claim.query(sql, row -> null));
+        claim.update(SAVEPOINT);
+        run(claim);
+        planner.share();
+        return session.list().get(0);
+    }
+
+    boolean hasFunctions() {
+        return planner.makesSettings();
+    }
+
+    /** Adds the statement that lets the handler's transaction commit. */
+    static void endGuard(Pipeline pipeline) {
+        pipeline.command(END_GUARD);
+    }
+
+    /** Adds the statement that reads the settings of the session. */
+    static Rows<String> session(Pipeline pipeline) {
+        return pipeline.call("select " + SESSION, SETTINGS);
+    }
+
+    /** The same after it has settled a message of a work queue. It has no row if the message has lost this lease. */
+    static Rows<String> closeByFunction(Pipeline pipeline, CursorKey cursor, long offset, UUID token) {
+        return pipeline.call(CLOSE_ONE, SETTINGS, cursor.partitionId(), cursor.group(), offset, token);
+    }
+
+    /** Adds the statement that copies a message to the archive. */
+    static void archive(Pipeline pipeline, CursorKey cursor, long offset) {
+        pipeline.query(ARCHIVE, row -> null, cursor.partitionId(), offset, cursor.group());
+    }
+
+    /** Whether each lease was live, and is renewed. A lease whose cursor is locked is missing. */
+    Map<UUID, Boolean> renew(List<RunningLease> leases) {
+        Map<UUID, Boolean> live = renewCursors(leases.stream().filter(lease -> !lease.isOfOpenMessages()).toList());
+        // the lease of a cursor has gone to its messages if the queue has become a work queue
+        leases.stream().filter(lease -> lease.isOfOpenMessages() || !live.getOrDefault(lease.token(), true)).forEach(lease -> {
+            Pipeline pipeline = new Pipeline();
+            Rows<Instant> end = OpenMessageWriteRepository.extend(pipeline, null, new LeaseId(lease.token(), List.of(lease.partitionId())),
+                lease.seconds());
+            run(pipeline);
+            live.put(lease.token(), end.count() > 0);
+        });
+        return live;
+    }
+
+    private Map<UUID, Boolean> renewCursors(List<RunningLease> leases) {
+        Pipeline pipeline = new Pipeline();
+        Rows<Renewal> renewals = pipeline.query(RENEW, row -> new Renewal(Columns.uuid(row, "lease_id"), row.getBoolean("is_live")),
+            SqlArray.bigints(leases, RunningLease::partitionId), SqlArray.texts(leases, RunningLease::group),
+            SqlArray.uuids(leases, RunningLease::token), SqlArray.bigints(leases, RunningLease::seconds));
+        run(pipeline);
+        Map<UUID, Boolean> live = new HashMap<>();
+        renewals.list().forEach(renewal -> live.put(renewal.token(), renewal.isLive()));
+        return live;
+    }
+
+    /** Resets the session's settings and drops its temporary tables, so that the next user of the connection does not meet them. */
+    void resetSession() {
+        for (String statement : RESET_SESSION.split("; ")) {
+            run(Pipeline.ofCommand(statement));
+        }
+    }
+}

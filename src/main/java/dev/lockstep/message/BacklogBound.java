@@ -1,8 +1,0 @@
-package dev.lockstep.message;
-
-import org.jspecify.annotations.NullMarked;
-
-/** A queue with its {@code maxBacklog}, which is not 0. */
-@NullMarked
-public record BacklogBound(long queueId, String queue, long most) {
-}

@@ -1,8 +1,0 @@
-package dev.lockstep.message;
-
-import org.jspecify.annotations.NullMarked;
-
-/** CDI event, within the transaction: a queue has got another {@code delayedProcessing}. */
-@NullMarked
-public record ProcessingDelayChanged(long queueId, long seconds) {
-}

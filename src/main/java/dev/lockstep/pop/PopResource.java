@@ -1,0 +1,233 @@
+package dev.lockstep.pop;
+
+import dev.lockstep.claim.Delivery;
+import dev.lockstep.claim.PopRequest;
+import dev.lockstep.claim.PopTarget;
+import dev.lockstep.claim.PoppedMessage;
+import dev.lockstep.platform.Names;
+import dev.lockstep.platform.cell.Cell;
+import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.connection.ClientConnection;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.ReadsQuery;
+import dev.lockstep.platform.rest.ErrorResponse;
+import dev.lockstep.platform.security.AccessLevel;
+import dev.lockstep.platform.security.Caller;
+import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.CurrentRequest;
+import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.platform.trace.MessagingCall;
+import dev.lockstep.platform.trace.SpanLinks;
+import dev.lockstep.pop.WaitingPopFilter.WaitingGet;
+import dev.lockstep.ready.WaitingPop;
+import jakarta.annotation.Resource;
+import jakarta.enterprise.concurrent.ContextService;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Encoded;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HttpMethod;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.container.AsyncResponse;
+import jakarta.ws.rs.container.Suspended;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * The three forms of GET pop (contract section B.3). Pops that do not wait are answered on the request's own thread; for those that may
+ * wait, {@link WaitingPopFilter} calls the methods with {@link WaitingGet}.
+ */
+@ApplicationScoped
+@Path("api/v1/pop")
+@Produces(MediaType.APPLICATION_JSON)
+@RequiredLevel(AccessLevel.READ_WRITE)
+@UndeliverablePops.Released
+@ReadsQuery
+public class PopResource {
+    /** In maintenance, a client that wants to wait is held back for so long: it repeats its pop at once. */
+    private static final long MAINTENANCE_PAUSE_MILLIS = 1000;
+
+    /** The response to a pop whose parameters contradict each other. */
+    public record PopRefusal(boolean success, String error, List<PoppedMessage> messages) {
+        static Response response(String error) {
+            return Response.status(Response.Status.BAD_REQUEST).type(MediaType.APPLICATION_JSON)
+                .entity(new PopRefusal(false, error, List.of())).build();
+        }
+    }
+
+    @Inject
+    private Pops pops;
+    @Inject
+    private PopGroups groups;
+    @Inject
+    private WaitingPops waiting;
+    @Inject
+    private CurrentCaller caller;
+    @Inject
+    private Settings settings;
+    @Context
+    private UriInfo uri;
+    @Resource
+    private ContextService contexts;
+
+    @GET
+    public Response discover() {
+        UnaryOperator<String> query = query();
+        PopTarget target = PopTarget.discovery(PopRequest.text(query, "namespace"), PopRequest.text(query, "task"));
+        PopRequest request = PopRequest.of(query, settings).discovering();
+        return target.namespace().isEmpty() && target.task().isEmpty() ? PopRefusal.response("namespace or task is required")
+            : pop(target, request);
+    }
+
+    @GET
+    @Path("queue/{queue}")
+    public Response pop(@Encoded @PathParam("queue") String queue) {
+        return pop(PopTarget.queue(Names.ofSegment(queue)), request(queue).withAutopilot(uri.getQueryParameters()::getFirst));
+    }
+
+    @GET
+    @Path("queue/{queue}/partition/{partition}")
+    public Response popPinned(@Encoded @PathParam("queue") String queue, @Encoded @PathParam("partition") String partition) {
+        return pop(PopTarget.partition(Names.ofSegment(queue), Names.ofSegment(partition)), request(queue));
+    }
+
+    @WaitingGet
+    @Path("queue/{queue}")
+    public void await(@Encoded @PathParam("queue") String queue, @Suspended AsyncResponse response) {
+        await(PopTarget.queue(Names.ofSegment(queue)), request(queue).withAutopilot(uri.getQueryParameters()::getFirst), response);
+    }
+
+    @WaitingGet
+    @Path("queue/{queue}/partition/{partition}")
+    public void awaitPinned(@Encoded @PathParam("queue") String queue, @Encoded @PathParam("partition") String partition,
+                            @Suspended AsyncResponse response) {
+        await(PopTarget.partition(Names.ofSegment(queue), Names.ofSegment(partition)), request(queue), response);
+    }
+
+    private UnaryOperator<String> query() {
+        MultivaluedMap<String, String> parameters = uri.getQueryParameters();
+        PopRequest.PARAMETERS.checkQuery(parameters);
+        return parameters::getFirst;
+    }
+
+    private PopRequest request(String queue) {
+        PopRequest request = PopRequest.of(query(), settings);
+        Names.requireFit(Names.ofSegment(queue), request.group());
+        return request;
+    }
+
+    private Response pop(PopTarget target, PopRequest request) {
+        if (request.contradiction() != null) {
+            return PopRefusal.response(request.contradiction());
+        }
+        if (HttpMethod.HEAD.equals(CurrentRequest.http().getMethod())) {
+            // a HEAD would take messages and show them to nobody
+            return Response.noContent().build();
+        }
+        try {
+            if (pops.areClosed()) {
+                return inMaintenance(target, request);
+            }
+            Delivery delivery = pops.attempt(caller.get(), target, request);
+            SpanLinks.ofThisCall().describe(() -> MessagingCall.receiving(target.queue(), request.group(), delivery.messages().size()));
+            return response(target, request, pops.received(request, delivery, ClientConnection.of(CurrentRequest.http())),
+                groups.marks(caller.get(), target, delivery.decision()));
+        } catch (Refusal e) {
+            return queueNotFound(e);
+        }
+    }
+
+    /** That code has the status of a step that rolled back. Every other refusal is thrown again. */
+    private static Response queueNotFound(Refusal refusal) {
+        if (refusal.code() != ErrorCode.QUEUE_NOT_FOUND) {
+            throw refusal;
+        }
+        return ErrorResponse.response(ErrorCode.BAD_REQUEST, new ErrorResponse(refusal.getMessage(), refusal.code().wireName(), null));
+    }
+
+    private Response inMaintenance(PopTarget target, PopRequest request) {
+        pops.admit(caller.get(), target, request);
+        Delivery nothing = Delivery.nothing(request);
+        return response(target, request, nothing, groups.marks(caller.get(), target, nothing.decision()).inMaintenance());
+    }
+
+    private void await(PopTarget target, PopRequest request, AsyncResponse response) {
+        try {
+            attemptOrWait(target, request, response);
+        } catch (Refusal e) {
+            response.resume(queueNotFound(e));
+        }
+    }
+
+    private void attemptOrWait(PopTarget target, PopRequest request, AsyncResponse response) {
+        if (request.contradiction() != null) {
+            response.resume(PopRefusal.response(request.contradiction()));
+            return;
+        }
+        if (pops.areClosed()) {
+            Response nothing = inMaintenance(target, request);
+            respondAtTimeout(response, () -> response.resume(nothing));
+            response.setTimeout(Math.min(MAINTENANCE_PAUSE_MILLIS, request.timeoutMillis()), TimeUnit.MILLISECONDS);
+            return;
+        }
+        Caller by = caller.get();
+        ClientConnection connection = ClientConnection.of(CurrentRequest.http());
+        SpanLinks links = SpanLinks.ofThisCall();
+        Delivery delivery = pops.attempt(by, target, request);
+        PopMarks marks = groups.marks(by, target, delivery.decision());
+        Consumer<Delivery> answer = found -> answer(target, request, response, connection, links, found,
+            found.isEmpty() ? marks : PopMarks.of(found.decision()));
+        if (!delivery.isEmpty()) {
+            answer.accept(delivery);
+            return;
+        }
+        PopRequest waitingRequest = target.isPinned() ? request.waitingFrom(delivery.decision().nextCreatedAt()) : request;
+        WaitingPop pop = WaitingPop.ofClient(by, target, waitingRequest, answer);
+        respondAtTimeout(response, () -> {
+            waiting.leave(pop);
+            answer.accept(delivery);
+        });
+        response.setTimeout(request.timeoutMillis(), TimeUnit.MILLISECONDS);
+        connection.watch(contexts.contextualRunnable(() -> response.setTimeout(1, TimeUnit.MILLISECONDS)));
+        waiting.await(pop);
+    }
+
+    private static void respondAtTimeout(AsyncResponse response, Runnable answer) {
+        Runnable bound = Cell.bind(answer);
+        response.setTimeoutHandler(late -> bound.run());
+    }
+
+    /** Answers a waiting pop, from any thread. A delivery that comes after the timeout, or after the client has left, is released. */
+    private void answer(PopTarget target, PopRequest request, AsyncResponse response, ClientConnection connection, SpanLinks links,
+                        Delivery delivery, PopMarks marks) {
+        boolean sent = false;
+        try {
+            boolean present = connection.endWatch();
+            Delivery received = present ? delivery : Delivery.nothing(request);
+            received.link(links);
+            links.describe(() -> MessagingCall.receiving(target.queue(), request.group(), received.messages().size()));
+            sent = response.resume(response(target, request, received, marks)) && present;
+        } finally {
+            if (!delivery.isEmpty() && !sent) {
+                pops.release(request, delivery);
+            }
+        }
+    }
+
+    /** An empty delivery is 204, unless the client looks for a mark. */
+    private Response response(PopTarget target, PopRequest request, Delivery delivery, PopMarks marks) {
+        boolean hasBody = !delivery.isEmpty() || marks.needBody();
+        return hasBody ? Response.ok(PopResponse.of(target, request, delivery, marks, pops), MediaType.APPLICATION_JSON_TYPE).build()
+            : Response.noContent().build();
+    }
+}

@@ -1,0 +1,38 @@
+package dev.lockstep.pop;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.lockstep.claim.Delivery;
+import dev.lockstep.claim.PopRequest;
+import dev.lockstep.claim.PopTarget;
+import dev.lockstep.claim.PoppedMessage;
+import dev.lockstep.pop.UndeliverablePops.WithMessages;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a pop delivers.
+ *
+ * @param queue empty for a discovery
+ * @param release releases the messages, to be called if the client cannot be sent the response
+ */
+@NullMarked
+public record PopResponse(boolean success, String queue, @Nullable String partition, @Nullable String partitionId, String leaseId,
+        String consumerGroup, List<PoppedMessage> messages, int partitionsClaimed, @JsonUnwrapped PopMarks marks,
+        @JsonIgnore Runnable release) implements WithMessages {
+    /** @param pops releases the messages if the client cannot be sent the response */
+    public static PopResponse of(PopTarget target, PopRequest request, Delivery delivery, Pops pops) {
+        return of(target, request, delivery, PopMarks.of(delivery.decision()), pops);
+    }
+
+    static PopResponse of(PopTarget target, PopRequest request, Delivery delivery, PopMarks marks, Pops pops) {
+        String queue = target.isDiscovery() ? "" : target.queue();
+        if (delivery.isEmpty()) {
+            return new PopResponse(true, queue, null, null, "", request.group(), List.of(), 0, marks, () -> { });
+        }
+        PoppedMessage first = delivery.messages().get(0);
+        return new PopResponse(true, queue, first.partition(), first.partitionId(), delivery.leaseId(), request.group(),
+            delivery.messages(), delivery.claims().size(), marks, () -> pops.release(request, delivery));
+    }
+}

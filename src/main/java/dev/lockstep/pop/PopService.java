@@ -1,0 +1,211 @@
+package dev.lockstep.pop;
+
+import dev.lockstep.claim.CandidateRepository;
+import dev.lockstep.claim.ClaimDecision;
+import dev.lockstep.claim.ClaimDecision.Candidates;
+import dev.lockstep.claim.Delivery;
+import dev.lockstep.claim.PopRepository;
+import dev.lockstep.claim.PopRequest;
+import dev.lockstep.claim.PopTarget;
+import dev.lockstep.claim.Sifter;
+import dev.lockstep.group.GrouplessRepository;
+import dev.lockstep.pause.Pauses;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.json.CallMemory;
+import dev.lockstep.platform.wake.AfterCommit;
+import dev.lockstep.step.Ack;
+import dev.lockstep.workqueue.HandOuts;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** The transactions in which pops claim messages and release what was not delivered. */
+@NullMarked
+@Stateless
+@TransactionAttribute(TransactionAttributeType.REQUIRED)
+public class PopService {
+    /** Partitions that a call adds at once, at most. */
+    private static final int MAX_ADDED = 64;
+
+    /** How often a call adds partitions: its batch holds its locks, and other nodes may have emptied all the partitions that are left. */
+    private static final int MAX_ROUNDS = 10;
+
+    /** What else is in the transaction of a pop. That decides which locks it may wait for. */
+    public enum Company {
+        NONE,
+        /** A batch waits for locks no longer than a moment. */
+        POPS,
+        /** A step has locked partitions, which come after cursors, so its pop waits for no cursor. */
+        STEP,
+        /** Both of the above. */
+        STEPS;
+
+        boolean isBatch() {
+            return this == POPS || this == STEPS;
+        }
+
+        boolean holdsPartitions() {
+            return this == STEP || this == STEPS;
+        }
+    }
+
+    @Inject
+    private CandidateRepository partitions;
+    @Inject
+    private PopRepository pops;
+    @Inject
+    private HandOuts handOuts;
+    @Inject
+    private Sifter sifter;
+    @Inject
+    private AfterCommit afterCommit;
+    @Inject
+    private Pauses pauses;
+
+    /**
+     * Claims for each call what it would claim alone. A single call takes this thread's {@link CallMemory}, which its caller must release.
+     *
+     * @param calls no two of which have the same ordered partition
+     * @return for each call; empty if its messages are too large to share this transaction
+     */
+    public List<Optional<Delivery>> claim(List<PopCall> calls, Company company) {
+        Pipeline pipeline = new Pipeline();
+        Supplier<List<Optional<Delivery>>> deliveries = claim(pipeline, calls, company);
+        pops.run(pipeline);
+        return deliveries.get();
+    }
+
+    /** The same behind the statements of a pipeline. Once that has run, the result claims. */
+    public Supplier<List<Optional<Delivery>>> claim(Pipeline pipeline, List<PopCall> calls, Company company) {
+        Map<List<PopCall>, Supplier<List<ClaimDecision>>> byKind = new LinkedHashMap<>();
+        calls.stream().filter(PopCall::mayClaim).collect(Collectors.groupingBy(PopCall::kind, LinkedHashMap::new, Collectors.toList()))
+            .values().forEach(some -> byKind.put(some, lock(pipeline, some)));
+        return () -> {
+            Map<PopCall, Optional<Delivery>> deliveries = new HashMap<>();
+            byKind.forEach((some, decisions) -> {
+                Iterator<Optional<Delivery>> claimed = claim(some.get(0), decisions.get(), company, calls.size() == 1).iterator();
+                some.forEach(call -> deliveries.put(call, claimed.next()));
+            });
+            return calls.stream()
+                .map(call -> call.mayClaim() ? deliveries.get(call) : Optional.of(Delivery.nothing(call.request()))).toList();
+        };
+    }
+
+    /** Adds the statements that lock the candidates of calls of one kind. The result decides. */
+    private Supplier<List<ClaimDecision>> lock(Pipeline pipeline, List<PopCall> calls) {
+        UUID tenant = calls.get(0).tenant();
+        List<PopRequest> requests = calls.stream().map(PopCall::request).toList();
+        if (calls.get(0).target() instanceof PopCall.Named named) {
+            return lockNamed(pipeline, tenant, requests.get(0), named.partition());
+        }
+        List<Long> ids = calls.stream().flatMap(call -> call.partitionIds().stream()).distinct().toList();
+        Supplier<Candidates> loaded = partitions.lockById(pipeline, tenant, requests, ids);
+        return () -> {
+            Iterator<ClaimDecision> decided = sifter.sift(loaded.get(), requests, () -> partitions.lockById(tenant, requests, ids))
+                .candidates().decide(requests, calls.stream().map(PopCall::partitionIds).toList()).iterator();
+            Map<PopCall, ClaimDecision> decisions = new LinkedHashMap<>();
+            calls.forEach(call -> decisions.put(call, decided.next()));
+            addMissing(decisions, requests, new HashSet<>(ids));
+            return List.copyOf(decisions.values());
+        };
+    }
+
+    private Candidates lock(UUID tenant, List<PopRequest> requests, List<Long> partitionIds) {
+        Supplier<Candidates> load = () -> partitions.lockById(tenant, requests, partitionIds);
+        return sifter.sift(load.get(), requests, load).candidates();
+    }
+
+    /** No readiness index has checked whether the partition is paused. */
+    private Supplier<List<ClaimDecision>> lockNamed(Pipeline pipeline, UUID tenant, PopRequest request, PopTarget target) {
+        if (request.group().equals(Ack.QUEUE_MODE)) {
+            GrouplessRepository.register(pipeline, tenant, List.of(target.queue()));
+        }
+        Supplier<Candidates> candidates = partitions.lockByName(pipeline, tenant, request, target);
+        return () -> List.of(sifter.sift(candidates.get(), List.of(request), () -> partitions.lockByName(tenant, request, target))
+            .candidates().decide(request, candidate -> pauses.cover(candidate.queueId(), candidate.partitionId(), request.group())));
+    }
+
+    /** A pop that claims fewer partitions than it asked for goes on with others for a while: its lease cannot grow afterwards. */
+    private void addMissing(Map<PopCall, ClaimDecision> decisions, List<PopRequest> requests, Set<Long> locked) {
+        UUID tenant = decisions.keySet().iterator().next().tenant();
+        Map<PopCall, List<Long>> added = new HashMap<>();
+        int times = 1;
+        int rounds = 0;
+        do {
+            added.clear();
+            for (Map.Entry<PopCall, ClaimDecision> entry : decisions.entrySet()) {
+                int missing = entry.getValue().missing();
+                List<Long> more = missing == 0 ? List.of() : entry.getKey().more(Math.min(times * missing, MAX_ADDED));
+                if (!more.isEmpty()) {
+                    added.put(entry.getKey(), more);
+                }
+            }
+            // what another call of this transaction has locked is left to it
+            List<Long> fresh = added.values().stream().flatMap(List::stream).filter(locked::add).toList();
+            if (!fresh.isEmpty()) {
+                Candidates candidates = lock(tenant, requests, fresh);
+                added.forEach((call, more) -> decisions.get(call).add(candidates, more));
+            }
+            added.forEach((call, more) -> more.stream().filter(id -> !fresh.contains(id)).forEach(decisions.get(call)::leave));
+            times = Math.min(2 * times, MAX_ADDED);
+        } while (!added.isEmpty() && ++rounds < MAX_ROUNDS);
+    }
+
+    /** @param isOnly whether the transaction has no other pop, so that this one may be large */
+    private List<Optional<Delivery>> claim(PopCall any, List<ClaimDecision> decisions, Company company, boolean isOnly) {
+        if (company.holdsPartitions()) {
+            decisions.forEach(ClaimDecision::withoutWaiting);
+        }
+        if (isOnly) {
+            CallMemory.takeForMessages(decisions.get(0).bytes());
+        }
+        if (any.target() instanceof PopCall.Named named && !named.offsets().isEmpty()) {
+            return List.of(Optional.of(claimChosen(decisions.get(0), named.offsets())));
+        }
+        Predicate<ClaimDecision> fits = decision -> isOnly || decision.bytes() <= ClaimDecision.MAX_BATCHED_BYTES;
+        List<ClaimDecision> fitting = decisions.stream().filter(fits).toList();
+        Iterator<Delivery> deliveries = fitting.isEmpty() ? Collections.emptyIterator() : write(fitting, company.isBatch()).iterator();
+        return decisions.stream().map(decision -> fits.test(decision) ? Optional.of(deliveries.next()) : Optional.<Delivery>empty())
+            .toList();
+    }
+
+    private Delivery claimChosen(ClaimDecision decision, List<Long> offsets) {
+        if (decision.shared() != null) {
+            return handOuts.serve(decision, offsets);
+        }
+        return decision.claims().stream().allMatch(claim -> offsets.contains(claim.start())) ? write(List.of(decision), false).get(0)
+            : Delivery.nothing(decision.request());
+    }
+
+    /** Lets each engine serve its pops. */
+    private List<Delivery> write(List<ClaimDecision> decisions, boolean together) {
+        Map<ClaimDecision, Delivery> handedOut = new IdentityHashMap<>();
+        decisions.stream().filter(decision -> decision.shared() != null)
+            .collect(Collectors.groupingBy(decision -> decision.shared().partitionId(), TreeMap::new, Collectors.toList())).values()
+            .forEach(some -> handOuts.serve(some, together).forEach(delivery -> handedOut.put(delivery.decision(), delivery)));
+        return pops.claim(decisions, together).stream().map(delivery -> handedOut.getOrDefault(delivery.decision(), delivery)).toList();
+    }
+
+    /** Releases what a client did not receive. The attempt does not count. */
+    public void release(PopRequest request, Delivery delivery) {
+        pops.release(request, delivery);
+        afterCommit.fire(delivery.claims().stream().map(claim -> claim.released(request.group())).toList());
+    }
+}

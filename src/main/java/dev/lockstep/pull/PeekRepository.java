@@ -1,0 +1,100 @@
+package dev.lockstep.pull;
+
+import dev.lockstep.group.SharedCursors;
+import dev.lockstep.message.MessageHeaders;
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.queues.Head;
+import dev.lockstep.queues.Peek;
+import dev.lockstep.step.Ack;
+import dev.lockstep.step.Push;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** Reads what waits for the consumers without a group. Locks nothing. */
+@NullMarked
+@ApplicationScoped
+public class PeekRepository extends PipelineRepository {
+    private static final int PAGE = 500;
+    private static final long PAGE_BYTES = 1024 * 1024;
+    private static final int FEW_DUE = 1000;
+
+    /**
+     * Open messages, and those behind the cursor. Of a partition that is read in order, only the first one can be deliverable. If few open
+     * messages are due, the lanes find them without passing those in their back-off. The lanes are not in the order of offsets, though.
+     */
+    private static final String WAITING = """
+        select * from (select page.*, sum(page.bytes) over (order by page.name, page.message_offset) - page.bytes as before from (
+          select p.name, m.message_offset, m.message_id, m.created_at, m.headers, coalesce(m.priority, %1$d) as priority, m.encrypted,
+            m.expires_at <= a.now as is_expired, case when not a.deliverable then m.payload end as payload,
+            coalesce(octet_length(m.headers), 0) + case when a.deliverable then 0 else octet_length(m.payload) end as bytes
+          from (select ?::text as name, ?::bigint as seen, ?::boolean as deliverable, '%2$s'::text as consumer_group,
+                  statement_timestamp() as now) a
+          cross join (select v.id, v.name, v.log_start, v.next_offset, v.queue_id from lockstep.partition v
+            where v.queue_id = (select id from lockstep.queue where tenant = ? and name = ?) and :partitions order by v.name offset 0) p
+          cross join lateral (select ordered from lockstep.queue where id = p.queue_id offset 0) q
+          left join lateral %3$s c on true
+          cross join lateral (select greatest(p.log_start - 1, case when p.name = a.name then a.seen end) as seen,
+            a.deliverable and c.scanned is null and (q.ordered or p.name <> 'Default') as first_only) s
+          cross join lateral (select array(
+            select o.message_offset from generate_series(0, %6$d) lane (n)
+            cross join lateral (select o.message_offset from lockstep.open_message o where %7$s and o.due_at <= a.now offset 0) o
+            where a.deliverable and c.scanned is not null limit %8$d + 1) as offsets offset 0) due
+          cross join lateral (select a.deliverable and cardinality(due.offsets) <= %8$d as has_all_due) d
+          cross join lateral (
+            (select message_offset from unnest(due.offsets) message_offset
+             where d.has_all_due and message_offset > s.seen order by message_offset limit %4$d)
+            union all
+            (select o.message_offset from lockstep.open_message o
+             where c.scanned is not null and not d.has_all_due
+               and o.partition_id = p.id and o.consumer_group = a.consumer_group and o.message_offset > s.seen
+               and (o.due_at <= a.now or o.lease_id is null and not a.deliverable)
+             order by o.message_offset limit %4$d)
+            union all
+            (select l.message_offset from lockstep.message l
+             where p.next_offset > coalesce(c.committed + 1, 0) and l.partition_id = p.id
+               and l.message_offset > greatest(c.committed, p.log_start - 1, case when not s.first_only then s.seen end,
+                 case when c.lease_until > a.now then c.lease_end end)
+               and (l.priority is null or l.message_offset > coalesce(c.scanned, -1))
+               and coalesce(l.only_group, a.consumer_group) = a.consumer_group
+               and not (s.first_only and coalesce(greatest(c.lease_until, c.not_before) > a.now, false))
+             order by l.message_offset limit case when s.first_only then 1 else %4$d end)) n
+          cross join lateral (select * from lockstep.message where partition_id = p.id and message_offset = n.message_offset offset 0) m
+          where n.message_offset > s.seen
+          order by p.name, m.message_offset limit %4$d) page) counted
+        where before < %5$d order by name, message_offset"""
+        .formatted(Push.DEFAULT_PRIORITY, Ack.QUEUE_MODE, Newest.of("lockstep.cursor", "partition_id, consumer_group",
+            "p.id, a.consumer_group"), PAGE, PAGE_BYTES, SharedCursors.LEASED, SharedCursors.inLane("c", "lane.n"), FEW_DUE);
+    private static final String OF_DEFAULT = WAITING.replace(":partitions", "v.name = ?");
+    private static final String OF_NAMED = WAITING.replace(":partitions", "v.name >= ? and v.name <> 'Default'");
+
+    @Inject
+    private PayloadCipher cipher;
+
+    List<Peek.Found> read(UUID tenant, Peek page) {
+        Pipeline pipeline = new Pipeline();
+        Rows<Peek.Found> found = pipeline.query(page.isOfDefault() ? OF_DEFAULT : OF_NAMED, row -> found(tenant, page.queue(), row),
+            page.partition(), page.after(), page.deliverable(), tenant, page.queue(), page.partition());
+        run(pipeline);
+        return found.list();
+    }
+
+    private Peek.Found found(UUID tenant, String queue, ResultSet row) throws SQLException {
+        Head head = new Head(Columns.uuid(row, "message_id"), queue, row.getString("name"), row.getLong("message_offset"),
+            Columns.instant(row, "created_at"), MessageHeaders.ofText(row.getString("headers")));
+        String payload = row.getString("payload");
+        if (payload != null && row.getBoolean("encrypted")) {
+            payload = cipher.decryptJson(payload, new PayloadCipher.Place(tenant, queue, head.partition(), head.id()));
+        }
+        return new Peek.Found(head, row.getInt("priority"), row.getBoolean("is_expired"), payload);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.lockstep.queue;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.lockstep.platform.audit.Audited;
+import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.input.Booleans;
+import dev.lockstep.platform.input.Warnings;
+import dev.lockstep.platform.security.AccessLevel;
+import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.platform.security.RequiredLevel;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.util.UUID;
+
+/** {@code POST /api/v1/configure} (contract section B.2). */
+@Path("/api/v1/configure")
+@ApplicationScoped
+@Produces(MediaType.APPLICATION_JSON)
+@RequiredLevel(AccessLevel.READ_WRITE)
+public class ConfigureResource {
+    private static final String STORAGE = "segments";
+
+    @Inject
+    private QueueDefaults defaults;
+
+    @Inject
+    private ConfigureService service;
+    @Inject
+    private CurrentCaller caller;
+    @Inject
+    private Transactions transactions;
+    @Inject
+    private PayloadCipher cipher;
+
+    /**
+     * The queue after the request.
+     *
+     * @param partitionId always null: pushes create the partitions
+     * @param encryptionActive false if the queue asks for encryption and the server has no key, otherwise absent (section K.19)
+     */
+    public record Response(boolean configured, UUID queueId, String partitionId, String queue, String namespace, String task,
+                           String storage, QueueOptions options, @JsonInclude(JsonInclude.Include.NON_NULL) Boolean encryptionActive) {
+    }
+
+    @POST
+    @Audited
+    public Response configure(@QueryParam("createOnly") String createOnly, byte[] body) {
+        boolean mustBeNew = Booleans.read("createOnly", createOnly, false);
+        ConfigureRequest request = ConfigureRequest.parse(body, defaults.configured());
+        Queue queue = transactions.retry(() -> service.configure(caller.get(), request, mustBeNew));
+        boolean isPlain = queue.options().encryptionEnabled() && !cipher.isActive();
+        OptionWarnings.ofQueue(request.options().keySet(), queue.options());
+        if (isPlain) {
+            Warnings.add("encryptionEnabled has no effect: payloads are stored as plain text until the server has LOCKSTEP_ENCRYPTION_KEY");
+        }
+        return new Response(true, queue.publicId(), null, queue.name(), queue.namespace(), queue.task(), STORAGE, queue.options(),
+            isPlain ? Boolean.FALSE : null);
+    }
+}

@@ -1,0 +1,121 @@
+package dev.lockstep.queue;
+
+import dev.lockstep.platform.configuration.Setting;
+import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.database.ConcurrentChangeException;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.LogText;
+import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.security.Caller;
+import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.platform.upgrade.OlderFormat;
+import dev.lockstep.platform.upgrade.OlderNodes;
+import dev.lockstep.platform.wake.AfterCommit;
+import dev.lockstep.platform.wake.PartitionsReady;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.enterprise.event.Event;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+
+/** Creates a queue or changes its options, in one transaction (contract section B.2). */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.REQUIRED)
+public class ConfigureService {
+    private static final System.Logger LOG = System.getLogger(ConfigureService.class.getName());
+
+    @Inject
+    private Event<RemovalChanged> removalChanged;
+    @Inject
+    private QueueDefaults defaults;
+
+    @Inject
+    private Event<LimitsEnded> limitsEnded;
+
+    @Inject
+    private Event<ProcessingDelayChanged> delayChanged;
+
+    @Inject
+    private QueueRepository queues;
+    @Inject
+    private PayloadCipher cipher;
+    @Inject
+    private Settings settings;
+    @Inject
+    private OlderNodes olderNodes;
+    @Inject
+    private AfterCommit afterCommit;
+
+    /** The queue as the request leaves it. */
+    public Queue configure(Caller caller, ConfigureRequest request) {
+        return configure(caller, request, false);
+    }
+
+    /** @throws Refusal conflict if the queue must be new and is not */
+    public Queue configure(Caller caller, ConfigureRequest request, boolean mustBeNew) {
+        Optional<Queue> existing = queues.lock(caller.tenant(), request.queue());
+        boolean isNew = existing.isEmpty() && queues.create(caller.tenant(), request.queue());
+        if (mustBeNew && !isNew) {
+            throw new Refusal(ErrorCode.CONFLICT, "queue is taken: a queue with this name exists already");
+        }
+        return configure(existing.orElseGet(() -> lockCreated(caller, request)), isNew, request);
+    }
+
+    /** Creates the queue as the request describes it. Returns false and changes nothing if it exists. */
+    public boolean createIfMissing(Caller caller, ConfigureRequest request) {
+        boolean isNew = queues.create(caller.tenant(), request.queue());
+        if (isNew) {
+            configure(lockCreated(caller, request), true, request);
+        }
+        return isNew;
+    }
+
+    private Queue lockCreated(Caller caller, ConfigureRequest request) {
+        return queues.lock(caller.tenant(), request.queue())
+            .orElseThrow(() -> new ConcurrentChangeException("the queue was deleted while it was being configured"));
+    }
+
+    private Queue configure(Queue queue, boolean isNew, ConfigureRequest request) {
+        QueueOptions before = isNew ? defaults.configured() : queue.options();
+        QueueOptions after = request.optionsAfter(before, defaults.configured());
+        requireKey(queue.name(), after);
+        if (before.ordered() && !after.ordered()) {
+            olderNodes.requireNone(OlderFormat.TWO, "work queues");
+        }
+        if (before.maxBacklog() == 0 && after.maxBacklog() > 0) {
+            olderNodes.requireNone(OlderFormat.TWO, "maxBacklog");
+        }
+        if (after.ordered() && !before.ordered() && queues.hasMessagesInWork(queue.id())) {
+            throw new Refusal(ErrorCode.CONFLICT, "ordered cannot become true while messages are leased or wait for a retry");
+        }
+        queue.configure(request.labelAfter(queue.namespace(), request.namespace()),
+            request.labelAfter(queue.task(), request.task()), after);
+        if (after.deliversEarlierThan(before)) {
+            afterCommit.fire(List.of(
+                new PartitionsReady(queue.tenant(), queue.name(), queue.id(), null, queues.partitionsWithMessages(queue.id()))));
+        }
+        if (after.delayedProcessing() != before.delayedProcessing()) {
+            delayChanged.fire(new ProcessingDelayChanged(queue.id(), after.delayedProcessing()));
+        }
+        if (after.countsOtherwiseThan(before)) {
+            limitsEnded.fire(new LimitsEnded(queue.id()));
+        }
+        if (after.changesRemovalOf(before)) {
+            removalChanged.fire(new RemovalChanged(queue.id()));
+        }
+        return queue;
+    }
+
+    private void requireKey(String queue, QueueOptions options) {
+        if (!options.encryptionEnabled() || cipher.isActive()) {
+            return;
+        }
+        if (settings.flag(Setting.ENCRYPTION_REQUIRED)) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, "encryptionEnabled needs a server with an encryption key, and this one has none");
+        }
+        LOG.log(System.Logger.Level.WARNING,
+            "queue {0} asks for encryption, but the server has no key: payloads are stored as plain text", LogText.of(queue));
+    }
+}

@@ -1,0 +1,53 @@
+package dev.lockstep.queue;
+
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Warnings;
+import dev.lockstep.step.Json;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+
+/** Reads the options of a queue that Java code declares. Nobody would see a warning, so whatever cannot be used as it is is refused. */
+@NullMarked
+public final class DeclaredQueue {
+    private DeclaredQueue() {
+    }
+
+    /** The request for options of the form {@code name=value}. Throws a {@link Refusal} if one is wrong, or has two values. */
+    public static ConfigureRequest request(String queue, List<String> options) {
+        Map<String, Object> all = new HashMap<>();
+        for (String option : options) {
+            String[] parts = option.strip().split("\\s*=\\s*", 2);
+            require(parts.length == 2, "'" + option + "' is not name=value");
+            Map<String, Object> one = new HashMap<>();
+            List<String> warnings = Warnings.of(() -> one.putAll(parse(queue, Map.of(parts[0], value(parts[1]))).options()));
+            require(warnings.isEmpty(), String.join(". ", warnings));
+            require(one.containsKey(parts[0]), parts[0] + " is no option of a queue");
+            require(!all.containsKey(parts[0]) || Objects.equals(all.get(parts[0]), one.get(parts[0])), parts[0] + " has two values");
+            all.putAll(one);
+        }
+        return new ConfigureRequest(parse(queue, Map.of()).queue(), false, all, null, null);
+    }
+
+    private static ConfigureRequest parse(String queue, Map<String, Object> options) {
+        return ConfigureRequest.parse(Json.of(Map.of("queue", queue, "options", options)).text().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static Object value(String text) {
+        try {
+            return new Json(text).tree();
+        } catch (IllegalArgumentException noJson) {
+            return text;
+        }
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, otherwise);
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package dev.lockstep.queue;
+
+import dev.lockstep.platform.input.KnownNames;
+import dev.lockstep.platform.input.Warnings;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
+
+/** Tells the caller of configure which of its options do nothing, and what to use instead. */
+@NullMarked
+final class OptionWarnings {
+    /** The options, and what other brokers call them. */
+    static final KnownNames NAMES = KnownNames.of("option of a queue", QueueOptions.names()).and("namespace", "task")
+        .advising("use retryLimit", "retries", "maxRetries", "attempts", "maxAttempts")
+        .advising("use leaseTime", "leaseSeconds", "visibilityTimeout")
+        .advising("use delayedProcessing", "delay", "delaySeconds")
+        .advising("use maxLeased", "concurrency")
+        .advising(ValueWarnings.NO_MAX_SIZE, "maxQueueSize");
+
+    /** Options that need one of some others. */
+    private static final Map<String, List<String>> NEEDS = Map.of(
+        "retentionSeconds", List.of("retentionEnabled"),
+        "completedRetentionSeconds", List.of("retentionEnabled"),
+        "retentionEnabled", List.of("retentionSeconds", "completedRetentionSeconds"),
+        "keepWithoutReaders", List.of("completedRetentionSeconds"),
+        "rateInterval", List.of("rateLimit"),
+        "limitKey", List.of("maxLeased", "rateLimit"),
+        "sharedLimits", List.of("maxLeased", "rateLimit"));
+
+    private OptionWarnings() {
+    }
+
+    /** Warns of the options of a request that do nothing beside the others that the queue has after it. */
+    static void ofQueue(Set<String> named, QueueOptions options) {
+        Map<String, Object> values = options.values();
+        Map<String, Object> defaults = QueueOptions.configured().values();
+        for (String option : new TreeSet<>(named)) {
+            List<String> needed = NEEDS.get(option);
+            if (needed != null && !Objects.equals(values.get(option), defaults.get(option))
+                && needed.stream().map(values::get).allMatch(ValueWarnings.OFF::contains)) {
+                Warnings.add(option + " has no effect without " + String.join(" or ", needed));
+            }
+        }
+        if (named.contains("dlqAfterMaxRetries") && !Objects.equals(values.get("dlqAfterMaxRetries"), values.get("deadLetterQueue"))) {
+            Warnings.add("dlqAfterMaxRetries has no effect: use deadLetterQueue");
+        }
+    }
+}

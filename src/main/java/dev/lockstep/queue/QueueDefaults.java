@@ -1,0 +1,80 @@
+package dev.lockstep.queue;
+
+import dev.lockstep.platform.StartStep;
+import dev.lockstep.platform.cell.ServerWide;
+import dev.lockstep.platform.configuration.Setting;
+import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Warnings;
+import dev.lockstep.platform.json.JsonBody;
+import dev.lockstep.platform.json.JsonValue;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The options that the operator has chosen for new queues. Whatever cannot be used as it is stops the start. */
+@NullMarked
+@ServerWide
+@ApplicationScoped
+public class QueueDefaults {
+    /** Handlers, timers and buffered pushes look at these before their queue exists. */
+    private static final Set<String> ONLY_BY_CONFIGURE = Set.of("ordered", "encryptionEnabled", "namespace", "task");
+
+    private final Map<String, Object> chosen = new TreeMap<>();
+
+    void start(@Observes @Initialized(ApplicationScoped.class) Object application) {
+        // creates this bean, which checks the setting
+    }
+
+    @Inject
+    void read(Settings settings) {
+        if (settings.isGiven(Setting.QUEUE_DEFAULTS)) {
+            StartStep.run(() -> {
+                try {
+                    List<String> warnings = Warnings.of(() -> parse(settings.text(Setting.QUEUE_DEFAULTS)));
+                    require(warnings.isEmpty(), String.join(". ", warnings));
+                } catch (Refusal e) {
+                    throw new IllegalStateException(Setting.QUEUE_DEFAULTS.environmentVariable() + " is refused: " + e.getMessage(), e);
+                }
+            });
+        }
+    }
+
+    private void parse(String text) {
+        JsonValue object = JsonBody.parse(text.getBytes(StandardCharsets.UTF_8), 1, ErrorCode.BAD_REQUEST);
+        require(object.is(JsonValue.Kind.OBJECT), "it must be a JSON object");
+        ONLY_BY_CONFIGURE.forEach(name -> require(object.field(name) == null, name + " must be configured for each queue"));
+        OptionWarnings.NAMES.check(object);
+        chosen.putAll(QueueOptions.parse(object, QueueOptions.configured()));
+        OptionWarnings.ofQueue(chosen.keySet(), configured());
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, otherwise);
+        }
+    }
+
+    /** The options of a queue that configure creates, and to which it resets. */
+    QueueOptions configured() {
+        return QueueOptions.configured().with(chosen);
+    }
+
+    /** The chosen options as their columns hold them. */
+    Map<String, @Nullable Object> columns() {
+        Map<String, @Nullable Object> columns = new TreeMap<>();
+        chosen.forEach((name, value) -> columns.put(name.replaceAll("(?=[A-Z])", "_").toLowerCase(Locale.ROOT),
+            value instanceof RetryBackoff backoff ? new RetryBackoff.AsText().convertToDatabaseColumn(backoff) : value));
+        return columns;
+    }
+}

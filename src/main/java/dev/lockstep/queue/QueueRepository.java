@@ -1,0 +1,107 @@
+package dev.lockstep.queue;
+
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.step.Push;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.LockModeType;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds, locks, creates and deletes queues. What a caller changes in a {@link Queue} is written at the commit. */
+@ApplicationScoped
+public class QueueRepository extends PipelineRepository {
+    private static final int MAX_REPORTED_PARTITIONS = 10_000;
+
+    /** The column defaults apply. A concurrent call that creates the same queue waits for this one. */
+    private static final String CREATE = """
+        insert into lockstep.queue (tenant, name, namespace, task) values (?, ?, '', '') on conflict (tenant, name) do nothing""";
+
+    /** Options that the operator has not chosen get the defaults of their columns. Concurrent calls create queues in the order of their names. */
+    private static final String CREATE_QUEUES = """
+        insert into lockstep.queue (%stenant, name, namespace, task)
+        select %s?, a.queue, split_part(a.queue, '.', 1), split_part(a.queue, '.', 2)
+        from unnest(?) as a (queue)
+        order by a.queue
+        on conflict (tenant, name) do nothing""";
+
+    @Inject
+    private QueueDefaults defaults;
+    @Inject
+    private TenantLimitRepository limits;
+
+    /** Locks the queue until the transaction ends, so that no other call configures it. */
+    Optional<Queue> lock(UUID tenant, String name) {
+        return entities.createQuery("select q from Queue q where q.tenant = :tenant and q.name = :name", Queue.class)
+            .setParameter("tenant", tenant).setParameter("name", name)
+            .setLockMode(LockModeType.PESSIMISTIC_WRITE)
+            .getResultStream().findFirst();
+    }
+
+    /** Creates the queue without labels; false if it exists already. */
+    boolean create(UUID tenant, String name) {
+        Pipeline pipeline = new Pipeline();
+        Rows<Long> made = limits.insertQueues(pipeline, tenant, CREATE, tenant, name);
+        run(pipeline);
+        return made.first().orElseThrow() == 1;
+    }
+
+    /** Adds the statement that creates missing queues. */
+    public void createQueues(Pipeline pipeline, UUID tenant, List<String> names) {
+        Map<String, Object> options = defaults.columns();
+        String columns = options.keySet().stream().map(column -> column + ", ").collect(Collectors.joining());
+        limits.insertQueues(pipeline, tenant, CREATE_QUEUES.formatted(columns, "?, ".repeat(options.size())),
+            Stream.concat(options.values().stream(), Stream.of(tenant, SqlArray.texts(names))).toArray());
+    }
+
+    /** Deletes a queue without partitions, and by their foreign key its registrations. */
+    public void delete(long queueId) {
+        entities.createQuery("delete from Queue q where q.id = :id").setParameter("id", queueId).executeUpdate();
+    }
+
+    /** Up to {@value #MAX_REPORTED_PARTITIONS} partitions of the queue that have messages. */
+    List<Long> partitionsWithMessages(long queueId) {
+        return entities.createQuery("select p.id from Partition p where p.queueId = :queue and p.nextOffset > p.logStart", Long.class)
+            .setParameter("queue", queueId).setMaxResults(MAX_REPORTED_PARTITIONS).getResultList();
+    }
+
+    /** Whether the queue exists, and has {@code ordered: false}. */
+    public boolean isWorkQueue(UUID tenant, String name) {
+        return entities.createQuery("select q.options.ordered from Queue q where q.tenant = :tenant and q.name = :name", Boolean.class)
+            .setParameter("tenant", tenant).setParameter("name", name).getResultList().contains(false);
+    }
+
+    /** Whether messages of a work queue were delivered and are not settled. */
+    boolean hasMessagesInWork(long queueId) {
+        return hasOpenMessages(queueId) || !entities.createQuery("""
+                select c.committed from Partition p join Cursor c on c.partitionId = p.id
+                where p.queueId = :queue and p.name = :name
+                  and (c.leaseUntil > instant or c.notBefore > instant and c.committed + 1 >= p.logStart)""", Long.class)
+            .setParameter("queue", queueId).setParameter("name", Push.DEFAULT_PARTITION).setMaxResults(1).getResultList().isEmpty();
+    }
+
+    private boolean hasOpenMessages(long queueId) {
+        return !entities.createQuery("""
+                select o.attempts from Partition p join OpenMessage o on o.partitionId = p.id
+                where p.queueId = :queue and p.name = :name and o.attempts > 0 and o.messageOffset >= p.logStart""", Integer.class)
+            .setParameter("queue", queueId).setParameter("name", Push.DEFAULT_PARTITION).setMaxResults(1).getResultList().isEmpty();
+    }
+
+    /** Those of the queues that have a {@code maxBacklog}. */
+    public List<BacklogBound> bounds(UUID tenant, List<String> names) {
+        Pipeline pipeline = new Pipeline();
+        Rows<BacklogBound> bounds = pipeline.query(
+            "select id, name, max_backlog from lockstep.queue where tenant = ? and name = any (?) and max_backlog > 0",
+            row -> new BacklogBound(row.getLong("id"), row.getString("name"), row.getLong("max_backlog")), tenant,
+            SqlArray.texts(names));
+        run(pipeline);
+        return bounds.list();
+    }
+}

@@ -1,0 +1,246 @@
+package dev.lockstep.ready;
+
+import dev.lockstep.limit.Uptime;
+import dev.lockstep.ready.Turns.Partition;
+import dev.lockstep.ready.Turns.State;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The partitions of a {@link ReadinessIndex}, which guards them, and the order in which they are served.
+ *
+ * <p>Partitions take turns: of those that are ready, the one that was served longest ago is next, after those of queues with a higher
+ * priority. A new partition does not overtake those that were served before it appeared. Otherwise these would wait for ever while clients
+ * create partitions faster than messages are handled.
+ */
+final class KnownPartitions {
+    /** When a partition was served of which no event has reported anything: it has waited long enough. */
+    static final long NEVER = Long.MIN_VALUE;
+    /** A partition that is delayed for longer is looked at once a day. */
+    private static final Duration MAX_DELAY = Duration.ofDays(1);
+
+    private static final Set<State> READY_OR_HELD_BACK = EnumSet.of(State.READY, State.PAUSED, State.LIMITED);
+
+    /** Which partitions are paused for a group, as this node knows it. */
+    @FunctionalInterface
+    interface Paused {
+        boolean test(long queueId, long partitionId, String group);
+    }
+    private static final Comparator<Partition> BY_DUE_TIME = Comparator.<Partition>comparingLong(partition -> partition.dueAt)
+        .thenComparingLong(partition -> partition.id);
+
+    private final String group;
+    private final Paused paused;
+    private final int max;
+    private final Refill refill;
+    private final LimitGates gates;
+    private final Map<Long, Partition> all = new HashMap<>();
+    private final TreeSet<Partition> ready = new TreeSet<>(Turns.BY_TURN);
+    private final TreeSet<Partition> later = new TreeSet<>(BY_DUE_TIME);
+
+    /** @param max if there are more, some are dropped, and the refill brings them again */
+    KnownPartitions(String group, Paused paused, int max, Refill refill, LimitGates gates) {
+        this.group = group;
+        this.paused = paused;
+        this.max = max;
+        this.refill = refill;
+        this.gates = gates;
+    }
+
+    /** Null if the index does not know it. */
+    Partition find(long id) {
+        return all.get(id);
+    }
+
+    Partition get(long id) {
+        return get(id, refill.isFirstPass() ? NEVER : Uptime.now());
+    }
+
+    /** @param servedAt what counts as the last delivery if the partition is not known yet */
+    Partition get(long id, long servedAt) {
+        Partition known = all.get(id);
+        if (known == null) {
+            makeRoom();
+            known = new Partition(id, servedAt);
+            all.put(id, known);
+        }
+        return known;
+    }
+
+    /**
+     * Forgets a quarter of the partitions when there are too many, so that the cost is spread over many calls: idle and paused ones first,
+     * then those that will be ready last, then those that were served last. Those that a limit holds back count as ready.
+     */
+    private void makeRoom() {
+        if (all.size() < max) {
+            return;
+        }
+        all.values().removeIf(partition -> partition.state == State.IDLE || partition.state == State.PAUSED);
+        int most = max - max / 4;
+        while (all.size() > most && !later.isEmpty()) {
+            all.remove(later.pollLast().id);
+        }
+        gates.clear().forEach(this::add);
+        while (all.size() > most && !ready.isEmpty()) {
+            all.remove(ready.pollLast().id);
+            refill.repeat();
+        }
+    }
+
+    int ready() {
+        return ready.size();
+    }
+
+    boolean isPaused(Partition partition) {
+        return paused.test(partition.queueId, partition.id, group);
+    }
+
+    /** Takes out the partitions whose turn it is, at most so many. */
+    List<Long> take(int limit) {
+        List<Long> taken = new ArrayList<>();
+        while (taken.size() < limit && !ready.isEmpty()) {
+            Partition next = ready.first();
+            if (gates.isClosed(next)) {
+                move(next, State.LIMITED);
+            } else {
+                gates.pass(next);
+                move(next, State.IDLE);
+                taken.add(next.id);
+            }
+        }
+        taken.stream().map(all::get).filter(partition -> partition.shared).forEach(partition -> {
+            serve(partition, Uptime.now());
+            move(partition, State.READY);
+        });
+        return taken;
+    }
+
+    /** The next ones, without taking them. */
+    List<Long> peek(int limit) {
+        return ready.stream().limit(limit).map(partition -> partition.id).toList();
+    }
+
+    /** Takes out a shared partition that a pop has looked at, unless it was reported since the pop asked the database. */
+    void takeShared(Partition partition, long askedAt) {
+        if (partition.state == State.READY && partition.reportedAt < askedAt) {
+            move(partition, State.IDLE);
+        }
+    }
+
+    /** Adds those whose time has come. */
+    void addDue(long now) {
+        while (!later.isEmpty() && later.first().dueAt <= now) {
+            move(later.first(), State.READY);
+        }
+        for (List<Partition> due = gates.due(now); !due.isEmpty(); due = gates.due(now)) {
+            due.forEach(this::add);
+        }
+    }
+
+    /** Adds a partition that may have messages to claim now. */
+    void add(Partition partition) {
+        partition.reportedAt = Uptime.now();
+        switch (partition.state) {
+            case IDLE, LATER, LIMITED -> move(partition, State.READY);
+            case HELD -> partition.state = State.HELD_AND_READY;
+            case READY, HELD_AND_READY, PAUSED -> { }
+        }
+    }
+
+    /** Adds a partition that will have messages to claim after a while, unless it may have some now. */
+    void addLater(Partition partition, Duration delay) {
+        if (partition.state == State.IDLE || partition.state == State.LATER) {
+            postpone(partition, delay);
+        }
+    }
+
+    /** The same, unless an earlier time is known. */
+    void addAtLatest(Partition partition, Duration delay) {
+        boolean isEarlier = partition.state == State.LATER && Uptime.now() + delay.toNanos() < partition.dueAt;
+        if (partition.state == State.IDLE || isEarlier) {
+            postpone(partition, delay);
+        }
+    }
+
+    private void postpone(Partition partition, Duration delay) {
+        if (delay.isNegative() || delay.isZero()) {
+            move(partition, State.READY);
+        } else {
+            move(partition, State.IDLE);
+            partition.dueAt = Uptime.now() + (delay.compareTo(MAX_DELAY) < 0 ? delay : MAX_DELAY).toNanos();
+            move(partition, State.LATER);
+        }
+    }
+
+    /** Pauses have begun or ended. */
+    void reconsider() {
+        all.values().stream().filter(partition -> READY_OR_HELD_BACK.contains(partition.state)).toList()
+            .forEach(partition -> move(partition, State.READY));
+    }
+
+    void prioritize(Partition partition, long priority) {
+        if (partition.priority != priority) {
+            State state = partition.state;
+            move(partition, State.IDLE);
+            partition.priority = priority;
+            move(partition, state);
+        }
+    }
+
+    /** The partition was served at this time. */
+    void serve(Partition partition, long at) {
+        State state = partition.state;
+        move(partition, State.IDLE);
+        partition.servedAt = at;
+        partition.served = true;
+        move(partition, state);
+    }
+
+    /** A worker has the partition, which was taken, until it is released. */
+    void hold(Partition partition) {
+        serve(partition, Uptime.now());
+        move(partition, State.HELD);
+    }
+
+    /** A worker is done with the partition. @param lookAgain when to look at it again without an event, null for never */
+    void release(Partition partition, Duration lookAgain) {
+        boolean isReady = partition.state == State.HELD_AND_READY;
+        partition.state = State.IDLE;
+        if (isReady) {
+            move(partition, State.READY);
+        } else if (lookAgain != null) {
+            postpone(partition, lookAgain);
+        }
+    }
+
+    private void move(Partition partition, State wanted) {
+        State state = wanted == State.READY || wanted == State.LIMITED ? stateOfReady(partition) : wanted;
+        switch (partition.state) {
+            case READY -> ready.remove(partition);
+            case LATER -> later.remove(partition);
+            case LIMITED -> gates.letGo(partition);
+            case IDLE, HELD, HELD_AND_READY, PAUSED -> { }
+        }
+        partition.state = state;
+        switch (state) {
+            case READY -> ready.add(partition);
+            case LATER -> later.add(partition);
+            case LIMITED -> gates.hold(partition);
+            case IDLE, HELD, HELD_AND_READY, PAUSED -> { }
+        }
+    }
+
+    private State stateOfReady(Partition partition) {
+        if (isPaused(partition)) {
+            return State.PAUSED;
+        }
+        return gates.isClosed(partition) ? State.LIMITED : State.READY;
+    }
+}

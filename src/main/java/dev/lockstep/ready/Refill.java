@@ -1,0 +1,216 @@
+package dev.lockstep.ready;
+
+import dev.lockstep.claim.PopTarget;
+import dev.lockstep.limit.Uptime;
+import dev.lockstep.platform.wake.GroupDeleted;
+import dev.lockstep.ready.ReadinessRepository.Page;
+import dev.lockstep.ready.ReadinessRepository.Queue;
+import dev.lockstep.ready.ReadinessRepository.Section;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * How far a readiness index has read its queues, and when it has to read them again. A pass reads all partitions, page by page. The next
+ * one begins within a second, so that partitions are found of which no event has arrived.
+ *
+ * <p>Passes take at most a twentieth of the time. So the larger the queue, the longer it takes to find such partitions. The faster
+ * of the last two passes counts: one slow statement must not postpone the next pass of a small queue.
+ */
+public final class Refill {
+    private static final int PAUSE_FACTOR = 20;
+    private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long PASS_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
+
+    private final PopTarget target;
+    private final String group;
+    /** The queues of the target by id, as they were last listed. */
+    private final Map<Long, Queue> queues = new HashMap<>();
+    /** Queues that events named and that did not belong to the target. */
+    private final Set<Long> otherQueues = new HashSet<>();
+    /** What the pass has still to read of each queue. */
+    private final Map<Long, Section> unread = new LinkedHashMap<>();
+    private boolean listed;
+    private boolean registered;
+    private int changes;
+    /** Until when the group is known to have been registered. Null if it is not known ever to have been. */
+    private Instant registeredUntil;
+    private boolean complete;
+    private long beganAt;
+    private long tookNanos;
+    private long lastPassNanos;
+    private long pauseEndsAt;
+    private CompletableFuture<Void> step;
+
+    Refill(PopTarget target, String group) {
+        this.target = target;
+        this.group = group;
+    }
+
+    // -- what changes the queues -----------------------------------------------------------------------------
+
+    /** The priority of one of the target's queues. Null if the queue is not known to be one. */
+    synchronized Long priority(long queueId) {
+        Queue queue = queues.get(queueId);
+        return queue == null ? null : queue.priority();
+    }
+
+    /** An event named a queue that is not among the target's. It may be a new queue of a discovery's namespace. */
+    synchronized void noteUnknownQueue(long queueId) {
+        if (target.isDiscovery() && otherQueues.add(queueId)) {
+            listed = false;
+            changes++;
+        }
+    }
+
+    /** The queue or the group may have been deleted. @param newSince see {@link GroupDeleted}, null if that is not known */
+    public synchronized void forgetQueues(Instant newSince) {
+        queues.clear();
+        unread.clear();
+        listed = false;
+        registered = false;
+        complete = false;
+        changes++;
+        if (newSince != null && registeredUntil != null) {
+            registeredUntil = newSince;
+        }
+    }
+
+    /** The group is not registered on all queues. The next pop registers it. */
+    synchronized void forgetRegistration() {
+        registered = false;
+    }
+
+    // -- when to take the next step --------------------------------------------------------------------------
+
+    /** Whether a pop needs the next step before it can say what is ready. @param isEmpty whether nothing is known to be ready */
+    synchronized boolean isNeeded(boolean isEmpty) {
+        return !listed || !registered || isEmpty && (!unread.isEmpty() || Uptime.now() >= pauseEndsAt);
+    }
+
+    /** Whether the next step is due though no pop needs it. @param waits whether pops wait */
+    synchronized boolean isDue(boolean waits) {
+        long now = Uptime.now();
+        return step == null && (listed || waits)
+            && (!listed || !registered && waits || !unread.isEmpty() || now >= pauseEndsAt && now - beganAt >= PASS_INTERVAL_NANOS);
+    }
+
+    /** Whether the index has never read all of its queues. */
+    synchronized boolean isFirstPass() {
+        return !complete;
+    }
+
+    /** The next pass is due at once, because the index had to drop partitions. */
+    synchronized void repeat() {
+        pauseEndsAt = 0;
+    }
+
+    /** Returns null if the caller is to take the next step, and call {@link #end}. Otherwise the result is done when another thread has. */
+    synchronized CompletableFuture<Void> begin() {
+        if (step != null) {
+            return step;
+        }
+        step = new CompletableFuture<>();
+        return null;
+    }
+
+    /** @param failure what the threads get that wait for the step, null if it succeeded */
+    void end(long nanos, RuntimeException failure) {
+        CompletableFuture<Void> ended;
+        synchronized (this) {
+            ended = step;
+            step = null;
+            tookNanos += nanos;
+            if (listed && unread.isEmpty()) {
+                complete = true;
+                pauseEndsAt = Uptime.now() + Math.max(MIN_PAUSE_NANOS, PAUSE_FACTOR * Math.min(lastPassNanos, tookNanos));
+                lastPassNanos = tookNanos;
+            }
+        }
+        if (failure == null) {
+            ended.complete(null);
+        } else {
+            ended.completeExceptionally(failure);
+        }
+    }
+
+    // -- the steps -------------------------------------------------------------------------------------------
+
+    /** Whether the queues have to be listed before more partitions are read. @param registers whether that also registers the group */
+    synchronized boolean mustList(boolean registers) {
+        return !listed || registers && !registered || unread.isEmpty() && (target.isDiscovery() || queues.isEmpty());
+    }
+
+    /** To be passed to {@link #list}: tells it whether anything has changed in between. */
+    synchronized int changes() {
+        return changes;
+    }
+
+    /** Where a group starts that reads new messages and has to be registered again. Null for now. */
+    synchronized Instant registeredUntil() {
+        return registeredUntil;
+    }
+
+    /** Takes in the list of the target's queues. What is new among them is read by this pass. */
+    synchronized void list(List<Queue> found, int changesBefore) {
+        if (unread.isEmpty()) {
+            beginPass(found);
+        } else {
+            found.stream().filter(queue -> !queues.containsKey(queue.id())).forEach(this::addUnread);
+        }
+        queues.clear();
+        found.forEach(queue -> queues.put(queue.id(), queue));
+        otherQueues.removeAll(queues.keySet());
+        listed = changes == changesBefore;
+        registered = found.stream().allMatch(Queue::registered);
+        found.stream().filter(Queue::registered).findFirst().ifPresent(queue -> registeredUntil = queue.listedAt());
+    }
+
+    private void beginPass(Collection<Queue> all) {
+        beganAt = Uptime.now();
+        tookNanos = 0;
+        all.forEach(this::addUnread);
+    }
+
+    private void addUnread(Queue queue) {
+        unread.put(queue.id(), target.isPinned() ? new Section(queue.id(), group, target.partition(), 1)
+            : new Section(queue.id(), group, "", Integer.MAX_VALUE));
+    }
+
+    /** The sections to read next, at most so many. Begins a pass if none is under way. */
+    synchronized List<Section> next(int limit) {
+        if (unread.isEmpty()) {
+            beginPass(queues.values());
+        }
+        return unread.values().stream().limit(limit).toList();
+    }
+
+    /** Takes in how far a section was read. @param page null if the queue is gone */
+    synchronized void read(Section section, Page page) {
+        if (unread.get(section.queueId()) != section) {
+            // the queues were forgotten meanwhile
+            return;
+        }
+        if (page == null) {
+            forgetQueues(null);
+            return;
+        }
+        if (page.isLast() || target.isPinned()) {
+            unread.remove(section.queueId());
+        } else {
+            unread.put(section.queueId(), section.after(page.lastName()));
+        }
+        if (page.registered()) {
+            registeredUntil = page.readAt();
+        } else if (!target.isPinned()) {
+            registered = false;
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package dev.lockstep.ready;
+
+import dev.lockstep.limit.Limits;
+import java.util.Comparator;
+import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** A partition as the readiness index knows it, and the order in which partitions take turns. */
+@NullMarked
+final class Turns {
+    static final Comparator<Partition> BY_TURN = Comparator.<Partition>comparingLong(partition -> -partition.priority)
+        .thenComparingLong(partition -> partition.servedAt).thenComparingLong(partition -> partition.id);
+
+    private Turns() {
+    }
+
+    enum State {
+        /** Nothing is known that could be claimed, or a pop is looking at it. */
+        IDLE,
+        READY,
+        /** Ready at a known time. */
+        LATER,
+        /** A worker of this node has the partition; nobody else needs to look at it. */
+        HELD,
+        /** Held, and an event has reported it since. */
+        HELD_AND_READY,
+        /** Ready, but an operator has paused it. */
+        PAUSED,
+        /** Ready, but a limit of its queue allows nothing more for the moment. */
+        LIMITED
+    }
+
+    static final class Partition {
+        final long id;
+        /** What its next messages count for; null if that is not known, or without limits. */
+        Limits.@Nullable Key limitKey;
+        /** Whether its next messages may count for something else. */
+        boolean limitKeyIsOld;
+        /** The set that {@link LimitGates} keeps it in, if it is limited. */
+        @Nullable TreeSet<Partition> heldBy;
+        long queueId;
+        /** Whether any number of pops may look at it at once. Then it stays ready until one finds it empty. */
+        boolean shared;
+        long reportedAt;
+        State state = State.IDLE;
+        long priority;
+        /** When it was served last, or else when the index learnt of it. */
+        long servedAt;
+        boolean served;
+        long dueAt;
+
+        Partition(long id, long servedAt) {
+            this.id = id;
+            this.servedAt = servedAt;
+        }
+
+        boolean wasServed() {
+            return served;
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package dev.lockstep.ready;
+
+import dev.lockstep.claim.Delivery;
+import dev.lockstep.claim.PopRequest;
+import dev.lockstep.claim.PopTarget;
+import dev.lockstep.platform.security.Caller;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/** A client's pop, or an idle worker, that waits for a ready partition. It holds no thread and no connection. */
+@NullMarked
+public final class WaitingPop {
+    private final Caller caller;
+    private final PopTarget target;
+    private final PopRequest request;
+    private final Consumer<Delivery> answer;
+    private final boolean ofClient;
+    private volatile boolean ended;
+
+    private WaitingPop(Caller caller, PopTarget target, PopRequest request, Consumer<Delivery> answer, boolean ofClient) {
+        this.caller = caller;
+        this.target = target;
+        this.request = request;
+        this.answer = answer;
+        this.ofClient = ofClient;
+    }
+
+    /** @param answer gets the delivery, once */
+    public static WaitingPop ofClient(Caller caller, PopTarget target, PopRequest request, Consumer<Delivery> answer) {
+        return new WaitingPop(caller, target, request, answer, true);
+    }
+
+    /** @param whenReady starts a thread that claims for itself */
+    public static WaitingPop ofWorker(Caller caller, PopTarget target, PopRequest request, Runnable whenReady) {
+        return new WaitingPop(caller, target, request, nothing -> whenReady.run(), false);
+    }
+
+    public Caller caller() {
+        return caller;
+    }
+
+    public PopTarget target() {
+        return target;
+    }
+
+    public PopRequest request() {
+        return request;
+    }
+
+    public boolean isOfClient() {
+        return ofClient;
+    }
+
+    /** The pop waits no longer. */
+    public void end() {
+        ended = true;
+    }
+
+    public boolean isEnded() {
+        return ended;
+    }
+
+    public void answer(Delivery delivery) {
+        ended = true;
+        answer.accept(delivery);
+    }
+
+    public void answerNothing() {
+        answer(Delivery.nothing(request));
+    }
+}

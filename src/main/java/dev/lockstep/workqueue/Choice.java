@@ -1,0 +1,47 @@
+package dev.lockstep.workqueue;
+
+import dev.lockstep.claim.Candidate;
+import dev.lockstep.workqueue.HandOutDecision.Item;
+import dev.lockstep.workqueue.HandOutDecision.Source;
+import dev.lockstep.workqueue.HandOutDecision.State;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Lets a shared cursor reach chosen messages. What it moves over becomes open without a lease, and waits there for other consumers. */
+@NullMarked
+final class Choice {
+    /** The most messages that one transaction moves over. */
+    private static final long MAX_PASSED = 5000;
+
+    private Choice() {
+    }
+
+    /** How many of the next messages to read. */
+    static long reach(Candidate partition, List<Long> offsets) {
+        return Math.max(0, Math.min(MAX_PASSED - 1, Collections.max(offsets) - partition.next()) + 1);
+    }
+
+    /**
+     * The state behind the messages that were read. They count like those with a priority of their own, which become open too.
+     *
+     * @param open the chosen messages that are open and due
+     */
+    static State passing(State read, List<Item> open) {
+        if (read.order() == HandOutDecision.Order.BY_OFFSET) {
+            return read;
+        }
+        List<Item> items = new ArrayList<>(open);
+        long committed = read.hasAllNext() ? Math.max(read.committed(), read.scanned()) : read.committed();
+        for (Item item : read.items()) {
+            if (item.source() != Source.OPEN) {
+                committed = item.source() == Source.NEXT ? Math.max(committed, item.offset()) : committed;
+                items.add(new Item(Source.RANKED, item.offset(), item.priority(), item.dueAt(), item.isWanted(), item.isExpired(),
+                    item.bytes(), item.limitValue(), item.attempts(), item.expiries()));
+            }
+        }
+        return new State(read.now(), committed, read.scanned(), read.ahead() - (committed - read.committed()), read.hasAllNext(),
+            read.rule(), read.order(), items);
+    }
+}

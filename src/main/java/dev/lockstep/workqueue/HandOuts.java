@@ -1,0 +1,201 @@
+package dev.lockstep.workqueue;
+
+import dev.lockstep.claim.Candidate;
+import dev.lockstep.claim.Claim;
+import dev.lockstep.claim.ClaimDecision;
+import dev.lockstep.claim.ClaimedMessageRepository;
+import dev.lockstep.claim.Claims.MessageRow;
+import dev.lockstep.claim.Delivery;
+import dev.lockstep.claim.GiveUpRepository;
+import dev.lockstep.claim.PoppedMessage;
+import dev.lockstep.claim.Sifter;
+import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.cursor.LeaseId;
+import dev.lockstep.cursor.OpenMessageWriteRepository;
+import dev.lockstep.group.MatchRepository;
+import dev.lockstep.limit.Allowance;
+import dev.lockstep.limit.LimitRepository;
+import dev.lockstep.limit.Limits;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.workqueue.HandOutDecision.Item;
+import dev.lockstep.workqueue.HandOutRepository.Share;
+import dev.lockstep.workqueue.SharedCursorRepository.Locked;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Serves pops from a shared cursor, in their transaction. All pops of a batch take their turn under one lock. */
+@NullMarked
+@ApplicationScoped
+public class HandOuts {
+    @Inject
+    private GiveUpRepository giveUps;
+    @Inject
+    private ClaimedMessageRepository claimed;
+    @Inject
+    private SharedCursorRepository cursors;
+    @Inject
+    private HandOutRepository messages;
+    @Inject
+    private LimitRepository limits;
+    @Inject
+    private MatchRepository matches;
+
+    /**
+     * Returns a delivery for each pop, and tells it when to look again.
+     *
+     * @param pops of one kind, which have chosen the same partition
+     * @param together whether they wait for locks no longer than a moment
+     */
+    public List<Delivery> serve(List<ClaimDecision> pops, boolean together) {
+        Candidate partition = pops.get(0).shared();
+        CursorKey cursor = new CursorKey(partition.partitionId(), pops.get(0).request().group());
+        long wanted = pops.stream().mapToLong(pop -> Math.min(pop.request().batch(), pop.bytes() / Candidate.BYTES_PER_MESSAGE)).sum();
+        Optional<Locked> locked = partition.filter() == null ? lock(partition, cursor, wanted, together)
+            : lockFiltered(partition, cursor, wanted, together);
+        return serve(pops, cursor, locked, HandOutDecision::new, together);
+    }
+
+    /** Serves a pop without a group with the first of these messages that is to be had. */
+    public Delivery serve(ClaimDecision pop, List<Long> offsets) {
+        CursorKey cursor = new CursorKey(pop.shared().partitionId(), pop.request().group());
+        return serve(List.of(pop), cursor, cursors.lock(pop.shared(), cursor, Choice.reach(pop.shared(), offsets), false), read ->
+            new HandOutDecision(Choice.passing(read, cursors.due(cursor, offsets, read.now()))).choosing(offsets), false).get(0);
+    }
+
+    private List<Delivery> serve(List<ClaimDecision> pops, CursorKey cursor, Optional<Locked> locked, Function<HandOutDecision.State,
+            HandOutDecision> decide, boolean together) {
+        if (locked.isPresent() && !locked.get().isDrained()) {
+            return serve(pops, cursor, locked.get(), decide.apply(locked.get().state()), together);
+        }
+        if (locked.isPresent()) {
+            Pipeline pipeline = new Pipeline();
+            OpenMessageWriteRepository.unshare(pipeline, cursor);
+            messages.run(pipeline);
+        }
+        pops.forEach(pop -> pop.lookAgain(Duration.ZERO));
+        return pops.stream().map(Delivery::nothing).toList();
+    }
+
+    private List<Delivery> serve(List<ClaimDecision> pops, CursorKey cursor, Locked locked, HandOutDecision decision, boolean together) {
+        Candidate partition = pops.get(0).shared();
+        Optional<Allowance> allowance = decision.first().filter(first -> partition.limits() != null)
+            .map(first -> limitKey(partition, cursor, first))
+            .map(key -> limits.lock(Map.of(key, Objects.requireNonNull(partition.limits())), together).get(key));
+        List<Share> shares = pops.stream().map(pop -> take(pop, cursor, decision, allowance)).toList();
+        giveUps.giveUp(partition, cursor.group(), decision.givenUp());
+        Pipeline pipeline = new Pipeline();
+        Rows<Optional<Instant>> nextDue = messages.write(pipeline, cursor, locked, decision, shares);
+        Rows<MessageRow> rows = claimed.read(pipeline, partition,
+            shares.stream().flatMap(share -> share.items().stream()).map(Item::offset).toList());
+        LimitRepository.write(pipeline, allowance.stream().toList());
+        messages.run(pipeline);
+
+        allowance.filter(limit -> limit.left(pops.get(0).request().autoAck()) == 0 && (limit.key().field() == null || rows.count() == 0))
+            .map(limit -> limit.opensIn().plusMillis(1)).or(() -> lookAgain(locked, decision, nextDue.list().get(0), rows.count() > 0))
+            .ifPresent(delay -> pops.forEach(pop -> pop.lookAgain(delay)));
+        Map<Long, MessageRow> byOffset = rows.list().stream().collect(Collectors.toMap(MessageRow::offset, row -> row));
+        return IntStream.range(0, pops.size()).mapToObj(i -> delivery(pops.get(i), shares.get(i), byOffset)).toList();
+    }
+
+    private Optional<Locked> lock(Candidate partition, CursorKey cursor, long wanted, boolean together) {
+        Optional<Locked> locked = cursors.lock(partition, cursor, wanted, together);
+        // messages that nobody gets seldom come alone
+        return locked.isPresent() && locked.get().state().items().stream().anyMatch(item -> item.isExpired() || !item.isWanted())
+            ? cursors.lock(partition, cursor, wanted + Candidate.LOOK_AHEAD, together) : locked;
+    }
+
+    private Optional<Locked> lockFiltered(Candidate partition, CursorKey cursor, long wanted, boolean together) {
+        MatchRepository.Judge judge = matches.judge(partition.filteredFor(cursor.group()));
+        return cursors.lock(partition, cursor, wanted, together).flatMap(locked -> {
+            if (locked.hasPriorities()) {
+                return lockAmongPriorities(partition, cursor, wanted, together, judge);
+            }
+            LongFunction<Locked> upTo = most -> cursors.withMatches(partition, cursor, locked,
+                judge.next(locked.state().committed() + 1, locked.state().scanned() + 1, most, Sifter.MAX_COST));
+            Locked filtered = upTo.apply(wanted);
+            return Optional.of(filtered.state().items().stream().anyMatch(Item::isExpired)
+                ? upTo.apply(wanted + Candidate.LOOK_AHEAD) : filtered);
+        });
+    }
+
+    /**
+     * The cursor counts the messages with a priority that it moves over, so it must see all others. Reads further and further, until it has
+     * enough matches or has done its share.
+     */
+    private Optional<Locked> lockAmongPriorities(Candidate partition, CursorKey cursor, long wanted, boolean together,
+                                                 MatchRepository.Judge judge) {
+        Set<Long> judged = new HashSet<>();
+        Set<Long> found = new HashSet<>();
+        for (long most = wanted + 3; ; most *= 4) {
+            Optional<Locked> locked = cursors.lock(partition, cursor, most, together);
+            if (locked.isEmpty()) {
+                return locked;
+            }
+            found.addAll(judge.matching(locked.get().state().items().stream().filter(item -> item.source() != HandOutDecision.Source.OPEN)
+                .map(Item::offset).filter(judged::add).toList()));
+            Locked filtered = locked.get().matching(found);
+            long ready = filtered.state().items().stream()
+                .filter(item -> item.isWanted() && !item.isExpired() && item.priority() >= HandOutDecision.USUAL_PRIORITY).count();
+            if (ready >= wanted || filtered.state().hasAllNext() || most >= Sifter.MAX_PAGE || judge.cost() >= Sifter.MAX_COST) {
+                return Optional.of(filtered);
+            }
+        }
+    }
+
+    private static Limits.Key limitKey(Candidate partition, CursorKey cursor, Item item) {
+        return Objects.requireNonNull(partition.limits())
+            .key(partition.queueId(), partition.partition(), item.limitValue(), cursor.group());
+    }
+
+    private static Share take(ClaimDecision pop, CursorKey cursor, HandOutDecision decision, Optional<Allowance> allowance) {
+        boolean settles = pop.request().autoAck();
+        long most = Math.min(pop.request().batch(), allowance.map(limit -> limit.left(settles)).orElse(Long.MAX_VALUE));
+        List<Item> items = decision.take(most, pop.bytes(),
+            item -> allowance.map(limit -> limit.key().equals(limitKey(pop.shared(), cursor, item))).orElse(true));
+        allowance.ifPresent(limit -> limit.take(cursor, items.size(), settles));
+        return new Share(items, settles ? null : LeaseId.ofOpenMessages(cursor.partitionId()), pop.leaseSeconds(pop.shared()));
+    }
+
+    private static Optional<Duration> lookAgain(Locked locked, HandOutDecision decision, Optional<Instant> nextDue, boolean delivered) {
+        Instant now = locked.state().now();
+        Optional<Instant> behindCursor = decision.nextRipeAt().or(() -> Optional.of(now).filter(at -> decision.committed() < locked.end()))
+            .or(() -> Optional.ofNullable(locked.ripeAt()));
+        boolean wentOn = delivered || decision.passed() > 0 || !decision.dropped().isEmpty()
+            || decision.committed() > locked.state().committed() || locked.state().order() == HandOutDecision.Order.NOT_KNOWN_YET;
+        // what is due and was not to be had is being settled by its consumer
+        Duration least = wentOn ? Duration.ZERO : ClaimDecision.BUSY;
+        return decision.blockedUntil().or(() -> Stream.concat(behindCursor.stream(), nextDue.stream()).min(Comparator.naturalOrder()))
+            .map(at -> at.isAfter(now) ? Duration.between(now, at) : least);
+    }
+
+    private static Delivery delivery(ClaimDecision pop, Share share, Map<Long, MessageRow> rows) {
+        Candidate partition = pop.shared();
+        LeaseId lease = share.lease();
+        String leaseId = lease == null ? "" : lease.text();
+        List<PoppedMessage> popped = share.items().stream().flatMap(item -> Stream.ofNullable(rows.get(item.offset()))
+            .map(row -> row.popped(partition.queue(), partition.partition(), item.attempts() + 1, leaseId, pop.request().group())))
+            .toList();
+        if (popped.isEmpty()) {
+            return Delivery.nothing(pop);
+        }
+        long first = popped.get(0).offset();
+        Claim claim = new Claim(partition, first, first, first, popped.get(0).deliveryAttempt(), share.leaseSeconds());
+        return new Delivery(popped, List.of(claim), pop, lease == null ? null : lease.token(), leaseId);
+    }
+}

@@ -1,0 +1,205 @@
+package dev.lockstep.pop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.Http.Response;
+import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.StepRequest;
+import dev.lockstep.testing.TestDatabase;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.awaitility.Awaitility;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Everything that makes a message claimable wakes the pops that wait for it. */
+@ArquillianTest
+@RunAsClient
+class WakeReasonsIT {
+    private static final String GROUP = "waiting";
+    private static final long WOKEN_SECONDS = 20;
+
+    private final Broker broker = Broker.ofTestServer();
+    private final TestDatabase database = TestDatabase.ofTestServer();
+    private String queue;
+
+    @Deployment
+    static WebArchive war() {
+        return LockstepArchive.with();
+    }
+
+    @BeforeEach
+    void nameAQueue() {
+        queue = Broker.unique("wake");
+    }
+
+    @Test
+    void aPush() throws Exception {
+        CompletableFuture<Response> pop = waitingPop();
+        broker.push(queue, "p", "m", "pushed");
+        assertWokenWith("pushed", 1, pop);
+    }
+
+    @Test
+    void aStep() throws Exception {
+        CompletableFuture<Response> pop = waitingPop();
+        broker.commit(new StepRequest().push(queue, "p", "m", "of a step"));
+        assertWokenWith("of a step", 1, pop);
+    }
+
+    @Test
+    void aTimerThatFires() throws Exception {
+        CompletableFuture<Response> pop = waitingPop();
+        broker.commit(new StepRequest().timer(queue, "t", 300));
+        assertEquals(true, only(pop).at("/data/fired").booleanValue());
+    }
+
+    @Test
+    void anAckThatReleasesTheLease() throws Exception {
+        JsonNode taken = take("");
+        CompletableFuture<Response> pop = waitingPop();
+        broker.ack(taken, "retry");
+        assertWokenWith("first", 2, pop);
+    }
+
+    @Test
+    void theEndOfALease() throws Exception {
+        take("&leaseSeconds=1");
+        assertWokenWith("first", 2, waitingPop());
+    }
+
+    @Test
+    void aSeek() throws Exception {
+        broker.ack(take(""), "completed");
+        CompletableFuture<Response> pop = waitingPop();
+        broker.http().post("/api/v1/consumer-groups/" + GROUP + "/queues/" + queue + "/seek", Map.of("timestamp", "2020-01-01T00:00:00Z"));
+        assertWokenWith("first", 1, pop);
+    }
+
+    @Test
+    void aPositionThatIsSet() throws Exception {
+        broker.ack(take(""), "completed");
+        CompletableFuture<Response> pop = waitingPop();
+        broker.commit(new StepRequest().position(queue, GROUP, "p", 0));
+        assertWokenWith("first", 1, pop);
+    }
+
+    @Test
+    void theEndOfAPause() throws Exception {
+        CompletableFuture<Response> pop = waitingPop();
+        pause(Map.of("queue", queue, "until", database.text("""
+                select to_char(clock_timestamp() at time zone 'UTC' + interval '2 seconds', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"')""")));
+        broker.push(queue, "p", "m", "paused");
+        assertNotYet(pop);
+        assertWokenWith("paused", 1, pop);
+    }
+
+    @Test
+    void theRemovalOfAPause() throws Exception {
+        CompletableFuture<Response> pop = waitingPop();
+        String id = pause(Map.of("queue", queue, "consumerGroup", GROUP));
+        broker.push(queue, "p", "m", "paused");
+        assertNotYet(pop);
+        broker.http().delete("/api/v1/pauses/" + id);
+        assertWokenWith("paused", 1, pop);
+    }
+
+    private String pause(Map<String, String> pause) {
+        return broker.http().post("/api/v1/pauses", pause).json().get("id").asText();
+    }
+
+    @Test
+    void theEndOfDelayedProcessing() throws Exception {
+        configure("delayedProcessing");
+        CompletableFuture<Response> pop = waitingPop();
+        broker.push(queue, "p", "m", "ripe");
+        assertNotYet(pop);
+        assertWokenWith("ripe", 1, pop);
+    }
+
+    @Test
+    void theQuietAfterTheWindowBuffer() throws Exception {
+        configure("windowBuffer");
+        CompletableFuture<Response> pop = waitingPop();
+        broker.push(queue, "p", "m", "quiet");
+        assertNotYet(pop);
+        assertWokenWith("quiet", 1, pop);
+    }
+
+    @Test
+    void aPopThatWaitsForOnePartitionAlone() throws Exception {
+        broker.push(queue, "other", "m", "other");
+        CompletableFuture<Response> pop = pinnedPop("all");
+        assertNotYet(pop);
+        broker.push(queue, "p", "m", "pinned");
+        assertWokenWith("pinned", 1, pop);
+    }
+
+    /** Such a pop registers no group, so only the pop itself knows from when on messages are new. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theFirstNewMessageOfOnePartition(boolean hasOldOnes) throws Exception {
+        if (hasOldOnes) {
+            broker.push(queue, "p", "m1", "old");
+        }
+        CompletableFuture<Response> pop = pinnedPop("new");
+        assertNotYet(pop);
+        broker.push(queue, "p", "m2", "new");
+        assertWokenWith("new", 1, pop);
+    }
+
+    private CompletableFuture<Response> pinnedPop(String subscriptionMode) {
+        return broker.http().sendAsync("GET", "/api/v1/pop/queue/" + queue + "/partition/p?wait=true&timeout=30000&subscriptionMode="
+                + subscriptionMode + "&consumerGroup=" + GROUP, null);
+    }
+
+    private void configure(String option) {
+        broker.http().post("/api/v1/configure", Map.of("queue", queue, "options", Map.of(option, 1)));
+    }
+
+    /** Creates a message that the group has leased. */
+    private JsonNode take(String query) {
+        broker.push(queue, "p", "m", "first");
+        return Broker.messages(broker.pop(queue, "subscriptionMode=all&consumerGroup=" + GROUP + query)).get(0);
+    }
+
+    /** Starts a pop and waits until its group is registered. The server registers it before the pop waits. */
+    private CompletableFuture<Response> waitingPop() {
+        CompletableFuture<Response> pop = broker.popAsync(queue, "wait=true&timeout=30000&subscriptionMode=all&consumerGroup=" + GROUP);
+        Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> database.number("""
+                select count(*) from lockstep.queue q join lockstep.consumer_group g on g.queue_id = q.id where q.name = ? and g.name = ?""",
+                queue, GROUP) == 1);
+        return pop;
+    }
+
+    private static void assertNotYet(CompletableFuture<Response> pop) {
+        assertFalse(pop.isDone());
+        assertThrows(TimeoutException.class, () -> pop.get(300, TimeUnit.MILLISECONDS));
+    }
+
+    private static void assertWokenWith(String payload, int attempt, CompletableFuture<Response> pop) throws Exception {
+        JsonNode message = only(pop);
+        assertEquals(payload, message.get("data").textValue());
+        assertEquals(attempt, message.get("deliveryAttempt").intValue());
+    }
+
+    private static JsonNode only(CompletableFuture<Response> pop) throws Exception {
+        List<JsonNode> messages = Broker.messages(pop.get(WOKEN_SECONDS, TimeUnit.SECONDS));
+        assertEquals(1, messages.size());
+        return messages.get(0);
+    }
+}

@@ -1,0 +1,178 @@
+package dev.lockstep.ready;
+
+import static dev.lockstep.claim.DeliverySamples.G;
+import static dev.lockstep.claim.DeliverySamples.NOW;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.claim.PopTarget;
+import dev.lockstep.ready.ReadinessRepository.Page;
+import dev.lockstep.ready.ReadinessRepository.Queue;
+import dev.lockstep.ready.ReadinessRepository.Section;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Test;
+
+class RefillTest {
+    private static final Queue A = new Queue(1, "a", 3, true, NOW);
+    private static final Queue B = new Queue(2, "b", 0, true, NOW);
+    private static final long HOUR = Duration.ofHours(1).toNanos();
+
+    private Refill refill = new Refill(PopTarget.queue("a"), G);
+
+    private void list(Queue... queues) {
+        refill.list(List.of(queues), refill.changes());
+    }
+
+    private static Page page(String lastName, boolean isLast) {
+        return new Page(true, NOW, lastName, isLast, List.of());
+    }
+
+    /** Reads everything. @param nanos how long that takes */
+    private void pass(long nanos) {
+        assertNull(refill.begin());
+        refill.next(64).forEach(section -> refill.read(section, page("z", true)));
+        refill.end(nanos, null);
+    }
+
+    private List<Long> nextQueues() {
+        return refill.next(64).stream().map(Section::queueId).toList();
+    }
+
+    @Test
+    void listsTheQueuesFirst() {
+        assertTrue(refill.isNeeded(false) && refill.mustList(true));
+        list(A);
+        assertFalse(refill.isNeeded(false) || refill.mustList(true));
+        assertEquals(3L, refill.priority(1));
+        assertNull(refill.priority(2));
+    }
+
+    @Test
+    void readsAQueuePageByPage() {
+        list(A);
+        Section first = refill.next(64).get(0);
+        assertEquals(new Section(1, G, "", Integer.MAX_VALUE), first);
+        refill.read(first, page("m", false));
+        Section second = refill.next(64).get(0);
+        assertEquals("m\u0001", second.from());
+        assertTrue(refill.isNeeded(true), "a pop that finds nothing reads on");
+        refill.read(second, page("z", true));
+        assertEquals("", refill.next(64).get(0).from(), "the next pass");
+    }
+
+    @Test
+    void pausesAfterAPassForTwentyTimesItsDuration() {
+        list(A);
+        pass(HOUR);
+        pass(HOUR);
+        assertFalse(refill.isNeeded(true) || refill.isDue(true));
+        refill.repeat();
+        assertTrue(refill.isNeeded(true));
+    }
+
+    @Test
+    void pausesNoLongerForASingleSlowPass() {
+        list(A);
+        pass(0);
+        pass(HOUR);
+        await().until(() -> refill.isNeeded(true));
+    }
+
+    @Test
+    void beginsAPassWithinASecondThoughNoPopNeedsIt() {
+        list(A);
+        pass(0);
+        assertFalse(refill.isDue(true));
+        await().atMost(Duration.ofSeconds(1)).until(() -> refill.isDue(false));
+    }
+
+    @Test
+    void findsOutThatTheGroupIsNotRegistered() {
+        list(A);
+        refill.read(refill.next(1).get(0), new Page(false, NOW, "z", true, List.of()));
+        assertTrue(refill.isNeeded(false) && refill.mustList(true));
+        assertFalse(refill.mustList(false), "a refill without a pop registers nothing");
+    }
+
+    @Test
+    void findsOutThatTheQueueIsGone() {
+        list(A);
+        refill.read(refill.next(1).get(0), null);
+        assertTrue(refill.isNeeded(false) && refill.mustList(true));
+        assertNull(refill.priority(1));
+    }
+
+    @Test
+    void remembersUntilWhenTheGroupWasRegistered() {
+        assertNull(refill.registeredUntil());
+        refill.forgetQueues(NOW);
+        assertNull(refill.registeredUntil(), "it never was");
+        list(A);
+        assertEquals(NOW, refill.registeredUntil());
+        Instant deletedAt = NOW.plusSeconds(5);
+        refill.forgetQueues(deletedAt);
+        assertEquals(deletedAt, refill.registeredUntil());
+    }
+
+    @Test
+    void listsAgainWhatChangedWhileItWasListed() {
+        int changes = refill.changes();
+        refill.forgetQueues(null);
+        refill.list(List.of(A), changes);
+        assertTrue(refill.isNeeded(false) && refill.mustList(true));
+    }
+
+    @Test
+    void listsTheQueuesOfADiscoveryForEachPass() {
+        refill = new Refill(PopTarget.discovery("ns", ""), G);
+        list(A);
+        pass(0);
+        assertTrue(refill.mustList(false));
+        list(A, B);
+        assertEquals(List.of(1L, 2L), nextQueues());
+    }
+
+    @Test
+    void readsANewQueueOfADiscoveryInThePassThatIsUnderWay() {
+        refill = new Refill(PopTarget.discovery("ns", ""), G);
+        list(A);
+        refill.noteUnknownQueue(2);
+        assertTrue(refill.isNeeded(false));
+        list(A, B);
+        assertEquals(List.of(1L, 2L), nextQueues());
+        refill.noteUnknownQueue(3);
+        list(A, B);
+        refill.noteUnknownQueue(3);
+        assertFalse(refill.isNeeded(false), "queue 3 is of another namespace");
+    }
+
+    @Test
+    void readsOnePartitionIfItIsPinned() {
+        refill = new Refill(PopTarget.partition("a", "p"), G);
+        list(A);
+        Section section = refill.next(64).get(0);
+        assertEquals(new Section(1, G, "p", 1), section);
+        refill.read(section, new Page(false, NOW, "q", false, List.of()));
+        assertFalse(refill.isNeeded(false), "such pops register no group");
+    }
+
+    @Test
+    void letsOneThreadTakeAStepAndTellsTheOthers() {
+        assertNull(refill.begin());
+        CompletableFuture<Void> running = refill.begin();
+        assertNotNull(running);
+        assertFalse(running.isDone() || refill.isDue(true));
+        refill.end(0, new IllegalStateException("no database"));
+        assertThrows(CompletionException.class, running::join);
+        assertNull(refill.begin());
+    }
+}

@@ -1,0 +1,67 @@
+package dev.lockstep.workqueue;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.lockstep.claim.DeliverySamples;
+import dev.lockstep.workqueue.HandOutDecision.Item;
+import dev.lockstep.workqueue.HandOutDecision.Source;
+import dev.lockstep.workqueue.HandOutDecision.State;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class HandOutDecisionTest {
+    private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+
+    private static Item item(Source source, long offset, int priority, long dueInSeconds) {
+        return new Item(source, offset, priority, NOW.plusSeconds(dueInSeconds), true, false, 488, "", 0, null);
+    }
+
+    private static HandOutDecision upTo(long scanned, boolean hasAllNext, Item... items) {
+        return new HandOutDecision(new State(NOW, 9, scanned, 0, hasAllNext, DeliverySamples.rule(60, 0, null),
+            HandOutDecision.Order.BY_PRIORITY, List.of(items)));
+    }
+
+    private static List<Long> take(HandOutDecision decision, long messages, long bytes) {
+        return decision.take(messages, bytes, any -> true).stream().map(Item::offset).toList();
+    }
+
+    @Test
+    void countsWhatIsOpenAheadOfTheCursor() {
+        HandOutDecision decision = upTo(13, true, item(Source.RANKED, 10, 0, 0), item(Source.NEXT, 11, 4, 0), item(Source.NEXT, 12, 4, 0),
+            item(Source.RANKED, 13, 9, 0), item(Source.OPEN, 3, 4, 0));
+        assertEquals(List.of(13L, 3L, 11L), take(decision, 3, 9000));
+        assertEquals(List.of(11L, 1L), List.of(decision.committed(), decision.ahead()));
+        assertEquals(List.of(12L, 10L), take(decision, 3, 9000));
+        assertEquals(List.of(13L, 0L), List.of(decision.committed(), decision.ahead()));
+    }
+
+    @Test
+    void aLowPriorityWaitsForMessagesThatWereNotRead() {
+        assertEquals(List.of(10L), take(upTo(99, false, item(Source.OPEN, 3, 3, 0), item(Source.NEXT, 10, 4, 0)), 9, 9000));
+    }
+
+    @Test
+    void theCursorNeverPassesWhatWasNotScanned() {
+        HandOutDecision decision = upTo(10, true, item(Source.RANKED, 10, 5, 0), item(Source.NEXT, 12, 4, 0));
+        assertEquals(List.of(10L), take(decision, 9, 9000));
+        assertEquals(10, decision.committed());
+    }
+
+    @Test
+    void delayedMessagesWait() {
+        HandOutDecision decision = upTo(11, true, item(Source.NEXT, 10, 4, 1), item(Source.RANKED, 11, 9, 1));
+        assertEquals(List.of(), take(decision, 9, 9000));
+        assertEquals(Optional.of(NOW.plusSeconds(1)), decision.nextRipeAt());
+        assertEquals(1, decision.ranked().size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "1999, 1", "2000, 2"})
+    void onlyASingleMessageMayExceedTheBytes(long bytes, int taken) {
+        assertEquals(taken, take(upTo(11, true, item(Source.NEXT, 10, 4, 0), item(Source.NEXT, 11, 4, 0)), 9, bytes).size());
+    }
+}

@@ -1,0 +1,92 @@
+package dev.lockstep.workqueue;
+
+import static dev.lockstep.testing.TestQueue.payloads;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.TestQueue;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Test;
+
+/** A higher priority comes first, whatever else has happened to the queue. */
+@ArquillianTest
+@RunAsClient
+class PrioritiesIT {
+    @Deployment
+    static WebArchive war() {
+        return LockstepArchive.with();
+    }
+
+    @Test
+    void expiredLeasesComeBackByTheirPriority() {
+        TestQueue queue = new TestQueue("ordered", false);
+        for (int priority : List.of(0, 3, 4, 9)) {
+            queue.push("crashed " + priority, "priority", priority);
+            queue.one();
+        }
+        queue.pushAll(List.of("new", "new"));
+        queue.age(Duration.ofHours(1));
+        List<JsonNode> again = List.of(queue.one(), queue.one(), queue.one(), queue.one(), queue.one(), queue.one());
+        assertEquals(List.of("crashed 9", "crashed 4", "new", "new", "crashed 3", "crashed 0"), payloads(again));
+        assertEquals(2, again.get(0).get("deliveryAttempt").asInt());
+    }
+
+    @Test
+    void anUrgentJobComesFirstBehindMoreThanOneClaimLooksAt() {
+        TestQueue queue = new TestQueue("ordered", false);
+        queue.pushAll(Collections.nCopies(5001, "low"), "priority", 1);
+        queue.push("usual");
+        queue.push("urgent", "priority", 8);
+        assertEquals(List.of("urgent", "usual", "low"), payloads(queue.pop("batch", 3)));
+    }
+
+    @Test
+    void aShorterDelayedProcessingAppliesToAllPriorities() {
+        TestQueue queue = new TestQueue("ordered", false, "delayedProcessing", 3600);
+        queue.push("usual");
+        queue.push("urgent", "priority", 9);
+        assertEquals(List.of(), queue.pop());
+        queue.configure("delayedProcessing", 0);
+        assertEquals(List.of("urgent", "usual"), queue.drain("g"));
+    }
+
+    @Test
+    void aLongerDelayedProcessingAppliesToAllPriorities() {
+        TestQueue queue = new TestQueue("ordered", false, "delayedProcessing", 60);
+        queue.push("urgent", "priority", 9);
+        assertEquals(List.of(), queue.pop());
+        queue.configure("delayedProcessing", 3600);
+        queue.age(Duration.ofMinutes(2));
+        assertEquals(List.of(), queue.pop());
+        queue.age(Duration.ofHours(1));
+        assertEquals(List.of("urgent"), queue.drain("g"));
+    }
+
+    @Test
+    void delayedProcessingAppliesToJobsThatAPopHasSeen() {
+        TestQueue queue = new TestQueue("ordered", false);
+        queue.pushAll(List.of("first", "second"), "priority", 9);
+        queue.ack(queue.one(), "completed");
+        queue.configure("delayedProcessing", 3600);
+        queue.control("retry");
+        assertEquals(List.of(), queue.pop());
+        queue.configure("delayedProcessing", 0);
+        assertEquals(List.of("second"), queue.drain("g"));
+    }
+
+    @Test
+    void anOperatorsRetryDoesNotEndDelayedProcessing() {
+        TestQueue queue = new TestQueue("ordered", false, "delayedProcessing", 3600);
+        queue.push("in an hour", "priority", 5);
+        assertEquals(List.of(), queue.pop());
+        queue.control("retry");
+        assertEquals(List.of(), queue.pop());
+    }
+}
