@@ -42,6 +42,6 @@ final class Choice {
             }
         }
         return new State(read.now(), committed, read.scanned(), read.ahead() - (committed - read.committed()), read.hasAllNext(),
-            read.rule(), read.order(), items);
+            read.page(), read.rule(), read.order(), items);
     }
 }

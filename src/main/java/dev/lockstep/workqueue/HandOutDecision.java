@@ -13,11 +13,13 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -77,9 +79,17 @@ final class HandOutDecision {
      * @param scanned up to where the items have all messages with a priority of their own
      * @param ahead how many messages behind the cursor had become open before
      * @param hasAllNext whether they also have all others up to there
+     * @param page the most open messages of each priority that they have
      */
-    record State(Instant now, long committed, long scanned, long ahead, boolean hasAllNext, DeliveryRule rule, Order order,
+    record State(Instant now, long committed, long scanned, long ahead, boolean hasAllNext, long page, DeliveryRule rule, Order order,
                  List<Item> items) {
+        Verdict judge(Item item) {
+            return rule.judge(new DeliveryRule.Facts(item.isWanted(), item.isExpired(), item.dueAt(), item.expiries()), now);
+        }
+
+        boolean dropsAny() {
+            return items.stream().anyMatch(item -> judge(item).isDropped());
+        }
     }
 
     private final State state;
@@ -89,6 +99,8 @@ final class HandOutDecision {
     private final Set<Item> ranked = new LinkedHashSet<>();
     private final List<Item> dropped = new ArrayList<>();
     private final List<GivenUp> givenUp = new ArrayList<>();
+    /** The highest priority of which more open messages may be due than were read. Nothing may overtake them. */
+    private final int unread;
     private long committed;
     private long ahead;
     private long passed;
@@ -99,6 +111,9 @@ final class HandOutDecision {
         this.committed = state.committed();
         this.ahead = state.ahead();
         state.items().stream().sorted(Comparator.comparingLong(Item::offset)).forEach(this::add);
+        this.unread = state.items().stream().filter(item -> item.source() == Source.OPEN)
+            .collect(Collectors.groupingBy(Item::priority, Collectors.counting())).entrySet().stream()
+            .filter(lane -> lane.getValue() >= state.page()).mapToInt(Map.Entry::getKey).max().orElse(-1);
     }
 
     private void add(Item item) {
@@ -116,7 +131,7 @@ final class HandOutDecision {
             if (item.source() == Source.RANKED) {
                 ranked.add(item);
             }
-            if (judge(item) != Verdict.WAIT) {
+            if (state.judge(item) != Verdict.WAIT) {
                 waiting.add(item);
             }
         }
@@ -124,15 +139,11 @@ final class HandOutDecision {
 
     /** Whether the message is settled without a delivery. */
     private boolean drops(Item item) {
-        Verdict verdict = judge(item);
+        Verdict verdict = state.judge(item);
         if (verdict.isGivenUp()) {
             givenUp.add(new GivenUp(item.offset(), verdict, item.attempts(), Objects.requireNonNullElse(item.expiries(), 0)));
         }
         return verdict.isDropped() && dropped.add(item);
-    }
-
-    private Verdict judge(Item item) {
-        return state.rule().judge(new DeliveryRule.Facts(item.isWanted(), item.isExpired(), item.dueAt(), item.expiries()), state.now());
     }
 
     /** Hands out nothing but the first of these messages that waits. */
@@ -154,7 +165,7 @@ final class HandOutDecision {
             committed = Math.max(committed, state.scanned());
             ahead = 0;
         }
-        Optional<Item> usual = Optional.ofNullable(next.peekFirst()).filter(item -> judge(item) != Verdict.WAIT);
+        Optional<Item> usual = Optional.ofNullable(next.peekFirst()).filter(item -> state.judge(item) != Verdict.WAIT);
         boolean mayHaveUnread = next.isEmpty() && !state.hasAllNext();
         Optional<Item> open = Optional.ofNullable(waiting.peek());
         List<Long> chosen = chosenOffsets;
@@ -167,7 +178,8 @@ final class HandOutDecision {
         if (state.order() == Order.NOT_KNOWN_YET) {
             return open.filter(item -> item.priority() == HIGHEST_PRIORITY);
         }
-        return open.filter(item -> item.priority() >= USUAL_PRIORITY || (usual.isEmpty() && !mayHaveUnread)).or(() -> usual);
+        return open.filter(item -> item.priority() >= USUAL_PRIORITY || (usual.isEmpty() && !mayHaveUnread)).or(() -> usual)
+            .filter(item -> item.priority() > unread || (item.priority() == unread && item.source() == Source.OPEN));
     }
 
     /** Whether no message behind the cursor has a lower offset than the first open one. */
@@ -202,11 +214,11 @@ final class HandOutDecision {
     List<Item> take(long messages, long bytes, Predicate<Item> allowed) {
         List<Item> taken = new ArrayList<>();
         long left = bytes;
-        long most = first().map(item -> state.rule().most(messages, judge(item))).orElse(0L);
+        long most = first().map(item -> state.rule().most(messages, state.judge(item))).orElse(0L);
         for (Optional<Item> first = first(); first.filter(allowed).isPresent() && taken.size() < most; first = first()) {
             Item item = first.orElseThrow();
             left -= item.bytes() + Candidate.BYTES_PER_MESSAGE;
-            if (!taken.isEmpty() && (left < 0 || judge(item) == Verdict.DELIVER_ALONE)) {
+            if (!taken.isEmpty() && (left < 0 || state.judge(item) == Verdict.DELIVER_ALONE)) {
                 break;
             }
             if (item.source() == Source.NEXT) {

@@ -116,15 +116,15 @@ public class HandOuts {
     private Optional<Locked> lock(Candidate partition, CursorKey cursor, long wanted, boolean together) {
         Optional<Locked> locked = cursors.lock(partition, cursor, wanted, together);
         // messages that nobody gets seldom come alone
-        return locked.isPresent() && locked.get().state().items().stream().anyMatch(item -> item.isExpired() || !item.isWanted())
+        return locked.filter(read -> read.state().dropsAny()).isPresent()
             ? cursors.lock(partition, cursor, wanted + Candidate.LOOK_AHEAD, together) : locked;
     }
 
     private Optional<Locked> lockFiltered(Candidate partition, CursorKey cursor, long wanted, boolean together) {
         MatchRepository.Judge judge = matches.judge(partition.filteredFor(cursor.group()));
-        return cursors.lock(partition, cursor, wanted, together).flatMap(locked -> {
+        return lock(partition, cursor, wanted, together).flatMap(locked -> {
             if (locked.hasPriorities()) {
-                return lockAmongPriorities(partition, cursor, wanted, together, judge);
+                return lockAmongPriorities(partition, cursor, wanted, locked.state().page(), together, judge);
             }
             LongFunction<Locked> upTo = most -> cursors.withMatches(partition, cursor, locked,
                 judge.next(locked.state().committed() + 1, locked.state().scanned() + 1, most, Sifter.MAX_COST));
@@ -138,11 +138,11 @@ public class HandOuts {
      * The cursor counts the messages with a priority that it moves over, so it must see all others. Reads further and further, until it has
      * enough matches or has done its share.
      */
-    private Optional<Locked> lockAmongPriorities(Candidate partition, CursorKey cursor, long wanted, boolean together,
+    private Optional<Locked> lockAmongPriorities(Candidate partition, CursorKey cursor, long wanted, long page, boolean together,
                                                  MatchRepository.Judge judge) {
         Set<Long> judged = new HashSet<>();
         Set<Long> found = new HashSet<>();
-        for (long most = wanted + 3; ; most *= 4) {
+        for (long most = page + 3; ; most *= 4) {
             Optional<Locked> locked = cursors.lock(partition, cursor, most, together);
             if (locked.isEmpty()) {
                 return locked;

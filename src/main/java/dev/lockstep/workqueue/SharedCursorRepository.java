@@ -161,7 +161,7 @@ public class SharedCursorRepository extends PipelineRepository {
 
         private Locked with(boolean hasAllNext, List<Item> items) {
             return new Locked(new HandOutDecision.State(state.now(), state.committed(), state.scanned(), state.ahead(), hasAllNext,
-                state.rule(), state.order(), items), hasDue, end, ripeAt, hasGaps, logStart);
+                state.page(), state.rule(), state.order(), items), hasDue, end, ripeAt, hasGaps, logStart);
         }
     }
 
@@ -263,7 +263,7 @@ public class SharedCursorRepository extends PipelineRepository {
         Map<Boolean, List<Item>> byRipeness = items.stream()
             .collect(Collectors.groupingBy(item -> item.source() == Source.OPEN || item.offset() <= scanned));
         HandOutDecision.State state = new HandOutDecision.State(now, committed, scanned, row.getLong("ahead"),
-            next.getCount() < most || next.getMax() >= scanned, rule, order,
+            next.getCount() < most || next.getMax() >= scanned, most, rule, order,
             byRipeness.getOrDefault(true, List.of()));
         Instant ripeAt = byRipeness.getOrDefault(false, List.of()).stream().filter(item -> item.offset() > end).map(Item::dueAt)
             .findAny().orElse(null);

@@ -21,7 +21,7 @@ class HandOutDecisionTest {
     }
 
     private static HandOutDecision upTo(long scanned, boolean hasAllNext, Item... items) {
-        return new HandOutDecision(new State(NOW, 9, scanned, 0, hasAllNext, DeliverySamples.rule(60, 0, null),
+        return new HandOutDecision(new State(NOW, 9, scanned, 0, hasAllNext, 9, DeliverySamples.rule(60, 0, null),
             HandOutDecision.Order.BY_PRIORITY, List.of(items)));
     }
 

@@ -14,6 +14,8 @@ import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A higher priority comes first, whatever else has happened to the queue. */
 @ArquillianTest
@@ -36,6 +38,19 @@ class PrioritiesIT {
         List<JsonNode> again = List.of(queue.one(), queue.one(), queue.one(), queue.one(), queue.one(), queue.one());
         assertEquals(List.of("crashed 9", "crashed 4", "new", "new", "crashed 3", "crashed 0"), payloads(again));
         assertEquals(2, again.get(0).get("deliveryAttempt").asInt());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 1", "data exists, 1", "'', 1100"})
+    void jobsThatAreGivenUpLetNoLowerPriorityOvertake(String filter, int expired) {
+        TestQueue queue = new TestQueue("ordered", false);
+        queue.push("low", "priority", 3);
+        queue.pushAll(Collections.nCopies(expired, "expires"), "ttlMs", 600_000);
+        queue.push("crashed");
+        assertEquals(expired + 2, queue.pop("batch", 2000, "where", filter).size());
+        queue.push("new");
+        queue.age(Duration.ofHours(1));
+        assertEquals(List.of("crashed", "new", "low"), payloads(List.of(queue.one(), queue.one(), queue.one())));
     }
 
     @Test
