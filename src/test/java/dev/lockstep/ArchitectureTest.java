@@ -220,7 +220,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule BOTH_ENGINES_ASK_THE_RULE = classes()
-            .that().haveSimpleName("ClaimDecision").or().haveSimpleName("HandOutDecision")
+            .that().haveSimpleName("ClaimDecision").or().haveNameMatching(".*HandOutDecision.State")
             .should().callMethod(DeliveryRule.class, "judge", DeliveryRule.Facts.class, Instant.class);
 
     @ArchTest

@@ -51,7 +51,8 @@ public record Candidate(long partitionId, String partition, long queueId, String
 
     /** Whether {@code FastClaimRepository} is worth a try for its next message. */
     public boolean isPlain() {
-        return ripeAt == null && quietAt == null && !conflation && !isAging && !rule.countsDeliveries() && sharing == null && filter() == null;
+        return ripeAt == null && quietAt == null && !conflation && !isAging && !rule.countsDeliveries() && sharing == null
+            && filter() == null;
     }
 
     Candidate with(Sieve sifted) {

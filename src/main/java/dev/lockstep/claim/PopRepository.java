@@ -35,8 +35,7 @@ import org.jspecify.annotations.NullMarked;
 public class PopRepository extends PipelineRepository {
     /**
      * Locks partitions against removal, and against nothing else, so that no message disappears while its lease is being given. Comes
-     * before
-     * the statement that gives the lease, which begins with that statement and not after a wait.
+     * before the statement that gives the lease, which begins with that statement and not after a wait.
      */
     private static final String KEEP = """
         select p.id

@@ -66,9 +66,8 @@ public final class CursorWriteRepository {
         set lease_id = a.token, lease_start = a.lease_start, lease_end = a.lease_end, lease_until = a.until, lease_acquired_at = a.now,
             lease_matches = a.offsets, attempt_offset = a.lease_start, attempt_count = a.attempt, not_before = null,
             expired_offset = case when c.attempt_offset is not null then c.expired_offset end
-        from (select *, matches::bigint[] as offsets, statement_timestamp() as now,
-                  coalesce(statement_timestamp() + make_interval(secs => seconds), 'infinity') as until
-              from unnest(?, ?, ?, ?, ?, ?, ?, ?, ?)
+        from (select *, matches::bigint[] as offsets, coalesce(n.now + make_interval(secs => seconds), 'infinity') as until
+              from (select statement_timestamp() as now) n cross join unnest(?, ?, ?, ?, ?, ?, ?, ?, ?)
               as i (partition_id, consumer_group, token, lease_start, lease_end, attempt, seconds, is_aging, matches) offset 0) a
         %s and %s
         returning c.partition_id""".formatted(NEWEST, IS_LEFT);
@@ -77,8 +76,8 @@ public final class CursorWriteRepository {
     private static final String EXTEND = """
         update lockstep.cursor c
         set lease_until = greatest(c.lease_until, w.until)
-        from (select coalesce(statement_timestamp() + make_interval(secs => ?::bigint), 'infinity') as until, ?::uuid as token,
-                  ?::boolean as must_be_live offset 0) w
+        from (select coalesce(n.now + make_interval(secs => ?::bigint), 'infinity') as until, ?::uuid as token, ?::boolean as must_be_live
+              from (select statement_timestamp() as now) n offset 0) w
         cross join unnest(?, ?) as a (partition_id, consumer_group)
         %s and c.lease_id = w.token and (not w.must_be_live or c.lease_until > statement_timestamp())
         returning nullif(c.lease_until, 'infinity') as until""".formatted(NEWEST);

@@ -57,9 +57,8 @@ public class PushService {
     public List<Optional<List<ItemResponse>>> pushTogether(List<PushCall> calls) {
         UUID tenant = calls.get(0).tenant();
         Pipeline load = new Pipeline();
-        Supplier<PushState> loaded = appends.lock(load, Origin.PUSH, tenant, calls.stream().flatMap(call -> call.fitting().stream())
-            .toList(),
-            Appends.Locking.SKIP);
+        List<NewMessage> messages = calls.stream().flatMap(call -> call.fitting().stream()).toList();
+        Supplier<PushState> loaded = appends.lock(load, Origin.PUSH, tenant, messages, Appends.Locking.SKIP);
         repository.run(load);
         PushState state = loaded.get();
         List<Optional<PushCall>> accepted = calls.stream().map(call -> Optional.of(call).filter(own -> state.holds(own.fitting())
