@@ -22,13 +22,13 @@ public class LifetimeRepository extends PipelineRepository {
         select q.id, a.name, nullif(a.name, ''), a.seconds, clock_timestamp() + make_interval(secs => a.seconds)
         from (select ?::text as name, ?::int as seconds) a join lockstep.queue q on q.tenant = ? and q.name = ?
         on conflict do nothing""";
-    private static final String RESERVED = "temporary[.][0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$";
+    private static final String RESERVED = "temporary[.]lockstep[.][0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$";
     /** The index {@code queue_temporary} has the same pattern. */
     private static final String RESERVED_QUEUE = "^(topic[.])?" + RESERVED;
     private static final String RESERVED_GROUP = "^" + RESERVED;
     private static final String ADOPT = """
         insert into lockstep.lifetime (queue_id, name, consumer_group, seconds, ends_at)
-        select a.queue_id, a.name, nullif(a.name, ''), 60, statement_timestamp() + interval '60 seconds'
+        select a.queue_id, a.name, nullif(a.name, ''), 60, clock_timestamp() + interval '60 seconds'
         from (%s and not exists (select from lockstep.lifetime l where l.queue_id = %s and l.name = %s offset 0)
               for key share skip locked) a (queue_id, name)
         on conflict do nothing""";

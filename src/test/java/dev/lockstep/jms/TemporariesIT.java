@@ -70,7 +70,7 @@ class TemporariesIT extends MessagingCase {
 
     @Test
     void anOwnerTakesBackAndDeletesWhatAPushHasCreatedAgain() throws Exception {
-        String stored = "temporary." + UUID.randomUUID();
+        String stored = "temporary.lockstep." + UUID.randomUUID();
         client.apply(new Step().push(stored, 1));
         client.queues().open(stored, "", List.of(), 60);
         client.queues().close(stored, "");
@@ -81,8 +81,8 @@ class TemporariesIT extends MessagingCase {
 
     @Test
     void aSimilarNameIsNotTemporary() throws Exception {
-        String reserved = "temporary." + UUID.randomUUID();
-        List<String> others = List.of("my." + reserved, reserved + "0", "temporary." + name);
+        String reserved = "temporary.lockstep." + UUID.randomUUID();
+        List<String> others = List.of("my." + reserved, reserved + "0", "temporary." + name, "temporary." + UUID.randomUUID());
         Step step = new Step().push(reserved, 1);
         others.forEach(other -> step.push(other, 1));
         client.apply(step);

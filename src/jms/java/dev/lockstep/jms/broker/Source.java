@@ -43,7 +43,7 @@ public record Source(JmsDestination destination, String group, MessageSelector s
     }
 
     static String newGroup() {
-        return "temporary." + UUID.randomUUID();
+        return "temporary.lockstep." + UUID.randomUUID();
     }
 
     /** The same on a temporary destination, which lasts as long as its messages need it. */

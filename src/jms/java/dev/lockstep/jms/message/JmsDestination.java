@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public abstract class JmsDestination implements Destination, Serializable {
     static final String TOPIC = "topic.";
-    static final String TEMPORARY = "temporary.";
+    /** The server keeps these names for temporary queues. */
+    static final String TEMPORARY = "temporary.lockstep.";
     /** Leaves room for the name of a subscription or a message group. */
     static final int MAX_NAME_BYTES = 200;
 
@@ -65,8 +66,9 @@ public abstract class JmsDestination implements Destination, Serializable {
         return isTemporary(name);
     }
 
+    /** Clients of an earlier release leave out the second word. */
     static boolean isTemporary(String name) {
-        return name.startsWith(TEMPORARY) && name.substring(TEMPORARY.length()).matches("[0-9a-f-]{36}");
+        return name.matches("temporary[.](lockstep[.])?[0-9a-f-]{36}");
     }
 
     @Override
