@@ -22,7 +22,6 @@ import jakarta.inject.Inject;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -145,7 +144,7 @@ public class PopService {
     /** A pop that claims fewer partitions than it asked for goes on with others for a while: its lease cannot grow afterwards. */
     private void addMissing(Map<PopCall, ClaimDecision> decisions, List<PopRequest> requests, Set<Long> locked) {
         UUID tenant = decisions.keySet().iterator().next().tenant();
-        Map<PopCall, List<Long>> added = new HashMap<>();
+        Map<ClaimDecision, List<Long>> added = new HashMap<>();
         int times = 1;
         int rounds = 0;
         do {
@@ -154,16 +153,16 @@ public class PopService {
                 int missing = entry.getValue().missing();
                 List<Long> more = missing == 0 ? List.of() : entry.getKey().more(Math.min(times * missing, MAX_ADDED));
                 if (!more.isEmpty()) {
-                    added.put(entry.getKey(), more);
+                    added.put(entry.getValue(), more);
                 }
             }
             // what another call of this transaction has locked is left to it
             List<Long> fresh = added.values().stream().flatMap(List::stream).filter(locked::add).toList();
             if (!fresh.isEmpty()) {
                 Candidates candidates = lock(tenant, requests, fresh);
-                added.forEach((call, more) -> decisions.get(call).add(candidates, more));
+                added.forEach((decision, more) -> decision.add(candidates, more));
             }
-            added.forEach((call, more) -> more.stream().filter(id -> !fresh.contains(id)).forEach(decisions.get(call)::leave));
+            added.forEach((decision, more) -> more.stream().filter(id -> !fresh.contains(id)).forEach(decision::leave));
             times = Math.min(2 * times, MAX_ADDED);
         } while (!added.isEmpty() && ++rounds < MAX_ROUNDS);
     }
@@ -196,7 +195,7 @@ public class PopService {
 
     /** Lets each engine serve its pops. */
     private List<Delivery> write(List<ClaimDecision> decisions, boolean together) {
-        Map<ClaimDecision, Delivery> handedOut = new IdentityHashMap<>();
+        Map<ClaimDecision, Delivery> handedOut = new HashMap<>();
         decisions.stream().filter(decision -> decision.shared() != null)
             .collect(Collectors.groupingBy(decision -> decision.shared().partitionId(), TreeMap::new, Collectors.toList())).values()
             .forEach(some -> handOuts.serve(some, together).forEach(delivery -> handedOut.put(delivery.decision(), delivery)));
