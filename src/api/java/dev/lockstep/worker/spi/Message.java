@@ -13,7 +13,7 @@ import java.util.UUID;
  * @param transactionId the deduplication key inside the partition
  * @param traceId null if it was pushed without one
  * @param partitionId the partition's id in the HTTP API
- * @param offset the position in the partition; offsets have no gaps
+ * @param offset the position in the partition; offsets are assigned without gaps
  * @param payload JSON text, as it was pushed
  * @param producer the subject of the token that it was pushed with, or null
  * @param createdAt by the database's clock
