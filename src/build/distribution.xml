@@ -22,13 +22,14 @@
     <fileSet>
       <directory>${top.directory}</directory><outputDirectory/>
       <includes>
-        <include>README.md</include><include>LICENSE</include><include>docs/**</include>
+        <include>LICENSE</include><include>docs/**</include>
         <include>server-config/*.cli</include><include>server-config/*.yaml</include><include>server-config/monitoring/*</include>
       </includes>
       <excludes><exclude>**/target/**</exclude></excludes>
     </fileSet>
   </fileSets>
   <files>
+    <file><source>${top.directory}/src/run/README.md</source></file>
     <file><source>${output.directory}/lockstep.war</source><outputDirectory>standalone/deployments</outputDirectory></file>
     <file><source>${output.directory}/lockstep-classes.jar</source><outputDirectory>launcher</outputDirectory></file>
     <file><source>${top.directory}/server-config/image/healthcheck</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></file>

@@ -61,6 +61,9 @@ public final class Launcher {
         Runtime.getRuntime().addShutdownHook(new Thread(this::end));
         requireFree(Setting.BIND_ADDRESS, Setting.PORT);
         requireFree(Setting.MANAGEMENT_BIND_ADDRESS, Setting.MANAGEMENT_PORT);
+        if (settings.text(Setting.LOG_FORMAT).equals("text")) {
+            System.out.println("Lockstep is starting. It is ready when the log says \"Lockstep listens on\".");
+        }
         if (build != null) {
             folder.deploy(Path.of(System.getProperty("launcher.war")));
             command.shareClasses(classes);

@@ -59,6 +59,8 @@ class DistributionIT {
         Process launcher = start("served", Map.of("LOCKSTEP_STOP_DELAY_S", "600", "LOCKSTEP_STATEMENT_TIMEOUT_MS", "45000"));
         await().failFast(() -> !launcher.isAlive()).until(() -> Files.exists(home.resolve("standalone/deployments/lockstep.war.deployed")));
         await().until(() -> http.get("/health").status() == 200);
+        assertTrue(Files.readString(home.resolve("served.log")).contains("Lockstep is starting"));
+        assertTrue(Files.readString(home.resolve("README.md")).contains("bin/lockstep"));
         assertEndsWith("Another server runs in", "second", Map.of());
 
         String output = PageCommands.run(PageCommands.of("../README.md").replace(":6632", ":" + port) + "step\n", home);
@@ -116,7 +118,7 @@ class DistributionIT {
         String started = Files.readAllLines(home.resolve("tls.log")).stream().filter(line -> line.contains("listens on"))
             .map(line -> Json.read(line).get("message").textValue()).collect(Collectors.joining());
         assertTrue(started.startsWith("Lockstep listens on https://"), started);
-        assertFalse(Files.readString(home.resolve("tls.log")).matches("(?s).*(Error processing Health|StopGate).*"));
+        assertFalse(Files.readString(home.resolve("tls.log")).matches("(?s).*(Error processing Health|StopGate|Lockstep is starting).*"));
         assertEquals(installed, changeTimes());
     }
 
