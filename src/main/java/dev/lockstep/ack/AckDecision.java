@@ -97,7 +97,7 @@ public final class AckDecision {
         AckedPartition partition = state.partitions().get(key.partitionId());
         CursorState cursor = changes.get(key);
         if (state.isOfOpenMessage(acks.get(0))) {
-            results[0] = open.decide(acks, null, partition.retryPolicy()).get(0);
+            results[0] = open.skip(acks.get(0), partition.retryPolicy());
             deadLetters.replaceAll(dead -> new DeadLettered(key, dead.offset(), dead.retryCount(), dead.error(), dead.decryptedPayload(), reason));
             return;
         }

@@ -84,7 +84,7 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
     }
 
     /** A locked open message. */
-    record Open(CursorKey cursor, long offset, @Nullable UUID lease, Instant dueAt, long failures) {
+    record Open(CursorKey cursor, long offset, @Nullable UUID lease, Instant dueAt, long failures, boolean wasDelivered) {
     }
 
     /**

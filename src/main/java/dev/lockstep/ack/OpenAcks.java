@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -64,11 +65,15 @@ public final class OpenAcks {
      * of them. Of several acks of one message the last status in the order of {@link Ack.Status} counts.
      */
     List<Result> decide(List<Ack> acks, @Nullable UUID token, RetryPolicy policy) {
+        return decide(acks, (ack, open) -> ack.leaseId() == null ? open.wasDelivered() : isLive(open, token), policy);
+    }
+
+    private List<Result> decide(List<Ack> acks, BiPredicate<Ack, Open> mayMean, RetryPolicy policy) {
         Map<Open, Ack> counting = new LinkedHashMap<>();
         List<Optional<Open>> meant = new ArrayList<>();
         for (Ack ack : acks) {
             List<Open> own = state.open().open().getOrDefault(MessageKey.of(ack), List.of()).stream()
-                .filter(open -> !decided.contains(open) && (ack.leaseId() == null || isLive(open, token))).toList();
+                .filter(open -> !decided.contains(open) && mayMean.test(ack, open)).toList();
             Optional<Open> message = own.stream().filter(open -> !counting.containsKey(open)).findFirst().or(own.stream()::findFirst);
             message.ifPresent(open -> counting.merge(open, ack, BinaryOperator.maxBy(Comparator.comparing(Ack::status))));
             meant.add(message);
@@ -78,6 +83,11 @@ public final class OpenAcks {
         return IntStream.range(0, acks.size()).mapToObj(i -> meant.get(i)
             .map(open -> new Result(acks.get(i), Outcome.SETTLED, dead.contains(open), dead.contains(open), true))
             .orElseGet(() -> withoutMessage(acks.get(i), policy))).toList();
+    }
+
+    /** An operator may also mean a message that is open because of its priority, and was never delivered. */
+    Result skip(Ack ack, RetryPolicy policy) {
+        return decide(List.of(ack), (any, open) -> true, policy).get(0);
     }
 
     private boolean isLive(Open open, @Nullable UUID token) {

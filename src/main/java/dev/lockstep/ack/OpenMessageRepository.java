@@ -40,7 +40,8 @@ public final class OpenMessageRepository {
         select a.transaction_id, o.*
         from %s
         cross join lateral (
-            select o.partition_id, o.consumer_group, o.message_offset, o.lease_id, o.due_at, o.failures
+            select o.partition_id, o.consumer_group, o.message_offset, o.lease_id, o.due_at, o.failures,
+                o.attempts > 0 or o.failures > 0 or o.lease_id is not null as was_delivered
             from lockstep.open_message o where %s and (a.token is null or o.lease_id = a.token) for update) o"""
         .formatted(ACKED, OpenMessageWriteRepository.SAME);
 
@@ -65,7 +66,8 @@ public final class OpenMessageRepository {
         Map<MessageKey, Boolean> settled = new HashMap<>();
         Set<Long> limited = new HashSet<>();
         pipeline.query(LOCK, row -> open.computeIfAbsent(key(row), any -> new ArrayList<>()).add(new Open(key(row).cursor(),
-            row.getLong("message_offset"), Columns.uuid(row, "lease_id"), Columns.instant(row, "due_at"), row.getLong("failures"))), acked);
+            row.getLong("message_offset"), Columns.uuid(row, "lease_id"), Columns.instant(row, "due_at"), row.getLong("failures"),
+            row.getBoolean("was_delivered"))), acked);
         pipeline.query(FACTS, row -> {
             settled.merge(key(row), row.getBoolean("is_settled"), Boolean::logicalAnd);
             return row.getBoolean("is_limited") && limited.add(row.getLong("partition_id"));

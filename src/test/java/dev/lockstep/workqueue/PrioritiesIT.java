@@ -2,6 +2,7 @@ package dev.lockstep.workqueue;
 
 import static dev.lockstep.testing.TestQueue.payloads;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.LockstepArchive;
@@ -51,6 +52,16 @@ class PrioritiesIT {
         queue.push("new");
         queue.age(Duration.ofHours(1));
         assertEquals(List.of("crashed", "new", "low"), payloads(List.of(queue.one(), queue.one(), queue.one())));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"completed", "dlq"})
+    void anAckWithoutALeaseSettlesNoJobThatWasPassedOver(String status) {
+        TestQueue queue = new TestQueue("ordered", false);
+        queue.push("low", "priority", 0, "transactionId", "low");
+        queue.push("usual");
+        assertFalse(queue.ack(queue.one(), status, "transactionId", "low", "leaseId", null));
+        assertEquals(List.of("low"), payloads(queue.pop()));
     }
 
     @Test
