@@ -56,10 +56,21 @@ public final class Backlog {
                     else true end) end as found offset 0) k
         where v.queue_id = r.queue_id and v.consumer_group = r.name and v.partition_id = p.id and v.end_offset > n.next_read""";
 
+    /**
+     * For a group without a filter: how many messages before it were replayed for another group. They have no index, so they are looked for
+     * only among the next thousand. One with a priority that a shared cursor has scanned is subtracted as {@code ahead}.
+     */
+    private static final String OF_OTHERS = """
+        case when p.only_group_end > n.next_read then (
+          select count(*) from lockstep.message m
+          where m.partition_id = p.id and m.message_offset >= n.next_read and m.message_offset < least(p.only_group_end, n.next_read + 1000)
+            and m.only_group <> r.name and not coalesce(m.priority is not null and c.ahead > 0 and m.message_offset <= c.scanned, false))
+        else 0 end""";
+
     private static final String PARTITIONS = """
         with part as materialized (
             select p.id, p.queue_id, p.name, p.log_start, p.next_offset, p.last_created_at, p.created_at, p.swept_end, p.expiring_end,
-                %s as stored
+                p.only_group_end, %s as stored
             from lockstep.partition p where %s
         ), queue_group as materialized (
             %s
@@ -75,7 +86,7 @@ public final class Backlog {
             select r.queue_id, r.name as consumer_group, p.id as partition_id, p.name as partition,
                    least(coalesce(s.matches[2], n.next_read), s.open[3]) as next_read,
                    greatest(coalesce(s.matches[1],
-                     %s - least(c.ahead, greatest(c.scanned + 1 - n.next_read, 0))), 0)
+                     %s - least(c.ahead, greatest(c.scanned + 1 - n.next_read, 0)) - %s), 0)
                      + coalesce(s.open[1], 0) as unsettled,
                    case when c.lease_until > clock_timestamp()
                         then least(greatest(least(c.lease_end + 1, p.next_offset) - greatest(c.committed + 1, p.log_start), 0),
@@ -98,7 +109,7 @@ public final class Backlog {
                     from lockstep.open_message o
                     where o.partition_id = p.id and o.consumer_group = r.name and o.message_offset >= p.log_start) end as open,
                     case when g.message_filter is not null then (%s) end as matches offset 0) s
-        )""".formatted(StoredMessages.count("p", "n.next_read"), LEASED_MATCHES, Retries.OF_NEXT_MESSAGE, NEXT_READ,
+        )""".formatted(StoredMessages.count("p", "n.next_read"), OF_OTHERS, LEASED_MATCHES, Retries.OF_NEXT_MESSAGE, NEXT_READ,
             Retries.OF_OPEN_MESSAGE, MATCHES);
 
     private Backlog() {

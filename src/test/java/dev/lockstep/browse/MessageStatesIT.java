@@ -25,6 +25,8 @@ import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The counts, the lists and a message's own answer agree with each other and with what pops get. */
 @ArquillianTest
@@ -199,6 +201,18 @@ class MessageStatesIT {
         assertEquals("earlier", states("late", 1));
         http.post("/api/v1/dlq/replay", Map.of("queue", queue, "onlyFailedGroup", true));
         assertEquals(List.of("excluded", "waiting"), List.of(states("late", 1), states("all", 1)));
+        assertStates("late", "", "", "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"999, 999", "1000, 1001"})
+    void aReplayForAnotherGroupIsLookedForAmongTheNextThousand(int behind, int lag) {
+        push("p", 0, 1, Map.of());
+        broker.ack(pop("done", 1).get(0), "completed");
+        broker.ack(pop("all", 1).get(0), "dlq");
+        push("p", 1, behind + 1, Map.of());
+        http.post("/api/v1/dlq/replay", Map.of("queue", queue, "onlyFailedGroup", true));
+        assertEquals(lag, of("done", http.get(path + "/states").json().get("groups")).get("waiting").asInt());
     }
 
     @Test
