@@ -8,6 +8,8 @@ import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.wake.PartitionsReady;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -20,22 +22,35 @@ import org.jspecify.annotations.NullMarked;
 @ApplicationScoped
 public class ReleaseRepository extends PipelineRepository {
     private static final String OWN = """
-        select p.id, q.id as queue_id, q.name from unnest(?) as a (id) cross join lateral %s p
+        select p.id, q.id as queue_id, q.name,
+            exists (select from lockstep.cursor c where c.partition_id = p.id and c.lease_id = k.token and c.consumer_group <> k.name)
+            or exists (select from (select * from lockstep.open_message o
+                                    where uuid_hash(o.lease_id) = uuid_hash(k.token) and o.lease_id = k.token offset 0) o
+                       where o.consumer_group <> k.name offset 0) as is_of_another
+        from (select ?::uuid as token, ?::text as name offset 0) k cross join unnest(?) as a (id) cross join lateral %s p
         cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
         where q.tenant = ? order by p.id""".formatted(Newest.of("lockstep.partition", "id", "a.id"));
 
-    /** Returns the partitions of the lease that are the tenant's. Others are left alone. */
+    private record Own(PartitionsReady partition, boolean isOfAnother) {
+    }
+
+    /** Returns the partitions of the lease that are the tenant's. Others are left alone. Refuses a lease of another group. */
     List<PartitionsReady> release(UUID tenant, String group, LeaseId lease, List<Long> offsets) {
         Pipeline reading = new Pipeline();
-        Rows<PartitionsReady> own = reading.query(OWN, row -> new PartitionsReady(tenant, row.getString("name"), row.getLong("queue_id"),
-            group, List.of(row.getLong("id"))), SqlArray.bigints(lease.partitionIds()), tenant);
+        Rows<Own> found = reading.query(OWN, row -> new Own(new PartitionsReady(tenant, row.getString("name"), row.getLong("queue_id"),
+            group, List.of(row.getLong("id"))), row.getBoolean("is_of_another")), lease.token(), group,
+            SqlArray.bigints(lease.partitionIds()), tenant);
         run(reading);
+        if (found.list().stream().anyMatch(Own::isOfAnother)) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, "the lease is another group's; send the consumerGroup of the pop");
+        }
+        List<PartitionsReady> own = found.list().stream().map(Own::partition).toList();
         Pipeline writing = new Pipeline();
-        if (own.count() > 0) {
-            LeaseRepository.release(writing, lease.token(), own.list().stream()
+        if (!own.isEmpty()) {
+            LeaseRepository.release(writing, lease.token(), own.stream()
                 .collect(Collectors.toMap(partition -> new CursorKey(partition.partitionIds().get(0), group), any -> offsets)), 0);
         }
         run(writing);
-        return own.list();
+        return own;
     }
 }

@@ -68,6 +68,8 @@ class PullIT {
         for (String partition : List.of("Default", "named")) {
             push(queue, partition, 3);
             List<Queues.Leased> batch = queues.popMany(queue, "g", 600, 10);
+            Map<String, ?> withoutGroup = Map.of("leaseId", batch.get(0).ack().leaseId(), "offsets", List.of(0));
+            assertEquals(400, http.post("/api/v1/pull/release", withoutGroup).status());
             client.apply(new Step().ack(batch.get(0).ack()));
             queues.release(batch.subList(1, 3));
             List<Queues.Leased> again = queues.popMany(queue, "g", 600, 10);
@@ -88,6 +90,8 @@ class PullIT {
                 Map.of("leaseId", lease, "offsets", List.of()))) {
             assertEquals(400, http.post("/api/v1/pull/release", body).status(), body::toString);
         }
+        assertEquals("options must be a list",
+            http.post("/api/v1/pull/open", Map.of("queue", queue, "options", Map.of())).json().get("error").asText());
         assertEquals(List.of(200, 400, 404, 400), Stream.of(Map.of("queue", queue, "consumerGroup", "g", "expiryHeader", "until"),
             Map.of("queue", queue, "consumerGroup", "g", "expiryHeader", "Until"), Map.of("queue", queue, "consumerGroup", "other"),
             Map.of("queue", queue)).map(body -> http.post("/api/v1/pull/join", body).status()).toList());

@@ -27,7 +27,9 @@ import jakarta.validation.metadata.ConstraintDescriptor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
@@ -119,7 +121,8 @@ public class RequestReader {
             .filter(constraint -> constraint.getAnnotation() instanceof NotNull)
             .map(ConstraintDescriptor::getMessageTemplate)
             .findFirst().orElseGet(() -> field + (expected == String.class ? " must be a string without a NUL"
-                : expected == Long.class ? " must be an integer" : " must be a " + expected.getSimpleName().toLowerCase(Locale.ROOT)));
+                : expected == Long.class ? " must be an integer"
+                : " must be a " + (Collection.class.isAssignableFrom(expected) ? List.class : expected).getSimpleName().toLowerCase(Locale.ROOT)));
     }
 
     private static Refusal refusal(String message) {
