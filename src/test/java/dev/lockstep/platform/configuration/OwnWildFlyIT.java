@@ -37,7 +37,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A WildFly as it is distributed, with an application at its root path. It gets Lockstep as the README says, then becomes Lockstep's own. */
+/** A WildFly as it is distributed, with an application at its root path. It gets Lockstep as install.md says, then becomes Lockstep's own. */
 @FullTier(Cost.STARTS)
 class OwnWildFlyIT {
     private static final String DEFAULT_DATABASE = "jdbc:h2:mem:test";
