@@ -24,24 +24,28 @@ final class Choice {
     }
 
     /**
-     * The state behind the messages that were read. They count like those with a priority of their own, which become open too.
+     * The state behind the messages that were read, up to the last chosen one. They count like those with a priority of their own, which
+     * become open too.
      *
      * @param open the chosen messages that are open and due
      */
-    static State passing(State read, List<Item> open) {
+    static State passing(State read, List<Long> offsets, List<Item> open) {
         if (read.order() == HandOutDecision.Order.BY_OFFSET) {
             return read;
         }
         List<Item> items = new ArrayList<>(open);
-        long committed = read.hasAllNext() ? Math.max(read.committed(), read.scanned()) : read.committed();
-        for (Item item : read.items()) {
+        long last = Collections.max(offsets);
+        List<Item> reached = read.items().stream().filter(item -> item.source() != Source.NEXT || item.offset() <= last).toList();
+        boolean hasAllNext = read.hasAllNext() && reached.size() == read.items().size();
+        long committed = hasAllNext ? Math.max(read.committed(), read.scanned()) : read.committed();
+        for (Item item : reached) {
             if (item.source() != Source.OPEN) {
                 committed = item.source() == Source.NEXT ? Math.max(committed, item.offset()) : committed;
                 items.add(new Item(Source.RANKED, item.offset(), item.priority(), item.dueAt(), item.isWanted(), item.isExpired(),
                     item.bytes(), item.limitValue(), item.attempts(), item.expiries()));
             }
         }
-        return new State(read.now(), committed, read.scanned(), read.ahead() - (committed - read.committed()), read.hasAllNext(),
+        return new State(read.now(), committed, read.scanned(), read.ahead() - (committed - read.committed()), hasAllNext,
             read.page(), read.rule(), read.order(), items);
     }
 }

@@ -75,7 +75,7 @@ public class HandOuts {
     public Delivery serve(ClaimDecision pop, List<Long> offsets) {
         CursorKey cursor = new CursorKey(pop.shared().partitionId(), pop.request().group());
         return serve(List.of(pop), cursor, cursors.lock(pop.shared(), cursor, Choice.reach(pop.shared(), offsets), false), read ->
-            new HandOutDecision(Choice.passing(read, cursors.due(cursor, offsets, read.now()))).choosing(offsets), false).get(0);
+            new HandOutDecision(Choice.passing(read, offsets, cursors.due(cursor, offsets, read.now()))).choosing(offsets), false).get(0);
     }
 
     private List<Delivery> serve(List<ClaimDecision> pops, CursorKey cursor, Optional<Locked> locked, Function<HandOutDecision.State,

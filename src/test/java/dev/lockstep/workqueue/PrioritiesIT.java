@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestQueue;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -62,6 +64,18 @@ class PrioritiesIT {
         queue.push("usual");
         assertFalse(queue.ack(queue.one(), status, "transactionId", "low", "leaseId", null));
         assertEquals(List.of("low"), payloads(queue.pop()));
+    }
+
+    @Test
+    void aTakeSetsNothingAsideBehindTheChosenMessage() {
+        TestQueue queue = new TestQueue("ordered", false);
+        queue.push("low", "priority", 0);
+        queue.pushAll(List.of("crashed", "new"));
+        assertEquals(1, Broker.messages(Broker.ofTestServer().http().post("/api/v1/pull/take",
+            Map.of("queue", queue.name(), "offsets", List.of(1), "leaseSeconds", 60))).size());
+        queue.age(Duration.ofHours(1));
+        assertEquals(List.of("crashed"), payloads(queue.pop("consumerGroup", "__QUEUE_MODE__", "batch", 1)));
+        assertEquals(List.of("new", "low"), payloads(queue.pop("consumerGroup", "__QUEUE_MODE__", "batch", 2)));
     }
 
     @Test
