@@ -85,7 +85,8 @@ record PopRules(Reader reader) {
             require(reader.shared ? allowed.contains(task) : allowed.indexOf(task) == 0, "%s is out of turn, leased or not due", one);
             require(maxDeliveries == 0 || task.sureCrashes < maxDeliveries, "%s has had its deliveries", one);
             boolean hasAttemptOfBatch = !reader.shared && !delivered.isEmpty();
-            require(task.wasDelivered || hasAttemptOfBatch || one.attempt() == 1, "%s begins with attempt %d", one, one.attempt());
+            require(task.wasDelivered || task.mayHaveAttempt || hasAttemptOfBatch || one.attempt() == 1, "%s begins with attempt %d", one,
+                one.attempt());
             allowed.remove(task);
             delivered.add(task);
         }

@@ -248,7 +248,9 @@ final class Reader {
     void release(int status) {
         mayShare();
         require(status == 200 || isRefusal(status) && !isLeased(), "the release got %d", status);
+        boolean handlerRuns = shared && !tasks(task -> isLeased(task) && task.lease.until() == Message.NEVER).isEmpty();
         for (Task task : status == 200 ? open.values() : List.<Task>of()) {
+            task.mayHaveAttempt |= handlerRuns;
             task.lease = isLeased(task) ? null : task.lease;
             task.sureCrashes = 0;
         }

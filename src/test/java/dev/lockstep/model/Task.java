@@ -6,6 +6,8 @@ final class Task {
     /** The last one, also if it has expired; null if it was ended in another way. */
     Lease lease;
     boolean wasDelivered;
+    /** A handler may have leased it ahead, and lost that lease to an operator. */
+    boolean mayHaveAttempt;
     /** Counts only where messages are settled one by one. */
     Retries retries = Retries.NONE;
     /** Why its last attempt failed; empty if it did not, or if the server need not know. */
