@@ -24,6 +24,20 @@ public final class Folders {
         }
     }
 
+    /** A folder of WildFly that a test may install into. The modules of the original are only linked. */
+    public static Path linkedWildFly(Path original, String name) {
+        Path home = Path.of(System.getProperty("test.build.directory"), "homes", name);
+        delete(home);
+        Stream.of("jboss-modules.jar", "bin", "welcome-content", "standalone/configuration")
+            .forEach(part -> copy(original.resolve(part), home.resolve(part)));
+        try {
+            Files.createSymbolicLink(Files.createDirectory(home.resolve("modules")).resolve("system"), original.resolve("modules/system"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return home;
+    }
+
     /** Deletes a folder with its content, if it exists. */
     public static void delete(Path folder) {
         if (!Files.exists(folder)) {

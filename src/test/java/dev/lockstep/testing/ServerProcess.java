@@ -68,9 +68,12 @@ public final class ServerProcess implements AutoCloseable {
      * @param applicationsPort the port of its other applications
      */
     public static ServerProcess distributed(String name, int applicationsPort) {
-        Path home = Path.of(System.getProperty("test.wildfly.home"));
-        Folders.delete(home.resolve("modules").resolve("dev"));
-        ServerProcess server = new ServerProcess(name, home);
+        return distributed(Path.of(System.getProperty("test.wildfly.home")), name, applicationsPort);
+    }
+
+    /** The same with the WildFly that is unpacked in this folder. */
+    public static ServerProcess distributed(Path unpacked, String name, int applicationsPort) {
+        ServerProcess server = new ServerProcess(name, Folders.linkedWildFly(unpacked, name));
         server.javaOptions.addAll(List.of("-Djboss.http.port=" + applicationsPort, "-Djboss.https.port=" + FreePorts.next(),
             "-Djboss.management.http.port=" + server.managementPort));
         return server;

@@ -1,0 +1,38 @@
+package dev.lockstep.jms;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
+import dev.lockstep.testing.StockWildFly;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/**
+ * The newest supported WildFly, which starts once for all tests. Those with an order take it from Artemis to Lockstep. The others come
+ * after them, call {@link StockWildFly#onLockstep}, and undeploy what they deploy.
+ */
+@FullTier(Cost.STARTS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class StockWildFlyIT {
+    private static StockWildFly wildFly;
+
+    @BeforeAll
+    static void start() {
+        wildFly = new StockWildFly();
+        wildFly.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        wildFly.close();
+    }
+
+    @Test
+    void runsLockstep() {
+        assertEquals(200, wildFly.onLockstep().server().http().get("/health").status());
+    }
+}
