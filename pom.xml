@@ -19,6 +19,7 @@
     <module>src/main</module>
     <module>src/run</module>
     <module>src/build</module>
+    <module>src/test-server</module>
     <module>src/test</module>
   </modules>
 
@@ -36,12 +37,14 @@
     <output.directory>${top.directory}/target</output.directory>
     <server.directory>${output.directory}/server</server.directory>
     <checks.phase>process-classes</checks.phase>
+    <distribution.phase>package</distribution.phase>
 
     <version.wildfly>39.0.1.Final</version.wildfly>
     <!-- newer than WildFly's own, which has published request-smuggling faults -->
     <version.undertow>2.3.27.Final</version.undertow>
     <version.payara>6.2025.10</version.payara>
     <version.artemis>2.44.0</version.artemis>
+    <version.junit>5.14.1</version.junit>
     <version.jackson>2.20.1</version.jackson>
     <version.micrometer>1.15.5</version.micrometer>
     <version.opentelemetry>1.48.0</version.opentelemetry>
@@ -83,6 +86,7 @@
         <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.14.1</version></plugin>
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
+        <plugin><artifactId>maven-assembly-plugin</artifactId><version>3.7.1</version></plugin>
         <plugin><artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version></plugin>
         <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
@@ -216,6 +220,7 @@
         <!-- else the next build would find these classes current, and not check them -->
         <module.target>target/unchecked</module.target>
         <checks.phase>none</checks.phase>
+        <distribution.phase>none</distribution.phase>
         <maven.test.skip>true</maven.test.skip>
         <flatten.skip>true</flatten.skip>
         <launcher.skip>true</launcher.skip>
@@ -242,12 +247,15 @@
         </plugins>
       </build>
     </profile>
+    <profile><id>bench</id><properties><distribution.phase>none</distribution.phase></properties></profile>
+    <profile><id>citus</id><properties><distribution.phase>none</distribution.phase></properties></profile>
     <!-- `mvn verify -Ppayara`: the same classes on Payara Micro and Payara Server; everything in folders of its own -->
     <profile>
       <id>payara</id>
       <properties>
         <module.target>target/payara</module.target>
         <output.directory>${top.directory}/target/payara</output.directory>
+        <distribution.phase>none</distribution.phase>
         <payara.libraries>${output.directory}/lib</payara.libraries>
       </properties>
       <build>

@@ -11,7 +11,6 @@
 
   <properties>
     <provision.phase>package</provision.phase>
-    <distribution.phase>package</distribution.phase>
     <adapter.phase>${distribution.phase}</adapter.phase>
   </properties>
 
@@ -167,7 +166,7 @@
       </plugin>
       <plugin>
         <!-- `-Dassembly.skipAssembly=true` does without the archive, which only DistributionIT and OwnWildFlyIT need -->
-        <artifactId>maven-assembly-plugin</artifactId><version>3.7.1</version>
+        <artifactId>maven-assembly-plugin</artifactId>
         <configuration>
           <outputDirectory>${output.directory}</outputDirectory>
           <tarLongFileMode>posix</tarLongFileMode>
@@ -206,7 +205,7 @@
   <profiles>
     <profile>
       <id>run</id>
-      <properties><distribution.phase>none</distribution.phase><launcher.skip>false</launcher.skip></properties>
+      <properties><launcher.skip>false</launcher.skip></properties>
       <build>
         <plugins>
           <plugin>
@@ -224,13 +223,10 @@
         </plugins>
       </build>
     </profile>
-    <profile><id>bench</id><properties><distribution.phase>none</distribution.phase></properties></profile>
-    <profile><id>citus</id><properties><distribution.phase>none</distribution.phase></properties></profile>
     <profile>
       <id>payara</id>
       <properties>
         <provision.phase>none</provision.phase>
-        <distribution.phase>none</distribution.phase>
         <adapter.phase>package</adapter.phase>
       </properties>
       <build>

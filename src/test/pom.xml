@@ -29,7 +29,7 @@
   <dependencyManagement>
     <dependencies>
       <!-- one JUnit Platform for Jupiter, jqwik and ArchUnit -->
-      <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>5.14.1</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${version.junit}</version><type>pom</type><scope>import</scope></dependency>
       <!-- the WAR's, not Spring's -->
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>${version.micrometer}</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>

@@ -1,0 +1,13 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- ServerArchive of the test kit reads this entry -->
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
+  <id>jar</id>
+  <formats><format>jar</format></formats>
+  <includeBaseDirectory>false</includeBaseDirectory>
+  <files>
+    <file>
+      <source>${output.directory}/lockstep-${project.version}.tar.gz</source>
+      <destName>dev/lockstep/testserver/lockstep.tar.gz</destName>
+    </file>
+  </files>
+</assembly>

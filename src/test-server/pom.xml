@@ -1,0 +1,37 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.lockstep</groupId><artifactId>lockstep-parent</artifactId><version>${revision}</version><relativePath>../..</relativePath>
+  </parent>
+  <artifactId>lockstep-test-server</artifactId>
+  <packaging>pom</packaging>
+  <name>Lockstep test server</name>
+  <description>The archive in a jar, from which the test kit starts a server</description>
+
+  <dependencies>
+    <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-testkit</artifactId></dependency>
+    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
+    <!-- makes the archive; an application does not get its libraries -->
+    <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep</artifactId><version>${revision}</version><type>pom</type><scope>test</scope></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>${distribution.phase}</phase><goals><goal>single</goal></goals>
+            <configuration>
+              <descriptors><descriptor>jar.xml</descriptor></descriptors>
+              <appendAssemblyId>false</appendAssemblyId>
+              <archive><compress>false</compress></archive>
+              <archiverConfig><compress>false</compress></archiverConfig>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,122 @@
+package dev.lockstep.testkit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.testing.Programs;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Starts that do not succeed, with a script in the place of the launcher. */
+class LaunchedServerTest {
+    @TempDir
+    private Path classPath;
+    @TempDir
+    private Path temporary;
+
+    @AfterEach
+    void leavesNothingBehind() {
+        assertEquals(List.of(), List.of(temporary.toFile().list()));
+    }
+
+    @Test
+    void namesTheDependencyThatIsMissing() {
+        assertFails("Add the test dependency dev.lockstep:lockstep-test-server", "");
+    }
+
+    @Test
+    void refusesWhatIsNoArchiveOfLockstep() throws IOException {
+        assertFails("nowhere.tar.gz, which does not exist", "nowhere.tar.gz");
+        assertFails("cannot be unpacked", Files.write(classPath.resolve("broken.tar.gz"), new byte[] {1, 2, 3}).toString());
+        assertFails("has no bin/lockstep", classPath.toString());
+    }
+
+    @Test
+    void tellsWhyTheLauncherFromTheClassPathHasEnded() throws Exception {
+        Path home = launcher("echo \"[ERROR] $LOCKSTEP_SCHEMA is no good\"; exit 1");
+        Path archive = Files.createDirectories(classPath.resolve("dev/lockstep/testserver")).resolve("lockstep.tar.gz");
+        Programs.assertSucceeds("tar", "-czf", archive, "-C", classPath, home.getFileName());
+        Files.writeString(classPath.resolve("embedded-lockstep.properties"), "LOCKSTEP_SCHEMA=queues");
+        assertFails("[ERROR] queues is no good", "");
+    }
+
+    @Test
+    void passesNoVariableOfTheShellOn() throws Exception {
+        Path seen = classPath.resolve("seen");
+        assertFails("its log ends with", launcher("env > '" + seen + "'").toString());
+        assertEquals(List.of(), Files.readAllLines(seen).stream().map(line -> line.split("=")[0]).filter(System.getenv()::containsKey)
+            .filter(name -> !name.matches("PATH|HOME|LANG|LC_.*|TZ|JAVA_HOME|JAVA_OPTS|PWD|OLDPWD|SHLVL|_")).toList());
+    }
+
+    @Test
+    void stopsTheLauncherIfNobodyWaitsForItAnyMore() throws Exception {
+        Path pid = classPath.resolve("pid");
+        String home = launcher("echo $$ > '" + pid + "'; exec sleep 300").toString();
+        FutureTask<LaunchedServer> start = new FutureTask<>(() -> start(home));
+        Thread starting = new Thread(start);
+        starting.start();
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> pid.toFile().length() > 0);
+        ProcessHandle launcher = ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).orElseThrow();
+
+        starting.interrupt();
+
+        ExecutionException failure = assertThrows(ExecutionException.class, () -> start.get(1, TimeUnit.MINUTES));
+        assertInstanceOf(InterruptedException.class, failure.getCause());
+        assertFalse(launcher.isAlive());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LOCKSTEP_PG_URL", "PG_HOST", "PORT", "LOCKSTEP_PG_PASSWORD_FILE", "LOCKSTEP_CONTEXT_ROOT", "lockstep.schema"})
+    void refusesSettingsThatWouldMoveTheServerOrHaveNoEffect(String name) throws IOException {
+        Files.writeString(classPath.resolve("embedded-lockstep.properties"), name + "=1");
+        assertFails(name, "");
+    }
+
+    @Test
+    void takesOtherSettingsOfTheDatabase() throws IOException {
+        Files.writeString(classPath.resolve("embedded-lockstep.properties"), "LOCKSTEP_PG_PREPARE_THRESHOLD=0");
+        try (URLClassLoader resources = resources()) {
+            assertEquals(Map.of("LOCKSTEP_PG_PREPARE_THRESHOLD", "0"), ServerSettings.read(resources));
+        }
+    }
+
+    private Path launcher(String script) throws IOException {
+        Path home = classPath.resolve("lockstep 1");
+        Files.writeString(Files.createDirectories(home.resolve("bin")).resolve("lockstep"), "#!/bin/sh\n" + script + "\n").toFile()
+            .setExecutable(true);
+        return home;
+    }
+
+    private void assertFails(String reason, String archive) {
+        String message = assertThrows(IllegalStateException.class, () -> start(archive)).getMessage();
+        assertTrue(message.contains(reason), message);
+    }
+
+    private LaunchedServer start(String archive) throws IOException, InterruptedException {
+        try (URLClassLoader resources = resources()) {
+            return LaunchedServer.start(new ServerArchive(archive, resources), ServerSettings.read(resources), temporary);
+        }
+    }
+
+    private URLClassLoader resources() throws IOException {
+        return new URLClassLoader(new URL[] {classPath.toUri().toURL()}, null);
+    }
+}

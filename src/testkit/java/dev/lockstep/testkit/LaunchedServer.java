@@ -1,0 +1,150 @@
+package dev.lockstep.testkit;
+
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.Proxy;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** The archive's launcher, running in a temporary folder for as long as this JVM does. */
+@NullMarked
+final class LaunchedServer {
+    private static final Duration START_LIMIT = Duration.ofMinutes(5);
+    private static final int POLL_MILLIS = 200;
+    private static final int ANSWER_MILLIS = 10_000;
+    /** For a server that runs for minutes. */
+    private static final String JAVA_OPTS = "-Xms256m -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m";
+    /**
+     * Runs the launcher until it ends or the input does, which happens however this JVM ends. Then it prints the end of the log, and
+     * deletes the folder. Ctrl-C in a terminal must not keep it from that.
+     */
+    private static final String KEEPER = """
+        exec 3<&0
+        "$1/bin/lockstep" > lockstep.log 2>&1 3<&- &
+        launcher=$!
+        trap '' HUP INT TERM
+        { read -r nothing <&3; kill $launcher; } > /dev/null 2>&1 &
+        reader=$!
+        wait $launcher
+        kill -9 $reader 2> /dev/null
+        tail -n 10 lockstep.log | cut -c 1-400
+        cd / && rm -rf "$2"
+        """;
+
+    private final Path folder;
+    private final int port;
+    private final int databasePort;
+    /** Held, because the collector would close its input. */
+    private final Process keeper;
+    private String password = "";
+
+    private LaunchedServer(Path home, Path folder, Map<String, String> settings) throws IOException {
+        this.folder = folder;
+        ProcessBuilder command = new ProcessBuilder("sh", "-c", KEEPER, "lockstep-keeper", home.toString(), folder.toString())
+            .directory(folder.toFile()).redirectErrorStream(true);
+        Map<String, String> environment = command.environment();
+        // a developer's variables may name a real database
+        environment.keySet().removeIf(name -> !name.matches("PATH|HOME|LANG|LC_.*|TZ"));
+        environment.put("JAVA_HOME", System.getProperty("java.home"));
+        environment.put("JAVA_OPTS", JAVA_OPTS);
+        environment.putAll(settings);
+        try (ServerSocket http = freePort(); ServerSocket management = freePort(); ServerSocket database = freePort()) {
+            port = http.getLocalPort();
+            databasePort = database.getLocalPort();
+            environment.putAll(Map.of("LOCKSTEP_PORT", Integer.toString(port), "LOCKSTEP_EMBEDDED_PORT", Integer.toString(databasePort),
+                "LOCKSTEP_MANAGEMENT_PORT", Integer.toString(management.getLocalPort()),
+                "LOCKSTEP_DATA_DIR", folder.resolve("data").toString(), "LOCKSTEP_WORK_DIR", folder.toString()));
+        }
+        keeper = command.start();
+    }
+
+    /** Returns when the server is healthy. A start that fails leaves nothing in the temporary folder. */
+    static LaunchedServer start(ServerArchive archive, Map<String, String> settings, Path temporary)
+            throws IOException, InterruptedException {
+        Path folder = Files.createTempDirectory(temporary.toAbsolutePath(), "embedded-lockstep-");
+        LaunchedServer server;
+        try {
+            server = new LaunchedServer(archive.unpack(folder), folder, settings);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            delete(folder);
+            throw e;
+        }
+        try {
+            server.awaitHealthy();
+            server.password = Files.readString(folder.resolve("data/password"));
+        } catch (IOException | InterruptedException e) {
+            server.stop();
+            throw e;
+        }
+        return server;
+    }
+
+    private static ServerSocket freePort() throws IOException {
+        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    }
+
+    private static void delete(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    private void awaitHealthy() throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        while (!isHealthy()) {
+            if (keeper.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+                throw new IllegalStateException("its log ends with\n" + stop());
+            }
+            if (System.nanoTime() - start > START_LIMIT.toNanos()) {
+                throw new IllegalStateException("it is not healthy after " + START_LIMIT.toMinutes() + " minutes:\n" + stop());
+            }
+        }
+    }
+
+    private boolean isHealthy() throws IOException {
+        HttpURLConnection call = (HttpURLConnection) url().resolve("/health").toURL().openConnection(Proxy.NO_PROXY);
+        call.setConnectTimeout(ANSWER_MILLIS);
+        call.setReadTimeout(ANSWER_MILLIS);
+        try {
+            return call.getResponseCode() == HttpURLConnection.HTTP_OK;
+        } catch (IOException notYet) {
+            return false;
+        } finally {
+            call.disconnect();
+        }
+    }
+
+    /** Does what the end of this JVM would, waits until the folder is gone, and returns the end of the log. */
+    private String stop() throws IOException {
+        keeper.getOutputStream().close();
+        return new String(keeper.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+    }
+
+    URI url() {
+        return URI.create("http://127.0.0.1:" + port);
+    }
+
+    String jdbcUrl() {
+        return "jdbc:postgresql://localhost:" + databasePort + "/postgres";
+    }
+
+    String password() {
+        return password;
+    }
+
+    Path log() {
+        return folder.resolve("lockstep.log");
+    }
+}

@@ -1,0 +1,65 @@
+package dev.lockstep.testkit;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Lockstep's archive: the file that a system property names, or else the one in the jar of {@code lockstep-test-server}.
+ *
+ * @param named a packed or unpacked archive, or empty
+ */
+@NullMarked
+record ServerArchive(String named, ClassLoader resources) {
+    static final String PROPERTY = "lockstep.archive";
+    private static final String RESOURCE = "dev/lockstep/testserver/lockstep.tar.gz";
+
+    /** Returns the folder with {@code bin/lockstep}. It is in the given one, unless the archive was unpacked before. */
+    Path unpack(Path folder) throws IOException, InterruptedException {
+        Path home = !named.isEmpty() && Files.isDirectory(Path.of(named)) ? Path.of(named).toAbsolutePath() : extract(folder);
+        if (!Files.isExecutable(home.resolve("bin/lockstep"))) {
+            throw new IllegalStateException(name() + " has no bin/lockstep that can be run in " + home);
+        }
+        return home;
+    }
+
+    private Path extract(Path folder) throws IOException, InterruptedException {
+        Path home = Files.createDirectory(folder.resolve("home"));
+        Path errors = folder.resolve("tar.log");
+        try (InputStream archive = open()) {
+            Process tar = new ProcessBuilder("tar", "-xzf", "-", "--strip-components=1").directory(home.toFile())
+                .redirectErrorStream(true).redirectOutput(errors.toFile()).start();
+            try (OutputStream input = tar.getOutputStream()) {
+                archive.transferTo(input);
+            } catch (IOException cutShort) {
+                // the status of tar tells whether it has got all it needs
+            }
+            if (tar.waitFor() != 0) {
+                throw new IllegalStateException(name() + " cannot be unpacked: " + Files.readString(errors).strip());
+            }
+        }
+        return home;
+    }
+
+    private InputStream open() throws IOException {
+        if (!named.isEmpty()) {
+            if (!Files.exists(Path.of(named))) {
+                throw new IllegalStateException("-D" + PROPERTY + " names " + Path.of(named).toAbsolutePath() + ", which does not exist");
+            }
+            return Files.newInputStream(Path.of(named));
+        }
+        InputStream archive = resources.getResourceAsStream(RESOURCE);
+        if (archive == null) {
+            throw new IllegalStateException("its jar is missing. Add the test dependency dev.lockstep:lockstep-test-server,"
+                + " or name Lockstep's archive by -D" + PROPERTY + "=<lockstep-version.tar.gz>");
+        }
+        return archive;
+    }
+
+    private String name() {
+        return named.isEmpty() ? RESOURCE : named;
+    }
+}
