@@ -2526,7 +2526,7 @@ components:
                     partition: {type: string}
                     partitionId: {type: string}
                     createdAt: {$ref: '#/components/schemas/Instant'}
-                    consumerGroup: {type: string, description: '`__timer__` for a timer that could not fire'}
+                    consumerGroup: {type: string, description: '`__timer__` for a timer that could not fire, `__sql__` for a push in SQL that could not be appended'}
                     offset: {type: integer, description: -1 for a timer's}
                     messageId: {$ref: '#/components/schemas/Uuid'}
                     transactionId: {type: string}
@@ -3349,6 +3349,7 @@ components:
         consumerGroup: {type: string}
         deliveryAttempt: {type: integer, minimum: 1}
         offset: {type: integer}
+        receipt: {type: string, description: 'Opaque. Acks the message in SQL, with `lockstep.ack`. Absent after `autoAck`'}
         traceparent: {type: string, description: W3C trace context of the request that pushed it; absent without one}
         tracestate: {type: string, description: Absent without one}
     PopRefusal:

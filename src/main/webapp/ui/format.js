@@ -43,4 +43,5 @@ export const json = value => value === undefined ? '' : JSON.stringify(value, nu
 
 /** The group of pops that name none. */
 export const NO_GROUP = '__QUEUE_MODE__'
-export const group = name => !name || name === NO_GROUP ? 'pops without a group' : name === '__timer__' ? 'timer' : name
+const STAND_INS = new Map([[NO_GROUP, 'pops without a group'], ['__timer__', 'timer'], ['__sql__', 'push in SQL']])
+export const group = name => STAND_INS.get(name || NO_GROUP) ?? name

@@ -82,6 +82,19 @@ public class AckNotifier {
             released.stream().map(AckedPartition::id).toList());
     }
 
+    /** Counts messages that were completed in SQL, one for each event, and notifies when the current transaction has committed. */
+    public void notifyOfCompleted(List<PartitionsReady> settled) {
+        Map<PartitionsReady, Set<Long>> targets = new LinkedHashMap<>();
+        settled.forEach(one -> targets.computeIfAbsent(withPartitions(one, Set.of()), any -> new LinkedHashSet<>())
+            .addAll(one.partitionIds()));
+        afterCommit.fire(targets.entrySet().stream().map(target -> withPartitions(target.getKey(), target.getValue())).toList());
+        afterCommit.run(() -> acks.add(Outcome.COMPLETED, settled.size()));
+    }
+
+    private static PartitionsReady withPartitions(PartitionsReady event, Set<Long> ids) {
+        return new PartitionsReady(event.tenant(), event.queue(), event.queueId(), event.group(), List.copyOf(ids));
+    }
+
     /** Counts the messages that pops have given up, when the current transaction has committed. */
     public void countDeadLettersAfterCommit(long givenUp) {
         if (givenUp > 0) {

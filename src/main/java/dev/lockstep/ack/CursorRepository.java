@@ -12,6 +12,7 @@ import dev.lockstep.cursor.CursorState;
 import dev.lockstep.cursor.CursorWriteRepository;
 import dev.lockstep.cursor.CursorWrites.NewCursor;
 import dev.lockstep.cursor.LeaseId;
+import dev.lockstep.cursor.LongLockRepository;
 import dev.lockstep.cursor.OpenMessageWriteRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
@@ -99,6 +100,7 @@ public class CursorRepository extends PipelineRepository {
      * @return the state, once the pipeline has run
      */
     public Supplier<AckState> lockAndLoad(Pipeline pipeline, List<Ack> acks) {
+        LongLockRepository.failIfHeld(pipeline, acks, LongLockRepository.PATIENCE);
         return load(pipeline, acks, CursorLockRepository.lock(pipeline, keys(acks)));
     }
 
@@ -107,12 +109,14 @@ public class CursorRepository extends PipelineRepository {
         if (acks.stream().anyMatch(ack -> LeaseId.isOfOpenMessages(ack.leaseId()))) {
             // an open message that is skipped could not be told from one that is gone
             pipeline.waitAMoment();
+            LongLockRepository.failIfHeld(pipeline, acks, Duration.ofMillis(1));
         }
         return load(pipeline, acks, CursorLockRepository.lockFree(pipeline, keys(acks)));
     }
 
     /** The same for a step that also sets positions: one statement locks all cursors, so that the order holds. */
     public Supplier<AckState> lockAndLoad(Pipeline pipeline, UUID tenant, List<Ack> acks, List<NamedCursor> positions) {
+        LongLockRepository.failIfHeld(pipeline, acks, LongLockRepository.PATIENCE);
         return load(pipeline, acks, CursorLockRepository.lock(pipeline, keys(acks), tenant, positions));
     }
 

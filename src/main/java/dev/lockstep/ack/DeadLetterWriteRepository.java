@@ -1,5 +1,6 @@
 package dev.lockstep.ack;
 
+import com.github.f4b6a3.uuid.UuidCreator;
 import dev.lockstep.ack.AckOutcomes.DeadLettered;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
@@ -8,6 +9,7 @@ import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 @ApplicationScoped
 public class DeadLetterWriteRepository extends PipelineRepository {
+    /** What stands for the group if a message has not reached its partition: that of a timer, or of a push in SQL. */
+    public static final Set<String> NO_GROUPS = Set.of("__timer__", "__sql__");
     /** How the error of an expired message begins. */
     public static final String EXPIRED = "The message expired before it was ";
 
@@ -54,6 +58,14 @@ public class DeadLetterWriteRepository extends PipelineRepository {
         from lockstep.timer t
         where t.tenant = ? and t.queue_name = ? and t.timer_key = ?""";
 
+    private static final String ADD_OF_INTAKE = """
+        insert into lockstep.dead_letter (id, queue_id, partition_id, message_offset, consumer_group, message_id, transaction_id,
+            producer_sub, payload, message_created_at, error, retry_count, headers, priority)
+        select a.id, i.queue_id, ?, -1, '__sql__', a.id, coalesce(nullif(i.transaction_id, ''), a.id::text), i.producer, i.payload,
+            i.pushed_at, ?, 0, nullif(i.options ->> 'headers', '{}'), (i.options ->> 'priority')::numeric
+        from (select ?::uuid as id) a cross join lockstep.intake i
+        where i.id = ?""";
+
     // the hash is what the index of transactionIds is made of
     public static final String OF_MESSAGE = """
          d.partitionId + 0 = :partition and d.transactionId = :txn
@@ -79,6 +91,11 @@ public class DeadLetterWriteRepository extends PipelineRepository {
     public static Rows<Void> addOfTimer(Pipeline pipeline, UUID id, long queueId, long partitionId, String payload, String error,
             UUID tenant, String queue, String timerKey) {
         return pipeline.update(ADD_OF_TIMER, id, queueId, partitionId, payload, error, tenant, queue, timerKey);
+    }
+
+    /** Adds the statement that copies a push of the intake. */
+    public static void addOfIntake(Pipeline pipeline, long row, long partitionId, String error) {
+        pipeline.update(ADD_OF_INTAKE, partitionId, error, UuidCreator.getTimeOrderedEpochPlus1(), row);
     }
 
     /** Whether all of them were there. */

@@ -1,13 +1,15 @@
 package dev.lockstep.append;
 
 import dev.lockstep.platform.database.DatabaseFailure;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.job.PeriodicJob.Run;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Appends messages that wait outside their partitions: delayed ones, buffered ones and those of timers. If a transaction fails, its batch
- * is split until the cause stands alone. That is set aside, so it does not stop the others.
+ * Appends messages that wait outside their partitions: delayed ones, buffered ones, those of timers and those pushed in SQL. If a
+ * transaction fails, its batch is split until the cause stands alone. That is set aside, so it does not stop the others.
  */
 @NullMarked
 public final class DueMessages {
@@ -49,7 +51,7 @@ public final class DueMessages {
             return switch (DatabaseFailure.of(failure)) {
                 case DISCONNECTED, POOL_EXHAUSTED, DISK_FULL, OUTCOME_UNKNOWN -> DATABASE;
                 case CONTENTION, LOCKED, DEADLINE, MEMORY_EXHAUSTED -> MOMENT;
-                case NONE -> MESSAGE;
+                case NONE -> failure instanceof Refusal refusal && refusal.code() == ErrorCode.RETRY ? MOMENT : MESSAGE;
             };
         }
     }

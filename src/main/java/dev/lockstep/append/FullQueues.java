@@ -38,7 +38,7 @@ public class FullQueues {
     private final Map<Long, Count> counts = new ConcurrentHashMap<>();
 
     /** The refusal {@code queue_full}, if the queue is. */
-    Optional<Refusal> refusal(BacklogBound bound) {
+    public Optional<Refusal> refusal(BacklogBound bound) {
         Count count = counts.get(bound.queueId());
         if (count == null || count.isStale()) {
             counts.values().removeIf(Count::isStale);

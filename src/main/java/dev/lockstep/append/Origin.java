@@ -13,6 +13,8 @@ public enum Origin {
     SETTLING_STEP(Guard.BACKLOG, Guard.DUPLICATES),
     STREAM(Guard.BACKLOG, Guard.DUPLICATES),
     SCHEDULE(Guard.MAINTENANCE, Guard.DUPLICATES),
+    /** A push in an application's own transaction. The function has refused it there if its queue or the storage was full. */
+    SQL(Guard.MAINTENANCE, Guard.DUPLICATES),
     TIMER(Guard.DUPLICATES),
     /** Messages that were buffered during maintenance. */
     BUFFER(Guard.DUPLICATES),

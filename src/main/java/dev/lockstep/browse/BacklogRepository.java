@@ -183,7 +183,7 @@ public class BacklogRepository extends PipelineRepository {
     List<PartitionBacklog> largest(UUID tenant, String queue, String partition, String search, long limit) {
         Conditions asked = new Conditions().and("q.name = ?", queue);
         Conditions named = new Conditions().and("p.name = ?", partition).and("p.name ~ ?", NameSearch.pattern(search));
-        return list(Backlog.of(partitions(asked) + named.sql()) + LARGEST, row -> new PartitionBacklog(row.getString("queue"),
+        return list(Backlog.inPartitions(partitions(asked) + named.sql()) + LARGEST, row -> new PartitionBacklog(row.getString("queue"),
             row.getString("partition"), row.getString("id"), row.getLong("unsettled") - row.getLong("leased"), row.getLong("leased"),
             Columns.longOrNull(row, "lag"), row.getLong("retrying")),
             asked.between(List.of(tenant), named.between(List.of(), limit)));

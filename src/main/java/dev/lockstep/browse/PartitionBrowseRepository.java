@@ -41,7 +41,7 @@ public class PartitionBrowseRepository extends PipelineRepository {
           case when q.window_buffer > 0 then p.last_created_at + make_interval(secs => least(q.window_buffer, 3155760000)) end)""";
 
     /** The delay of a failed message, delayed processing and the window buffer all hold back the next message. */
-    private static final String GROUPS = Backlog.of("p.id = ?") + """
+    private static final String GROUPS = Backlog.inPartitions("p.id = ?") + """
         select b.consumer_group, b.next_read, b.unsettled, b.lease_id, greatest(c.lease_start, b.next_read) as lease_from, c.lease_end,
                c.lease_acquired_at, c.lease_until, coalesce(c.retries_used, 0) as retries_used, q.retry_limit + 1 as attempts,
                case when c.attempt_offset = b.next_read then c.attempt_count else 0 end as deliveries,

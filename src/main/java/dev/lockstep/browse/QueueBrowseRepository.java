@@ -74,7 +74,7 @@ public class QueueBrowseRepository extends PipelineRepository {
             order by message_offset desc limit 1) last on true
         """.formatted(BYTES);
 
-    private static final String PARTITIONS = Backlog.of("""
+    private static final String PARTITIONS = Backlog.inPartitions("""
         p.id in (select i.id from lockstep.partition i where i.queue_id = ? order by i.name limit ? offset ?)""")
         + BacklogRepository.SLOWEST_OF_PARTITION + """
         select p.id, p.name, p.created_at, p.stored as total,

@@ -1,7 +1,6 @@
 package dev.lockstep.browse;
 
 import dev.lockstep.group.Backlog;
-import dev.lockstep.message.StoredMessages;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -34,9 +33,10 @@ public class StateCountRepository extends PipelineRepository {
         from (select consumer_group from lockstep.dead_letter where queue_id = ? order by failed_at desc, id desc limit %d) d
         group by consumer_group""".formatted(MAX_COUNTED);
 
-    private static final String QUEUE = """
-        select %s as delayed, (select sum(%s)::bigint from lockstep.partition p where p.queue_id = q.id) as stored
-        from lockstep.queue q where q.id = ?""".formatted(DelayedBrowseRepository.COUNT, StoredMessages.count("p"));
+    private static final String QUEUE = Backlog.of(Backlog.OF_QUEUE) + """
+
+        select %s as delayed, (select sum(stored)::bigint from part) as stored
+        from lockstep.queue q where q.id = ?""".formatted(DelayedBrowseRepository.COUNT);
 
     /**
      * The messages of a queue by state.
@@ -73,7 +73,8 @@ public class StateCountRepository extends PipelineRepository {
             Math.max(0, row.getLong("unsettled") - row.getLong("leased") - row.getLong("retrying")),
             row.getLong("leased"), row.getLong("retrying"), dead.getOrDefault(row.getString("consumer_group"), 0L)),
             queue.id(), queue.id());
-        Rows<OfQueue> rows = pipeline.query(QUEUE, row -> new OfQueue(row.getLong("delayed"), row.getLong("stored")), queue.id());
+        Rows<OfQueue> rows = pipeline.query(QUEUE, row -> new OfQueue(row.getLong("delayed"), row.getLong("stored")), queue.id(),
+            queue.id());
         run(pipeline);
         OfQueue all = rows.first().orElse(new OfQueue(0, 0));
         boolean unread = groups.list().isEmpty();

@@ -36,7 +36,7 @@ public class UnsettledRepository extends PipelineRepository {
     private static final int MAX_EXAMINED = 5000;
     private static final long MAX_COST = 64L * 1024 * 1024;
 
-    private static final String PLACES = Backlog.ofGroup(Backlog.OF_QUEUE + " and p.id >= ?") + """
+    private static final String PLACES = Backlog.ofGroupInPartitions(Backlog.OF_QUEUE + " and p.id >= ?") + """
 
         select b.partition_id, b.partition, b.is_shared, b.next_read, b.committed, p.next_offset, g.message_filter,
           case when b.lease_id is not null then (select max(c.lease_end) + 1 from lockstep.cursor c

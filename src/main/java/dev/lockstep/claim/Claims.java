@@ -10,6 +10,7 @@ import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.security.PayloadCipher;
 import dev.lockstep.platform.trace.TraceContext;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -22,10 +23,14 @@ public final class Claims {
     public record MessageRow(long partitionId, long offset, UUID id, String transactionId, String payload, Instant createdAt,
                       MessageAttributes attributes) {
         public PoppedMessage popped(String queue, String partition, int attempt, String leaseId, String group) {
+            return popped(queue, partition, attempt, leaseId, group, -1);
+        }
+
+        private PoppedMessage popped(String queue, String partition, int attempt, String leaseId, String group, long previous) {
             TraceContext trace = attributes.trace();
             return new PoppedMessage(id, transactionId, attributes.traceId(), payload, attributes.producerSub(), createdAt,
                 Long.toString(partitionId), partition, queue, leaseId, group, attempt, offset,
-                trace == null ? null : trace.traceparent(), trace == null ? null : trace.tracestate(), attributes.headers());
+                trace == null ? null : trace.traceparent(), trace == null ? null : trace.tracestate(), attributes.headers(), previous);
         }
     }
 
@@ -50,9 +55,15 @@ public final class Claims {
                 return Delivery.nothing(decision);
             }
             String leaseId = request.autoAck() ? "" : lease.text();
-            List<PoppedMessage> messages = kept.stream().flatMap(claim -> byPartition.get(claim.partitionId()).stream()
-                .map(row -> row.popped(claim.candidate().queue(), claim.candidate().partition(), claim.attempt(), leaseId, request.group())))
-                .toList();
+            List<PoppedMessage> messages = new ArrayList<>();
+            for (Claim claim : kept) {
+                long previous = -1;
+                for (MessageRow row : byPartition.get(claim.partitionId())) {
+                    messages.add(row.popped(claim.candidate().queue(), claim.candidate().partition(), claim.attempt(), leaseId,
+                        request.group(), previous));
+                    previous = row.offset();
+                }
+            }
             return new Delivery(messages, kept, decision, request.autoAck() ? null : lease.token(), leaseId);
         }
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.cursor;
 
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +56,13 @@ public record LeaseId(UUID token, List<Long> partitionIds) {
             }
         }
         return Optional.of(new LeaseId(token, partitionIds));
+    }
+
+    /** Names one delivery for the database's function {@code ack}, which explains the parts. */
+    public static String receipt(String leaseId, long partitionId, long previous, long offset, String group) {
+        long check = (7 * (partitionId % 9973) + 11 * ((previous + 1) % 9973) + 13 * (offset % 9973)
+            + group.getBytes(StandardCharsets.UTF_8).length) % 9973;
+        return leaseId.substring(0, 36) + '.' + partitionId + '.' + previous + '.' + offset + '.' + check + '.' + group;
     }
 
     /** The form on the wire. */

@@ -1,10 +1,14 @@
 package dev.lockstep.cursor;
 
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -16,33 +20,44 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class LeaseRepository extends PipelineRepository {
-    private static final String LOCK_LEASED = """
-        select c.partition_id, c.consumer_group
+    private static final String LEASED = """
+        select c.partition_id, c.consumer_group, c.lease_until
         from lockstep.cursor c join lockstep.partition p on p.id = c.partition_id join lockstep.queue q on q.id = p.queue_id
-        where c.partition_id = any (?) and c.lease_id = ? and q.tenant = ?
-        order by c.partition_id, c.consumer_group
-        for no key update of c""";
+        where c.partition_id = any (?) and c.lease_id = ? and q.tenant = ? and c.lease_until > statement_timestamp()
+        """;
+
+    /** Skips the cursors that an ack in SQL holds, see {@link LongLockRepository}. */
+    private static final String LOCK_LEASED = "with free as materialized (" + LEASED + """
+            for key share of c skip locked)
+        select c.partition_id, c.consumer_group
+        from (select * from free order by partition_id, consumer_group) a
+        cross join lateral %s c""".formatted(Newest.locked("lockstep.cursor", Cursors.KEY, Cursors.WANTED, "for no key update"));
 
     /**
      * Extends the live leases with this id.
      *
-     * @param seconds from now; a lease that ends later keeps its end
+     * @param seconds from now; a lease that ends later keeps its end, and so does one that an application's transaction is settling
      * @return the ends; none if the lease is unknown, expired or another tenant's
      */
     public List<Instant> extend(UUID tenant, LeaseId lease, long seconds) {
         Pipeline pipeline = new Pipeline();
-        Rows<CursorKey> cursors = pipeline.query(LOCK_LEASED,
-            row -> new CursorKey(row.getLong("partition_id"), row.getString("consumer_group")), SqlArray.bigints(lease.partitionIds()),
-            lease.token(), tenant);
+        Object[] leased = {SqlArray.bigints(lease.partitionIds()), lease.token(), tenant};
+        Rows<CursorKey> cursors = pipeline.query(LOCK_LEASED, LeaseRepository::key, leased);
+        Rows<Map.Entry<CursorKey, Instant>> all = pipeline.query(LEASED, row -> Map.entry(key(row), Columns.instant(row, "lease_until")),
+            leased);
         Rows<Instant> ofOpen = OpenMessageWriteRepository.extend(pipeline, tenant, lease, seconds);
         run(pipeline);
         Pipeline extending = new Pipeline();
         Rows<Instant> ends = cursors.count() == 0 ? Rows.none()
             : CursorWriteRepository.extend(extending, cursors.list(), lease.token(), seconds, true);
         run(extending);
-        return Stream.concat(ends.list().stream(), ofOpen.list().stream()).toList();
+        List<Instant> skipped = all.list().stream().filter(one -> !cursors.list().contains(one.getKey())).map(Map.Entry::getValue).toList();
+        return Stream.of(ends.list(), ofOpen.list(), skipped).flatMap(List::stream).toList();
     }
 
+    private static CursorKey key(ResultSet row) throws SQLException {
+        return new CursorKey(row.getLong("partition_id"), row.getString("consumer_group"));
+    }
     /**
      * Adds the statements that undo a delivery: what was not settled under the lease comes again, and the attempt does not count.
      *

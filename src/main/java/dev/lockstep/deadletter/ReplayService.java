@@ -39,9 +39,6 @@ import java.util.stream.IntStream;
 @TransactionAttribute(TransactionAttributeType.REQUIRED)
 public class ReplayService {
     private static final String TRANSACTION_ID_PREFIX = "dlq:";
-    /** The group of messages whose timers could not fire. */
-    private static final String TIMER = "__timer__";
-
     @Inject
     private Appends appends;
     @Inject
@@ -106,7 +103,7 @@ public class ReplayService {
     public List<Replay> replayAll(Caller caller, List<UUID> ids, Target target) {
         List<Stored> found = deadLetters.find(caller.tenant(), ids);
         String group = found.stream().findFirst().orElseThrow(ReplayService::gone).group();
-        String onlyGroup = target.onlyFailedGroup() && !group.equals(TIMER) ? group : null;
+        String onlyGroup = target.onlyFailedGroup() && !DeadLetterWriteRepository.NO_GROUPS.contains(group) ? group : null;
         if (onlyGroup != null && !deadLetters.areRead(ids)) {
             throw new Refusal(ErrorCode.CONFLICT, "the group " + onlyGroup + " does not exist any more: replay the message for all groups");
         }

@@ -18,7 +18,7 @@ import dev.lockstep.message.StoredMessages;
  * {@code retrying}, how many of the unsettled ones are {@link Retries}; and the cursor's {@code not_before}.
  */
 public final class Backlog {
-    /** Conditions on partition {@code p}, each with one parameter. */
+    /** Conditions on queues, each with one parameter. */
     public static final String OF_TENANT = "p.queue_id in (select id from lockstep.queue where tenant = ?)";
     public static final String OF_QUEUE = "p.queue_id = ?";
 
@@ -28,9 +28,9 @@ public final class Backlog {
 
     /** When the first unsettled message of row {@code b} of {@code backlog} was created; null if all are settled. */
     public static final String OLDEST = """
-        case when b.unsettled > 0 then
+        case when b.unsettled > 0 then coalesce(
             (select m.created_at from lockstep.message m where m.partition_id = b.partition_id and m.message_offset >= b.next_read
-             order by m.message_offset limit 1) end""";
+             order by m.message_offset limit 1), b.incoming_since) end""";
 
     /** The first offset of partition {@code p} that lies before a group with the cursor {@code c} and the registration {@code g}. */
     public static final String NEXT_READ = """
@@ -67,14 +67,36 @@ public final class Backlog {
             and m.only_group <> r.name and not coalesce(m.priority is not null and c.ahead > 0 and m.message_offset <= c.scanned, false))
         else 0 end""";
 
-    private static final String PARTITIONS = """
+    private static final String OF_PARTITIONS = """
         with part as materialized (
             select p.id, p.queue_id, p.name, p.log_start, p.next_offset, p.last_created_at, p.created_at, p.swept_end, p.expiring_end,
-                p.only_group_end, %s as stored
+                p.only_group_end, %s as stored, 0 as incoming, null::timestamptz as incoming_since
             from lockstep.partition p where %s
         ), queue_group as materialized (
             %s
         )""";
+
+    /** A partition that only the intake names so far is an empty one with a negative id. */
+    private static final String OF_QUEUES = """
+        with chosen_queue as materialized (
+            select p.queue_id from (select id as queue_id from lockstep.queue) p where %2$s
+        ), part as materialized (
+            select coalesce(p.id, i.id) as id, coalesce(p.queue_id, i.queue_id) as queue_id, coalesce(p.name, i.name) as name,
+                coalesce(p.log_start, 0) as log_start, coalesce(p.next_offset, 0) as next_offset, p.last_created_at,
+                coalesce(p.created_at, statement_timestamp()) as created_at, coalesce(p.swept_end, 0) as swept_end,
+                coalesce(p.expiring_end, 0) as expiring_end, p.only_group_end, coalesce(%1$s, 0) + coalesce(i.messages, 0) as stored,
+                coalesce(i.messages, 0) as incoming, i.since as incoming_since
+            from (select p.* from chosen_queue k join lockstep.partition p on p.queue_id = k.queue_id) p
+            full join (select -min(id) as id, queue_id, partition_name as name, count(*) as messages, min(pushed_at) as since
+                       from lockstep.intake
+                       where payload is not null and coalesce(options -> 'delayMs', '0') in ('0', 'null')
+                         and queue_id in (select queue_id from chosen_queue)
+                       group by queue_id, partition_name) i on i.queue_id = p.queue_id and i.name = p.name
+        ), queue_group as materialized (
+            %3$s
+        )""";
+
+    private static final String ONE_GROUP = "select distinct p.queue_id, ?::text as name from part p";
 
     private static final String ALL_GROUPS = """
         select p.queue_id, c.consumer_group as name from part p join lockstep.cursor c on c.partition_id = p.id
@@ -87,7 +109,7 @@ public final class Backlog {
                    least(coalesce(s.matches[2], n.next_read), s.open[3]) as next_read,
                    greatest(coalesce(s.matches[1],
                      %s - least(c.ahead, greatest(c.scanned + 1 - n.next_read, 0)) - %s), 0)
-                     + coalesce(s.open[1], 0) as unsettled,
+                     + coalesce(s.open[1], 0) + p.incoming as unsettled, p.incoming_since,
                    case when c.lease_until > clock_timestamp()
                         then least(greatest(least(c.lease_end + 1, p.next_offset) - greatest(c.committed + 1, p.log_start), 0),
                           s.matches[1], %s)
@@ -115,14 +137,23 @@ public final class Backlog {
     private Backlog() {
     }
 
-    /** The backlogs of all groups on the partitions {@code p} that meet a condition. */
-    public static String of(String partitions) {
-        return PARTITIONS.formatted(StoredMessages.count("p"), partitions, ALL_GROUPS) + BACKLOG;
+    /** The backlogs of all groups on the queues whose {@code p.queue_id} meets a condition, with pushes that are not appended yet. */
+    public static String of(String queues) {
+        return OF_QUEUES.formatted(StoredMessages.count("p"), queues, ALL_GROUPS) + BACKLOG;
     }
 
     /** The backlogs of one group, whose name is the parameter after those of the condition. */
-    public static String ofGroup(String partitions) {
-        return PARTITIONS.formatted(StoredMessages.count("p"), partitions, "select distinct p.queue_id, ?::text as name from part p")
-            + BACKLOG;
+    public static String ofGroup(String queues) {
+        return OF_QUEUES.formatted(StoredMessages.count("p"), queues, ONE_GROUP) + BACKLOG;
+    }
+
+    /** The backlogs of all groups in the partitions {@code p} that meet a condition. */
+    public static String inPartitions(String partitions) {
+        return OF_PARTITIONS.formatted(StoredMessages.count("p"), partitions, ALL_GROUPS) + BACKLOG;
+    }
+
+    /** The same for one group. */
+    public static String ofGroupInPartitions(String partitions) {
+        return OF_PARTITIONS.formatted(StoredMessages.count("p"), partitions, ONE_GROUP) + BACKLOG;
     }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.hold;
 import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.LeaseId;
 import dev.lockstep.cursor.LeaseRepository;
+import dev.lockstep.cursor.LongLockRepository;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -13,6 +14,7 @@ import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.wake.PartitionsReady;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -47,8 +49,10 @@ public class ReleaseRepository extends PipelineRepository {
         List<PartitionsReady> own = found.list().stream().map(Own::partition).toList();
         Pipeline writing = new Pipeline();
         if (!own.isEmpty()) {
-            LeaseRepository.release(writing, lease.token(), own.stream()
-                .collect(Collectors.toMap(partition -> new CursorKey(partition.partitionIds().get(0), group), any -> offsets)), 0);
+            Map<CursorKey, List<Long>> messages = own.stream()
+                .collect(Collectors.toMap(partition -> new CursorKey(partition.partitionIds().get(0), group), any -> offsets));
+            LongLockRepository.failIfHeld(writing, lease.token(), messages);
+            LeaseRepository.release(writing, lease.token(), messages, 0);
         }
         run(writing);
         return own;

@@ -38,6 +38,13 @@ public record MessageAttributes(@Nullable UUID traceId, @Nullable String produce
             push.delay().isZero() ? null : Long.valueOf(push.delay().plusNanos(999_999).toMillis()), null, null, null);
     }
 
+    /** The same for a message that was pushed so long ago. Its delay and its time to live count from then. */
+    public MessageAttributes afterWait(Instant since, long millis) {
+        return new MessageAttributes(traceId, producerSub, trace, headers, priority,
+            ttlMillis == null ? null : Long.valueOf(ttlMillis - millis),
+            delayMillis == null || delayMillis <= millis ? null : Long.valueOf(delayMillis - millis), since, replayOf, onlyGroup);
+    }
+
     /** Whether it has no more than most messages have. */
     boolean isBasic() {
         return isKnownToFormat2() && pushedAt == null && replayOf == null && onlyGroup == null;

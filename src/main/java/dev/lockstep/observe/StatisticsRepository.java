@@ -35,7 +35,7 @@ public class StatisticsRepository extends PipelineRepository {
         select clock_timestamp() as now, %s as backlogs, %s as timers, %s as dead_letters,
                %s::double precision as oldest_snapshot_seconds""".formatted(
         written("'lockstep.queue', 'lockstep.partition', 'lockstep.cursor', 'lockstep.consumer_group', 'lockstep.pause', "
-            + "'lockstep.open_message', 'lockstep.delayed_message'"),
+            + "'lockstep.open_message', 'lockstep.delayed_message', 'lockstep.intake'"),
         written("'lockstep.timer'"),
         written("'lockstep.dead_letter'"), OldestSnapshot.SECONDS);
 
@@ -109,9 +109,9 @@ public class StatisticsRepository extends PipelineRepository {
             union all
             select u.queue_id, null, sum(u.unsettled)::bigint, 0, 0, null, min(array[u.oldest, u.id]) filter (where u.unsettled > 0), null,
                    null, null, null, 0
-            from (select p.queue_id, p.id, p.stored as unsettled, (extract(epoch from (
+            from (select p.queue_id, p.id, p.stored as unsettled, (extract(epoch from coalesce((
                              select m.created_at from lockstep.message m where m.partition_id = p.id and m.message_offset = p.log_start
-                         )) * 1000000)::bigint as oldest
+                         ), p.incoming_since)) * 1000000)::bigint as oldest
                   from part p
                   where p.queue_id not in (select queue_id from queue_group)) u
             group by u.queue_id

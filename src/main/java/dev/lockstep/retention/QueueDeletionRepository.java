@@ -4,6 +4,7 @@ import dev.lockstep.ack.DeadLetterWriteRepository;
 import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.CursorWriteRepository;
 import dev.lockstep.group.GrouplessRepository;
+import dev.lockstep.intake.IntakeRepository;
 import dev.lockstep.message.BufferedMessageRepository;
 import dev.lockstep.message.DelayedMessageRepository;
 import dev.lockstep.message.MessageRemovalRepository;
@@ -98,6 +99,14 @@ public class QueueDeletionRepository extends PipelineRepository {
         groupless.deleteOfQueue(queue.id());
         messages.deletePartitions(queue.id());
         queues.delete(queue.id());
+    }
+
+    /** Deletes and counts what was pushed in SQL and is not appended yet. Comes before the buffered messages, which it may become. */
+    long deleteIncoming(LockedQueue queue) {
+        Pipeline pipeline = new Pipeline();
+        Rows<Void> deleted = IntakeRepository.deleteOfQueue(pipeline, queue.id());
+        run(pipeline);
+        return deleted.count();
     }
 
     /** Deletes what was pushed in maintenance mode and is not stored yet; the queue itself may not exist. */

@@ -35,6 +35,7 @@ public class QueueDeletionService {
     public boolean delete(UUID tenant, String queue) {
         Optional<QueueDeletionRepository.LockedQueue> locked = repository.lock(tenant, queue);
         locked.ifPresent(found -> {
+            repository.deleteIncoming(found);
             repository.delete(found);
             // all messages of a queue with the same name will be new
             afterCommit.fire(List.of(new GroupDeleted(tenant, queue, null, Instant.EPOCH)));
@@ -51,7 +52,7 @@ public class QueueDeletionService {
     public long purge(UUID tenant, String queue) {
         QueueDeletionRepository.LockedQueue locked = repository.lock(tenant, queue)
             .orElseThrow(() -> new Refusal(ErrorCode.NOT_FOUND, "Queue not found"));
-        long purged = purges.purge(locked);
+        long purged = purges.purge(locked) + repository.deleteIncoming(locked);
         repository.deleteBuffered(tenant, queue);
         // pops must not wait for leases and delays that have ended
         locked.cursors().stream().collect(Collectors.groupingBy(CursorKey::group,

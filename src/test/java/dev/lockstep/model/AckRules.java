@@ -5,6 +5,7 @@ import static dev.lockstep.model.Judge.require;
 import dev.lockstep.model.Ack.Status;
 import dev.lockstep.model.Task.Lease;
 import dev.lockstep.model.Task.Retries;
+import dev.lockstep.testing.SqlSession;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,18 @@ record AckRules(Reader reader) {
                 : (reader.shared || named.get(0).lease != null) && reader.queue.either()) {
                 settle(oneOf(named), ack);
             }
+        }
+    }
+
+    /** An ack in SQL needs its live lease, and in order the messages before it in that lease settled. */
+    void ackInSql(long offset, String lease, String state, boolean commits) {
+        reader.mayShare();
+        List<Task> held = reader.tasks(task -> reader.isLeased(task) && task.hasLease(lease));
+        Task task = held.stream().filter(one -> one.offset() == offset).findFirst().orElse(null);
+        String expected = task == null ? "LK002" : reader.shared || task == held.get(0) ? SqlSession.OK : "LK004";
+        require(state.equals(expected), "the ack in SQL answers %s and not %s", state, expected);
+        if (commits && state.equals(SqlSession.OK)) {
+            settle(task, Ack.COMPLETED);
         }
     }
 

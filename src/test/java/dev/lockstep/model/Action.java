@@ -19,13 +19,15 @@ import java.util.function.ObjIntConsumer;
 
 /** The steps of histories. Each draws its arguments, calls the server, logs a line, and tells the model what was asked and answered. */
 enum Action {
-    PUSH(14, Action::push),
+    PUSH(14, history -> push(history, false)),
     POP(12, history -> history.popper.pop()),
     ACK(14, history -> history.popper.ack()),
     WORK(10, Action::work),
     TIME(8, history -> history.pass(history.dice.of(1, 1, 1, 2, 3))),
     POP_ANYWHERE(2, history -> history.popper.popAnywhere()),
     ACK_BATCH(4, history -> history.popper.ackBatch()),
+    SQL_PUSH(3, history -> push(history, true)),
+    SQL_ACK(6, history -> history.popper.ackInSql()),
     EXTEND(2, history -> history.popper.extend()),
     DEPTH(4, Action::depth),
     END_DELAY(3, Action::endDelay),
@@ -70,7 +72,7 @@ enum Action {
         }
     }
 
-    private static void push(History history) {
+    private static void push(History history, boolean inSql) {
         List<Message> messages = new ArrayList<>();
         List<Map<String, Object>> items = new ArrayList<>();
         Dice dice = history.dice;
@@ -88,7 +90,13 @@ enum Action {
             items.add(fields("queue", history.queue.name, "partition", partition.equals(Model.DEFAULT) ? null : partition,
                 "transactionId", id, "payload", Map.of("number", number, "kind", kind), "headers", Map.of("kind", Integer.toString(kind)),
                 "priority", priority, "delayMs", delay == null ? null : delay * 60_000, "ttlMs", ttl == null ? null : ttl * 60_000));
-            history.log("push %s/%s %s", partition, id, fields("kind", kind, "priority", priority, "delay", delay, "ttl", ttl));
+            history.log("push %s/%s%s %s", partition, id, inSql ? " in SQL" : "",
+                fields("kind", kind, "priority", priority, "delay", delay, "ttl", ttl));
+        }
+        if (inSql) {
+            history.queue.pushInSql(items);
+            history.tell(model -> messages.forEach(one -> model.push(one, null)));
+            return;
         }
         JsonNode results = ok(history.queue.post("push", Map.of("items", items)));
         history.tell(model -> messages.forEach(one -> model.push(one, results.get(messages.indexOf(one)).path("status").asText())));

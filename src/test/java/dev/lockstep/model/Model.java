@@ -88,11 +88,11 @@ final class Model {
         now += minutes;
     }
 
-    /** The filter judges a message at its push, also a delayed one. */
+    /** The filter judges a message at its push, also a delayed one. A push in SQL has no status. */
     void push(Message message, String status) {
         Partition partition = partitions.computeIfAbsent(message.partition(), this::newPartition);
         boolean isDuplicate = deduplicates && partition.ids.contains(message.id());
-        require(status.equals(isDuplicate ? "duplicate" : "queued"), "the push of %s is %s", message.id(), status);
+        require(status == null || status.equals(isDuplicate ? "duplicate" : "queued"), "the push of %s is %s", message.id(), status);
         if (!isDuplicate) {
             partition.ids.add(message.id());
             if (message.createdAt() > now) {

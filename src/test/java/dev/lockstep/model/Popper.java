@@ -19,7 +19,7 @@ final class Popper {
     private final History history;
     private final List<Delivery> deliveries = new ArrayList<>();
 
-    private record Delivery(String group, Got got, Lease lease, String leaseId) {
+    private record Delivery(String group, Got got, Lease lease, String leaseId, String receipt) {
     }
 
     Popper(History history) {
@@ -81,7 +81,8 @@ final class Popper {
         JsonNode messages = answer.path("messages");
         Lease lease = minutes == null ? null : new Lease("L" + history.nextNumber(), history.model().now + minutes, messages.size() == 1);
         List<Delivery> popped = new ArrayList<>();
-        messages.forEach(message -> popped.add(new Delivery(group, Got.of(message), lease, message.path("leaseId").asText())));
+        messages.forEach(message -> popped.add(new Delivery(group, Got.of(message), lease, message.path("leaseId").asText(),
+            message.path("receipt").asText())));
         history.log("%s: %s -> %s %s", group, call, popped.stream().map(Delivery::got).toList(),
             popped.isEmpty() ? "" : lease == null ? "with autoAck" : lease.name() + " for " + minutes + " min");
         if (lease != null) {
@@ -107,6 +108,23 @@ final class Popper {
             List<Delivery> unsettled = deliveries.stream().filter(one -> readerOf(one).owes(one.got().offset())).toList();
             ack(history.dice.among(unsettled.isEmpty() || history.dice.percent(25) ? deliveries : unsettled), anyAck(),
                 history.dice.percent(35));
+        }
+    }
+
+    /** Of any message that a consumer has got, in a transaction that may roll back. */
+    void ackInSql() {
+        List<Delivery> held = deliveries.stream().filter(this::isHeld).toList();
+        List<Delivery> all = history.dice.percent(75) ? held : deliveries;
+        if (all.isEmpty()) {
+            all = pop(history.anyGroup(), history.anyPartition(), history.dice.of(1, 3), false);
+        }
+        if (!all.isEmpty()) {
+            Delivery one = history.dice.among(all);
+            boolean commits = history.dice.percent(80);
+            String state = history.queue.ackInSql(one.receipt(), commits);
+            history.log("%s: ack %s in SQL, %s -> %s, %s", one.group(), one.got(), one.lease().name(), state, commits ? "commit" : "undo");
+            history.tell(model -> model.reader(one.group(), one.got().partition()).acks
+                .ackInSql(one.got().offset(), one.lease().name(), state, commits));
         }
     }
 

@@ -7,6 +7,7 @@ import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.Json;
+import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +35,7 @@ final class ServedQueue implements AutoCloseable {
             string_agg(format('%1$I = %1$I - interval '':seconds seconds''', column_name), ', ') filter (where data_type like 'timestamp%'),
             case when bool_or(column_name = 'queue_id') then 'queue_id = :queue' else 'partition_id in (:partitions)' end)
         from information_schema.columns
-        where table_schema = 'lockstep' and table_name not in ('queue_sample', 'trace', 'message_archive', 'retention_due')
+        where table_schema = 'lockstep' and table_name not in ('queue_sample', 'trace', 'message_archive', 'retention_due', 'intake')
         group by table_name
         having bool_or(data_type like 'timestamp%') and bool_or(column_name in ('queue_id', 'partition_id'))
         order by array_position(array['cursor', 'open_message', 'partition'], table_name::text), table_name""";
@@ -128,6 +129,30 @@ final class ServedQueue implements AutoCloseable {
     /** Until a call has ended or some call waits for a lock. */
     void awaitEndOrLock(Future<?> call) {
         await(() -> call.isDone() || !column("select pid from pg_locks where not granted").isEmpty());
+    }
+
+    /** Pushes items of a push over HTTP in one transaction of SQL, and waits until they are appended. */
+    void pushInSql(List<Map<String, Object>> items) {
+        try (SqlSession sql = SqlSession.open()) {
+            for (Map<String, Object> item : items) {
+                Map<String, Object> options = new HashMap<>(item);
+                options.keySet().retainAll(Set.of("headers", "priority", "delayMs", "ttlMs"));
+                String state = sql.tryPush(name, Json.write(item.get("payload")), (String) item.get("partition"),
+                    (String) item.get("transactionId"), Json.write(options));
+                require(state.equals(SqlSession.OK), "the push in SQL fails with %s", state);
+            }
+            sql.commit();
+        }
+        await(() -> column("select id from lockstep.intake where queue_id = " + id).isEmpty());
+    }
+
+    /** Returns the SQLSTATE. */
+    String ackInSql(String receipt, boolean commits) {
+        try (SqlSession sql = SqlSession.open()) {
+            String state = sql.attempt("select lockstep.ack(?)", receipt);
+            sql.run(commits ? "commit" : "rollback");
+            return state;
+        }
     }
 
     void appendDue() {

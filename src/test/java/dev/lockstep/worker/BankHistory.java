@@ -15,6 +15,8 @@ import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
+import dev.lockstep.testing.Json;
+import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.worker.bank.Debit;
@@ -31,9 +33,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A random history of a bank. Transfers come over HTTP, from a Java caller and from the client. Each passes a transactional handler with a
- * cached entity, a work queue with shared transactions, a regular handler, the client's consumer and an HTTP worker, while
- * {@link Disturbances} happen. Nothing may be lost, done twice or out of order.
+ * A random history of a bank. Transfers come over HTTP, in SQL, from a Java caller and from the client. Each passes a transactional
+ * handler with a cached entity, a work queue with shared transactions, a regular handler, the client's consumer and a worker that commits
+ * over HTTP or in SQL, while {@link Disturbances} happen. Nothing may be lost, done twice or out of order.
  * {@code -Dhistory.seed} repeats the choices of a run, and {@code -Dhistory.rounds} makes it long.
  */
 public final class BankHistory {
@@ -134,8 +136,19 @@ public final class BankHistory {
         Callable<Boolean> way = pick(List.of(
             () -> !Disturbances.succeed(() -> node.push("transfers", debit.account(), debit.id(), debit)).isEmpty(),
             () -> Set.of("ORDERED", "DUPLICATE").contains(bank.call("order", debit).text()),
-            () -> orderByClient(debit)));
+            () -> orderByClient(debit), () -> orderInSql(debit)));
         ScriptedMessages.await().pollDelay(Duration.ZERO).until(way);
+    }
+
+    /** Waits for the append, because the next order may come over HTTP. */
+    private boolean orderInSql(Debit debit) {
+        try (SqlSession sql = SqlSession.open(database)) {
+            sql.run("select lockstep.push('transfers', ?, ?, ?)", Json.write(debit), debit.account(), debit.id()).commit();
+            SqlSession.awaitMoved(database, "transfers");
+            return true;
+        } catch (AssertionError disturbed) {
+            return false;
+        }
     }
 
     private boolean orderByClient(Debit debit) {
@@ -152,12 +165,26 @@ public final class BankHistory {
     /** One pop of the HTTP worker, and its step. Returns whether there were messages. */
     private boolean audit(String ledger) {
         JsonNode messages = Disturbances.succeed(() -> broker.pop("audits", "batch=7&leaseSeconds=60")).path("messages");
+        if (!messages.isEmpty() && random.nextBoolean()) {
+            auditInSql(ledger, messages);
+            return true;
+        }
         StepRequest step = new StepRequest();
         messages.forEach(message -> step.ack(message).push(ledger, message.get("partition").asText(), null, message.at("/data/id")));
         if (!messages.isEmpty()) {
             Disturbances.succeed(() -> broker.commit(step));
         }
         return !messages.isEmpty();
+    }
+
+    private void auditInSql(String ledger, JsonNode messages) {
+        disturbances.configure(ledger, Map.of());
+        try (SqlSession sql = SqlSession.open(database)) {
+            messages.forEach(message -> sql.ack(message)
+                .run("select lockstep.push(?, ?, ?)", ledger, message.at("/data/id").toString(), message.get("partition").asText()));
+            sql.commit();
+        }
+        SqlSession.awaitMoved(database, ledger);
     }
 
     private void awaitAllHandled() {

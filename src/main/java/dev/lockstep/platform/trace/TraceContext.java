@@ -29,7 +29,7 @@ public record TraceContext(String traceparent, String tracestate) {
             : of(parents.get(0), String.join(",", orNone(headers.getRequestHeader(TRACESTATE))));
     }
 
-    static Optional<TraceContext> of(String traceparent, String tracestate) {
+    public static Optional<TraceContext> of(String traceparent, String tracestate) {
         String parent = traceparent.strip();
         boolean wellFormed = FORM.matcher(parent).matches()
             && (!parent.startsWith(FIRST_VERSION) || parent.length() == FIRST_VERSION_LENGTH);

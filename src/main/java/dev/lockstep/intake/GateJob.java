@@ -1,0 +1,97 @@
+package dev.lockstep.intake;
+
+import dev.lockstep.append.FullQueues;
+import dev.lockstep.intake.GateRepository.Gates;
+import dev.lockstep.platform.configuration.InputLimits;
+import dev.lockstep.platform.configuration.Setting;
+import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.job.PeriodicJob;
+import dev.lockstep.platform.job.PeriodicJob.Run;
+import dev.lockstep.platform.job.Polled;
+import dev.lockstep.queue.BacklogBound;
+import dev.lockstep.storage.Storage;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+
+/** Tells the function {@code push} which queues are full, and whether the storage is. It asks those who tell the pushes over HTTP. */
+@NullMarked
+@ApplicationScoped
+public class GateJob implements PeriodicJob, Polled {
+    private static final long MAX_PAYLOAD_BYTES = 1024 * 1024;
+    private static final Duration LEAST_PAUSE = Duration.ofMillis(500);
+    /** Counting a queue of very many partitions takes long. The pause is so many times as long. */
+    private static final int PAUSES_IN_USE = 5;
+    private static final int PAUSES_UNUSED = 100;
+
+    @Inject
+    private GateRepository repository;
+    @Inject
+    private FullQueues full;
+    @Inject
+    private Storage storage;
+    @Inject
+    private IntakeJob intake;
+    @Inject
+    private Settings settings;
+    @Inject
+    private Transactions transactions;
+
+    private volatile Gates gates = new Gates(List.of(), List.of());
+    private Duration pause = LEAST_PAUSE;
+    private boolean hasSetLimits;
+
+    @Override
+    public String name() {
+        return "intake-gates";
+    }
+
+    @Override
+    public Duration pause() {
+        return pause;
+    }
+
+    @Override
+    public Runnable read(Pipeline pipeline) {
+        Supplier<Gates> read = repository.read(pipeline);
+        return () -> gates = read.get();
+    }
+
+    @Override
+    public void run(Run run) {
+        if (!hasSetLimits) {
+            long bytes = Math.min(MAX_PAYLOAD_BYTES,
+                Math.min(settings.number(Setting.MAX_BODY_BYTES), settings.number(Setting.ENTRY_MAX_BYTES)));
+            hasSetLimits = transactions.call(() -> {
+                repository.setLimits(bytes, InputLimits.current());
+                return true;
+            });
+        }
+        Gates known = gates;
+        long start = System.nanoTime();
+        Map<Long, String> closed = new HashMap<>();
+        storage.refusal().ifPresent(why -> closed.put(GateRepository.STORAGE, why));
+        for (BacklogBound bound : known.bounds()) {
+            if (!run.continues()) {
+                return;
+            }
+            transactions.call(() -> full.refusal(bound)).ifPresent(refusal -> closed.put(bound.queueId(), refusal.getMessage()));
+        }
+        Duration share = Duration.ofNanos(System.nanoTime() - start).multipliedBy(intake.isUsed() ? PAUSES_IN_USE : PAUSES_UNUSED);
+        pause = share.compareTo(LEAST_PAUSE) > 0 ? share : LEAST_PAUSE;
+        if (!closed.keySet().equals(Set.copyOf(known.refused()))) {
+            transactions.call(() -> {
+                repository.change(closed, known.refused().stream().filter(id -> !closed.containsKey(id)).toList());
+                return true;
+            });
+        }
+    }
+}

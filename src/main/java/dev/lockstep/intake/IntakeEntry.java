@@ -1,0 +1,29 @@
+package dev.lockstep.intake;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.time.Instant;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** A push or an ack that a program has committed in SQL, until a node takes it. */
+@NullMarked
+@Entity
+@SuppressWarnings("UnusedVariable") // SQL reads the columns
+@Table(name = "intake", schema = "lockstep")
+public class IntakeEntry {
+    @Id
+    private long id;
+    private long queueId;
+    private @Nullable String partitionName;
+    private @Nullable String transactionId;
+    private @Nullable String payload;
+    private @Nullable String producer;
+    private @Nullable Instant pushedAt;
+    private @Nullable Long ackedPartition;
+    private @Nullable String ackedGroup;
+
+    protected IntakeEntry() {
+    }
+}

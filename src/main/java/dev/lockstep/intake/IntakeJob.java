@@ -1,0 +1,164 @@
+package dev.lockstep.intake;
+
+import dev.lockstep.append.DueMessages;
+import dev.lockstep.append.DueMessages.Scope;
+import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.job.PeriodicJob;
+import dev.lockstep.platform.job.PeriodicJob.Run;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Looks for new rows of the intake, and moves them. It polls, because a notification in each commit would make the commits of all
+ * applications wait for each other.
+ */
+@NullMarked
+@ApplicationScoped
+public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
+    private static final Duration BUSY_PAUSE = Duration.ofMillis(15);
+    private static final Duration IDLE_PAUSE = Duration.ofMillis(80);
+    private static final Duration UNUSED_PAUSE = Duration.ofSeconds(1);
+    private static final long IDLE_AFTER = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long UNUSED_AFTER = TimeUnit.HOURS.toNanos(1);
+    /** So often it forgets its progress, and so finds rows that somebody has copied in. */
+    private static final long READS_ALL_AFTER = TimeUnit.MINUTES.toNanos(1);
+    /** A push becomes a dead letter if it fails once more. */
+    private static final int MAX_FAILURES = 2;
+
+    @Inject
+    private IntakeService service;
+    @Inject
+    private IntakeRepository repository;
+    @Inject
+    private Transactions transactions;
+
+    private Progress progress = new Progress();
+    private long progressSince = System.nanoTime();
+    private volatile long usedAt = System.nanoTime() - UNUSED_AFTER;
+    /** The rows that were read last, until they count as passed. */
+    private List<IntakeRow> read = List.of();
+    private boolean hasLooked;
+    private boolean hasTurn;
+
+    @Override
+    public String name() {
+        return "intake";
+    }
+
+    @Override
+    public Duration pause() {
+        return !isUsed() ? UNUSED_PAUSE : System.nanoTime() - usedAt > IDLE_AFTER ? IDLE_PAUSE : BUSY_PAUSE;
+    }
+
+    /** Whether the functions have been called lately. */
+    boolean isUsed() {
+        return System.nanoTime() - usedAt < UNUSED_AFTER;
+    }
+
+    @Override
+    public void beforeFirstRequest() {
+        if (transactions.call(repository::wasUsed)) {
+            usedAt = System.nanoTime();
+        }
+    }
+
+    @Override
+    public void run(Run run) {
+        if (progress.isDone() && System.nanoTime() - progressSince > READS_ALL_AFTER) {
+            progress.forgetSnapshot();
+            progressSince = System.nanoTime();
+        }
+        read = List.of();
+        hasLooked = false;
+        hasTurn = true;
+        try {
+            DueMessages.appendAll(this, run);
+        } catch (RuntimeException e) {
+            progress = new Progress();
+            throw e;
+        }
+    }
+
+    /** False once another node was in the way. What follows must not overtake the rows that it had. */
+    @Override
+    public boolean isOn() {
+        return hasTurn;
+    }
+
+    /** Takes one new snapshot in a run, so that rows gather in the pause. */
+    @Override
+    public List<List<IntakeRow>> due() {
+        if (!hasTurn) {
+            return List.of();
+        }
+        if (!read.isEmpty()) {
+            progress.passed(read.get(read.size() - 1).id());
+        }
+        read = hasLooked && progress.isDone() ? List.of() : transactions.call(this::readNext);
+        if (read.isEmpty()) {
+            progress.passedAll();
+        } else {
+            usedAt = System.nanoTime();
+        }
+        return IntakeBatches.of(read, progress::failures);
+    }
+
+    private List<IntakeRow> readNext() {
+        if (!hasLooked && progress.isDone()) {
+            progress.take(repository.news(progress.seen()));
+        }
+        hasLooked = true;
+        progress.reopen(System.nanoTime());
+        return progress.isDone() ? List.of()
+            : repository.next(Objects.requireNonNull(progress.seen()).snapshot(), progress.next(), progress.last(), progress.waiting());
+    }
+
+    @Override
+    public boolean append(List<IntakeRow> batch) {
+        List<IntakeRow> rows = batch.stream().filter(row -> !progress.isWaiting(row.lane())).toList();
+        if (hasTurn && !rows.isEmpty()) {
+            hasTurn = transactions.retry(() -> service.move(rows, patience(rows.get(0))));
+        }
+        return hasTurn;
+    }
+
+    private Duration patience(IntakeRow row) {
+        return Duration.ofMillis(Progress.waitMillis(progress.failures(row.lane())));
+    }
+
+    @Override
+    public List<List<IntakeRow>> split(List<IntakeRow> batch, Scope scope) {
+        return IntakeBatches.halves(batch, scope == Scope.MESSAGE);
+    }
+
+    @Override
+    public void setAside(List<IntakeRow> batch, RuntimeException failure, Run run) {
+        IntakeRow first = batch.get(0);
+        if (Scope.of(failure) == Scope.MESSAGE) {
+            run.failed("a push in SQL to the queue " + first.queue() + " could not be appended", failure);
+            boolean isHopeless = failure instanceof Refusal || progress.failures(first.lane()) >= MAX_FAILURES;
+            if (isHopeless && first.pushed() != null && giveUp(first, failure, run)) {
+                return;
+            }
+        }
+        progress.setAside(first, System.nanoTime());
+    }
+
+    private boolean giveUp(IntakeRow row, RuntimeException failure, Run run) {
+        String error = "The message could not be appended: "
+            + (failure instanceof Refusal ? failure.getMessage() : "the server's log says why");
+        try {
+            hasTurn = transactions.retry(() -> service.giveUp(row, error, patience(row)));
+            return true;
+        } catch (RuntimeException e) {
+            run.failed("a push in SQL could not become a dead letter", e);
+            return false;
+        }
+    }
+}
