@@ -3,13 +3,15 @@ package dev.lockstep.bench;
 import dev.lockstep.testing.ServerProcess;
 import java.nio.file.Path;
 
-/** Another build of Lockstep, on a PostgreSQL of its own. It takes the place of the limit in scenarios of HTTP calls. */
+/** Another build of Lockstep, on a PostgreSQL of its own. It is the other side in scenarios of HTTP calls and in those of jobs. */
 final class Baseline implements AutoCloseable {
+    private final Path target;
     private final ServerProcess server;
     private final Bench bench;
 
     Baseline(BenchOptions options, Path checkout) {
-        server = ServerProcess.builtIn(checkout.resolve("target"), "bench-baseline").asInProduction().withOwnPostgres().start();
+        target = checkout.resolve("target");
+        server = ServerProcess.builtIn(target, "bench-baseline").asInProduction().withOwnPostgres().start();
         bench = new Bench(options, server.httpPort(), server.database(), server.pid(), server.postgres().pid());
     }
 
@@ -17,8 +19,11 @@ final class Baseline implements AutoCloseable {
         return bench;
     }
 
-    /** The scenario with this build as its other side, or as it is if it makes no calls in a loop. */
+    /** The scenario with this build as its other side, or as it is if it has neither jobs nor calls in a loop. */
     Result measure(Scenario scenario, Bench own) throws Exception {
+        if (scenario instanceof JobScenario jobs) {
+            return jobs.measureBeside(target, own.options());
+        }
         Scenario twin = Scenarios.all().stream().filter(other -> other.name().equals(scenario.name())).findFirst().orElseThrow();
         return scenario instanceof ClosedLoop loop ? loop.measure(own, bench, ((ClosedLoop) twin).sides()) : scenario.measure(own);
     }

@@ -3,11 +3,14 @@ package dev.lockstep.bench;
 import dev.lockstep.bench.jobs.JobHandlers;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.ServerProcess;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Transactional handlers beside another system, or beside themselves: by turns, on one PostgreSQL. */
@@ -15,8 +18,9 @@ record JobScenario(String name, Side product, String against, Side other) implem
     private static final String SCHEDULER = "db-scheduler";
     private static final String NO_SNAPSHOT = "no snapshot";
     /** The systems whose code the JVM has compiled. */
-    private static final Set<Class<?>> WARM = new HashSet<>();
-    private static ServerProcess server;
+    private static final Set<List<Object>> WARM = new HashSet<>();
+    /** By the folder of their build. */
+    private static final Map<Path, ServerProcess> SERVERS = new HashMap<>();
 
     /** Sets a system up. */
     interface Side {
@@ -29,6 +33,7 @@ record JobScenario(String name, Side product, String against, Side other) implem
         return List.of(
             new JobScenario("jobs-ordered", ordered, "Artemis with XA", peer("ArtemisJobs", 0)),
             new JobScenario("jobs-1", single, SCHEDULER, peer("SchedulerJobs", 0)),
+            new JobScenario("jobs-step", bench -> new HandlerJobs(bench, "jobs_step", 100), "one push", ordered),
             new JobScenario("jobs-16", bench -> new HandlerJobs(bench, "jobs_shared", 0), SCHEDULER, peer("SchedulerJobs", 0)),
             new JobScenario("jobs-20ms", bench -> new HandlerJobs(bench, "jobs_slow", 0), SCHEDULER, peer("SchedulerJobs", 20)),
             new JobScenario("jobs-partitions", bench -> new HandlerJobs(bench, "jobs_scattered", Long.MAX_VALUE), "100 partitions",
@@ -51,16 +56,26 @@ record JobScenario(String name, Side product, String against, Side other) implem
 
     @Override
     public Result measure(Bench ofHttp) throws Exception {
-        if (server == null) {
-            server = ServerProcess.named("bench-jobs").asInProduction().withOwnPostgres().with("LOCKSTEP_POOL_MAX", "100")
-                .running(LockstepArchive.fileWith(JobHandlers.class.getPackageName())).start();
-        }
-        Bench bench = new Bench(ofHttp.options(), server.httpPort(), server.database(), server.pid(), server.postgres().pid());
+        Bench bench = serverOf(Path.of(System.getProperty("test.war")).getParent(), ofHttp.options());
         JobTurns own = warm(bench, product.open(bench));
-        if (against.equals(NO_SNAPSHOT)) {
-            return underSnapshot(bench, own);
-        }
-        Jobs peer = other.open(bench);
+        return against.equals(NO_SNAPSHOT) ? underSnapshot(bench, own) : byTurns(own, bench, other.open(bench), against);
+    }
+
+    /** The other side is the same handler in the server that another checkout has built into this folder. */
+    Result measureBeside(Path target, BenchOptions options) throws Exception {
+        Bench bench = serverOf(Path.of(System.getProperty("test.war")).getParent(), options);
+        Bench baseline = serverOf(target, options);
+        return byTurns(warm(bench, product.open(bench)), baseline, product.open(baseline), "baseline");
+    }
+
+    private static Bench serverOf(Path target, BenchOptions options) {
+        ServerProcess server = SERVERS.computeIfAbsent(target, any -> ServerProcess.builtIn(target, "bench-jobs-" + SERVERS.size())
+            .asInProduction().withOwnPostgres().with("LOCKSTEP_POOL_MAX", "100")
+            .running(LockstepArchive.fileWith(target.resolve("lockstep.war"), JobHandlers.class.getPackageName())).start());
+        return new Bench(options, server.httpPort(), server.database(), server.pid(), server.postgres().pid());
+    }
+
+    private Result byTurns(JobTurns own, Bench bench, Jobs peer, String peersName) throws Exception {
         try {
             JobTurns others = warm(bench, peer);
             Totals products = Totals.none();
@@ -71,7 +86,7 @@ record JobScenario(String name, Side product, String against, Side other) implem
             }
             own.check();
             others.check();
-            return Result.of(name, "jobs", against, Jobs.AT_ONCE, products, peers);
+            return Result.of(name, "jobs", peersName, Jobs.AT_ONCE, products, peers);
         } finally {
             peer.close();
         }
@@ -92,14 +107,12 @@ record JobScenario(String name, Side product, String against, Side other) implem
 
     private static JobTurns warm(Bench bench, Jobs jobs) throws Exception {
         JobTurns turns = new JobTurns(bench, jobs);
-        turns.warmUp(WARM.add(jobs.getClass()) ? bench.options().firstWarmUp() : bench.options().warmUp());
+        turns.warmUp(WARM.add(List.of(bench.httpPort(), jobs.getClass())) ? bench.options().firstWarmUp() : bench.options().warmUp());
         return turns;
     }
 
-    /** Stops the server that these scenarios share. */
+    /** Stops the servers that these scenarios share. */
     static void end() {
-        if (server != null) {
-            server.close();
-        }
+        SERVERS.values().forEach(ServerProcess::close);
     }
 }

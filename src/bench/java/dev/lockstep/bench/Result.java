@@ -28,6 +28,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
  * @param walBytes bytes of write-ahead log for each operation
  * @param limitWalBytes the same for the limit
  * @param roundTrips round trips to the database for each operation, from the pass that counts them
+ * @param limitServerCpuS CPU seconds of the server in the limit's slices; with a baseline, of that server
  */
 @JsonPropertyOrder({"scenario", "ratio", "per_s", "limit_per_s"})
 record Result(String scenario, Double ratio, @JsonProperty("per_s") Double perS, @JsonProperty("limit_per_s") Double limitPerS,
@@ -37,7 +38,8 @@ record Result(String scenario, Double ratio, @JsonProperty("per_s") Double perS,
         @JsonProperty("database_cpu_s_per_1000") Double databaseCpuS, @JsonProperty("client_cpu_s_per_1000") Double clientCpuS,
         @JsonProperty("limit_database_cpu_s_per_1000") Double limitDatabaseCpuS,
         @JsonProperty("limit_client_cpu_s_per_1000") Double limitClientCpuS, @JsonProperty("wal_bytes") Double walBytes,
-        @JsonProperty("limit_wal_bytes") Double limitWalBytes, @JsonProperty("round_trips") Double roundTrips) {
+        @JsonProperty("limit_wal_bytes") Double limitWalBytes, @JsonProperty("round_trips") Double roundTrips,
+        @JsonProperty("limit_server_cpu_s_per_1000") Double limitServerCpuS) {
     private static final double HALF = 0.5;
     private static final double NEARLY_ALL = 0.99;
 
@@ -58,7 +60,8 @@ record Result(String scenario, Double ratio, @JsonProperty("per_s") Double perS,
                 limit.latencies().percentileMillis(HALF), limit.latencies().percentileMillis(NEARLY_ALL),
                 product.perThousand(product.usage().serverCpu()), product.perThousand(product.usage().databaseCpu()),
                 product.perThousand(product.usage().clientCpu()), limit.perThousand(limit.usage().databaseCpu()),
-                limit.perThousand(limit.usage().clientCpu()), perOperation(product), perOperation(limit), null);
+                limit.perThousand(limit.usage().clientCpu()), perOperation(product), perOperation(limit), null,
+                limit.perThousand(limit.usage().serverCpu()));
     }
 
     private static Double perOperation(Totals side) {
@@ -74,13 +77,13 @@ record Result(String scenario, Double ratio, @JsonProperty("per_s") Double perS,
     Result withoutRatio() {
         return new Result(scenario, null, perS, limitPerS, unit, against, connections, operations, itemsPerOperation, p50Ms, p99Ms,
                 limitP50Ms, limitP99Ms, serverCpuS, databaseCpuS, clientCpuS, limitDatabaseCpuS, limitClientCpuS, walBytes,
-                limitWalBytes, roundTrips);
+                limitWalBytes, roundTrips, limitServerCpuS);
     }
 
     /** The same result with its round trips. */
     Result withRoundTrips(Double counted) {
         return new Result(scenario, ratio, perS, limitPerS, unit, against, connections, operations, itemsPerOperation, p50Ms, p99Ms,
                 limitP50Ms, limitP99Ms, serverCpuS, databaseCpuS, clientCpuS, limitDatabaseCpuS, limitClientCpuS, walBytes,
-                limitWalBytes, counted);
+                limitWalBytes, counted, limitServerCpuS);
     }
 }

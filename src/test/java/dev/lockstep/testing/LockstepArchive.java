@@ -17,12 +17,16 @@ public final class LockstepArchive {
 
     /** Contains all tests and their tools, so that {@link TestServer} can keep one deployment for all test classes. */
     private static WebArchive common() {
-        return application().addPackages(true, path -> path.get().matches(TESTS), "dev.lockstep")
+        return application(built()).addPackages(true, path -> path.get().matches(TESTS), "dev.lockstep")
             .addPackage(LockstepArchive.class.getPackage()).addClass("dev.lockstep.model.InsideServer");
     }
 
-    private static WebArchive application() {
-        return ShrinkWrap.createFromZipFile(WebArchive.class, new File(System.getProperty("test.war")))
+    private static Path built() {
+        return Path.of(System.getProperty("test.war"));
+    }
+
+    private static WebArchive application(Path war) {
+        return ShrinkWrap.createFromZipFile(WebArchive.class, war.toFile())
             .addAsLibraries(jarOf(Awaitility.class), jarOf(Matcher.class));
     }
 
@@ -42,9 +46,14 @@ public final class LockstepArchive {
 
     /** The application with a package added to its WAR as a JAR file. */
     public static Path fileWith(String packageName) {
+        return fileWith(built(), packageName);
+    }
+
+    /** The same with the WAR of another build. */
+    public static Path fileWith(Path war, String packageName) {
         Path file = Path.of(System.getProperty("test.build.directory"), "archives", packageName + ".war");
         file.getParent().toFile().mkdirs();
-        application().addPackage(packageName).as(ZipExporter.class).exportTo(file.toFile(), true);
+        application(war).addPackage(packageName).as(ZipExporter.class).exportTo(file.toFile(), true);
         return file;
     }
 
