@@ -117,7 +117,8 @@ public class KvRepository extends PipelineRepository {
     /** Stores values in rows that exist and are locked. */
     private static final String STORE = """
         insert into lockstep.kv (tenant, namespace, key, value, version, expires_at, created_at, updated_at)
-        select ?, decided.namespace, decided.key, decided.value, decided.version, decided.expires_at, decided.created_at, ?
+        select ?, decided.namespace, decided.key, decided.value, decided.version, decided.expires_at::timestamptz,
+               decided.created_at::timestamptz, ?::timestamptz
           from unnest(?, ?, ?, ?, ?, ?) as decided (namespace, key, value, version, expires_at, created_at)
             on conflict (tenant, namespace, key) do update
            set value = excluded.value, version = excluded.version, expires_at = excluded.expires_at, created_at = excluded.created_at,

@@ -45,13 +45,13 @@ public final class AttributesRepository {
         Attribute.fromNow("expires_at", all -> SqlArray.bigints(all, MessageAttributes::ttlMillis)));
     /** Those of the table {@code message}. */
     static final AttributesRepository STORED = PUSHED.and(
-        Attribute.of("pushed_at", all -> SqlArray.instants(all, MessageAttributes::pushedAt)),
+        new Attribute("pushed_at", "a.pushed_at::timestamptz", all -> SqlArray.instants(all, MessageAttributes::pushedAt)),
         Attribute.of("replay_of", all -> SqlArray.texts(all, MessageAttributes::replayOf)),
         Attribute.of("only_group", all -> SqlArray.texts(all, MessageAttributes::onlyGroup)));
 
     /** Those of buffered and delayed messages. */
     static final AttributesRepository WAITING = PUSHED.and(
-        new Attribute("pushed_at", "coalesce(a.pushed_at, statement_timestamp())",
+        new Attribute("pushed_at", "coalesce(a.pushed_at::timestamptz, statement_timestamp())",
             all -> SqlArray.instants(all, MessageAttributes::pushedAt)),
         Attribute.fromNow("due_at", all -> SqlArray.bigints(all, MessageAttributes::delayMillis)));
 

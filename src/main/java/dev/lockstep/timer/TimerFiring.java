@@ -33,7 +33,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -288,14 +287,11 @@ public class TimerFiring implements PeriodicJob, Polled, DueMessages.Source<Due>
         return System.nanoTime() + TimeUnit.MICROSECONDS.toNanos(Math.max(-day, Math.min(micros, day)));
     }
 
-    /**
-     * Fires scheduled timers on time once the current transaction has committed.
-     *
-     * @param firstDue when the first of them is due, by {@link System#nanoTime()}; read after the commit
-     */
-    void notifyAfterCommit(Supplier<OptionalLong> firstDue) {
+    /** Fires a timer on time that is due after this delay, once the current transaction has committed. */
+    void notifyAfterCommit(Duration delay) {
+        long due = nanosAfter(TimeUnit.MICROSECONDS.convert(delay));
         // an EJB timer that is created while a transaction ends would belong to it, so another thread creates it
-        afterCommit.run(() -> firstDue.get().ifPresent(due -> {
+        afterCommit.run(() -> {
             long left = due - System.nanoTime();
             if (left <= 0) {
                 if (left < -MARGIN.toNanos()) {
@@ -305,7 +301,7 @@ public class TimerFiring implements PeriodicJob, Polled, DueMessages.Source<Due>
             } else if (left < NEXT_READ_NANOS) {
                 executor.execute(Cell.bind(() -> clock.ringBy(due)));
             }
-        }));
+        });
     }
 
     /** Starts a run at once, or after the current one. */

@@ -63,7 +63,7 @@ public class TimerFiringRepository extends PipelineRepository {
         order by t.due_at, t.queue_name, t.timer_key""".formatted(COLUMNS);
 
     /** Looks up each timer by itself. PostgreSQL would plan to read all of a small table, and connections keep their plans while it grows. */
-    static final String PLACE = """
+    private static final String PLACE = """
         (select k.ctid as place from lockstep.timer k where k.tenant = ? and k.queue_name = a.queue_name and k.timer_key = a.timer_key
             offset 0)""";
 
@@ -174,8 +174,13 @@ public class TimerFiringRepository extends PipelineRepository {
 
     /** Adds the statement that deletes locked timers of one tenant. */
     void delete(Pipeline pipeline, List<DueTimer> locked) {
-        List<TimerKey> keys = keys(locked);
-        pipeline.update(DELETE, queues(keys), names(keys), locked.get(0).tenant());
+        delete(pipeline, locked.get(0).tenant(), keys(locked));
+    }
+
+    static void delete(Pipeline pipeline, UUID tenant, List<TimerKey> locked) {
+        if (!locked.isEmpty()) {
+            pipeline.update(DELETE, queues(locked), names(locked), tenant);
+        }
     }
 
     /** Adds the statements that make a locked timer a dead letter. */

@@ -136,7 +136,7 @@ public final class TimerParser {
     private static void requireEachOnce(List<Timer> timers, boolean inStep) {
         Set<TimerKey> seen = new HashSet<>();
         for (int i = 0; i < timers.size(); i++) {
-            if (!seen.add(new TimerKey(timers.get(i).queue(), timers.get(i).timerKey()))) {
+            if (!seen.add(TimerKey.of(timers.get(i)))) {
                 throw new Rules(i, inStep).refusal("a (queue, timerKey) appears more than once in one call");
             }
         }

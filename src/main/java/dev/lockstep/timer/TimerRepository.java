@@ -16,6 +16,7 @@ import dev.lockstep.step.StepResult.TimerStatus;
 import dev.lockstep.step.Timer;
 import dev.lockstep.step.Timer.Schedule;
 import dev.lockstep.timer.TimerFilter.Place;
+import dev.lockstep.timer.TimerState.Stored;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
@@ -23,61 +24,53 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Schedules, cancels and reads timers. {@link TimerFiringRepository} fires them. */
 @ApplicationScoped
 public class TimerRepository extends PipelineRepository {
-    /** The order prevents deadlocks between calls that share several timers. */
+    /** The order prevents deadlocks between calls that share several timers. The last row has the time behind all locks. */
     private static final String LOCK = """
-        select 1
+        select a.queue_name, a.timer_key, t.message_id, t.transaction_id, t.created_at, clock_timestamp() as now
         from (select * from unnest(?::text[], ?::text[]) as i (queue_name, timer_key)
               order by i.queue_name collate "C", i.timer_key collate "C") a
-        cross join lateral (
-            select 1 from lockstep.timer t where t.tenant = ? and t.queue_name = a.queue_name and t.timer_key = a.timer_key for update) t""";
+        left join lateral (
+            select t.message_id, t.transaction_id, t.created_at from lockstep.timer t
+            where t.tenant = ? and t.queue_name = a.queue_name and t.timer_key = a.timer_key for update) t on true""";
 
     private static final String ENCRYPTING_QUEUES = """
         select q.name from lockstep.queue q where q.tenant = ? and q.name = any (?::text[]) and q.encryption_enabled""";
 
     /**
-     * Schedules timers, all from one instant, in the order of their names, because a new row is a lock too. A row that existed keeps its
-     * created_at, and is known by that. The year 9999 is the last one in responses.
+     * Schedules timers in the order of their names, because a new row is a lock too. It replaces only a row that the call has seen, which is
+     * known by its created_at. Any other is locked, and not counted.
      */
     private static final String SCHEDULE = """
-        with moment as materialized (select clock_timestamp() as now)
         insert into lockstep.timer as t (tenant, queue_name, timer_key, partition_name, deliver_at, due_at, transaction_id, message_id, payload,
             encrypted, headers, producer_sub, created_at, updated_at)
-        select ?::uuid, a.queue_name, a.timer_key, a.partition_name, d.at, d.at, a.transaction_id, a.message_id, a.payload,
-            a.encrypted, a.headers, ?::text, m.now, m.now
-        from unnest(?::text[], ?::text[], ?::text[], ?::bigint[], ?::text[], ?::uuid[], ?::bytea[], ?::boolean[], ?::text[])
-            as a (queue_name, timer_key, partition_name, delay, transaction_id, message_id, payload, encrypted, headers)
-          cross join moment m
-        cross join lateral (
-            select least(m.now + a.delay * interval '1 microsecond', timestamptz '9999-12-31 23:59:59.999999+00')) as d (at)
+        select ?::uuid, a.queue_name, a.timer_key, a.partition_name, a.at::timestamptz, a.at::timestamptz, a.transaction_id, a.message_id,
+            a.payload, a.encrypted, a.headers, ?::text, a.created_at::timestamptz, ?::timestamptz
+        from unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+            as a (queue_name, timer_key, partition_name, at, transaction_id, message_id, payload, encrypted, headers, created_at)
         order by a.queue_name collate "C", a.timer_key collate "C"
         on conflict (tenant, queue_name, timer_key) do update
         set partition_name = excluded.partition_name, deliver_at = excluded.deliver_at, due_at = excluded.due_at,
             transaction_id = excluded.transaction_id, message_id = excluded.message_id, payload = excluded.payload,
             encrypted = excluded.encrypted, producer_sub = excluded.producer_sub, attempts = 0, last_error = null,
-            headers = excluded.headers, updated_at = excluded.updated_at""";
-
-    private static final String SCHEDULED = """
-        select t.*
-        from unnest(?::text[], ?::text[]) as a (queue_name, timer_key)
-        cross join lateral (
-            select t.queue_name, t.timer_key, t.deliver_at, t.message_id, t.created_at <> t.updated_at as replaced,
-                (extract(epoch from t.due_at - t.updated_at) * 1000000)::bigint as micros_left
-            from lockstep.timer t where t.tenant = ? and t.queue_name = a.queue_name and t.timer_key = a.timer_key offset 0) t""";
+            headers = excluded.headers, updated_at = excluded.updated_at
+        where t.created_at = excluded.created_at""";
 
     /** The message keeps its id, to which its payload may be encrypted. */
     private static final String MOVE = """
@@ -86,8 +79,7 @@ public class TimerRepository extends PipelineRepository {
         from (select statement_timestamp() as now) m
         cross join lateral (select least(m.now + ?::bigint * interval '1 microsecond', timestamptz '9999-12-31 23:59:59.999999+00')) as d (at)
         where t.tenant = ? and t.queue_name = ? and t.timer_key = ?
-        returning t.queue_name, t.timer_key, t.deliver_at, t.message_id, t.transaction_id, true as replaced,
-            (extract(epoch from t.due_at - t.updated_at) * 1000000)::bigint as micros_left""";
+        returning t.deliver_at, t.message_id, t.transaction_id""";
 
     /** The conditions of a filter come before the order. */
     private static final String UPCOMING = """
@@ -98,11 +90,8 @@ public class TimerRepository extends PipelineRepository {
         order by t.due_at, t.queue_name, t.timer_key
         limit ?""";
 
-    private static final String CANCEL = """
-        delete from lockstep.timer t
-        using unnest(?::text[], ?::text[]) as a (queue_name, timer_key) cross join lateral %s found
-        where t.ctid = found.place
-        returning t.queue_name, t.timer_key, t.transaction_id""".formatted(TimerFiringRepository.PLACE);
+    /** The year 9999 is the last one in responses. */
+    private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59.999999Z");
 
     /** Parameters are a tenant and the most rows to delete. */
     public static final String PURGE_TIMERS = """
@@ -118,15 +107,11 @@ public class TimerRepository extends PipelineRepository {
     @Inject
     private OlderNodes olderNodes;
 
-    /** @param dueNanos when the timer is due, on this server's {@link System#nanoTime()} */
-    private record Scheduled(TimerKey key, Instant deliverAt, UUID messageId, boolean replaced, long dueNanos) {
+    /** A timer with its payload as it is stored, and the id of its message, to which encryption binds it. */
+    private record Scheduled(Schedule timer, Instant deliverAt, UUID messageId, byte[] payload, boolean isEncrypted) {
     }
 
-    private record Cancelled(TimerKey key, String transactionId) {
-    }
-
-    /** A payload as it is stored, and the id of its message, to which encryption binds it. */
-    private record Payload(UUID messageId, byte[] bytes, boolean isEncrypted) {
+    private record Locked(TimerKey key, Stored stored, Instant now) {
     }
 
     /**
@@ -137,72 +122,89 @@ public class TimerRepository extends PipelineRepository {
     public record Upcoming(List<TimerRow> rows, String next) {
     }
 
-    /**
-     * Adds the statements that lock the existing timers of a call.
-     *
-     * @return the queues of scheduled timers that encrypt what they store, once the pipeline has run
-     */
-    public Supplier<Set<String>> lock(Pipeline pipeline, UUID tenant, List<Timer> timers) {
+    /** Adds the statement that locks the existing timers of a call, if other locks come between this and {@link #lockAndLoad}. */
+    public void lock(Pipeline pipeline, UUID tenant, List<? extends Timer> timers) {
         pipeline.query(LOCK, row -> null, SqlArray.texts(timers, Timer::queue), SqlArray.texts(timers, Timer::timerKey), tenant);
+    }
+
+    /** Adds the statements that lock and load the existing timers of a call. The state is there once the pipeline has run. */
+    public Supplier<TimerState> lockAndLoad(Pipeline pipeline, UUID tenant, List<? extends Timer> timers) {
+        Rows<Locked> locked = pipeline.query(LOCK, row -> new Locked(key(row), new Stored(Columns.uuid(row, "message_id"),
+            row.getString("transaction_id"), Columns.instant(row, "created_at")), Columns.instant(row, "now")),
+            SqlArray.texts(timers, Timer::queue), SqlArray.texts(timers, Timer::timerKey), tenant);
         // a server without a key encrypts nothing, so then only a payload that its sender has encrypted matters
-        List<String> queues = schedules(timers).stream().filter(schedule -> cipher.isActive() || schedule.isEncrypted()).map(Schedule::queue)
+        List<String> queues = schedules(timers).filter(schedule -> cipher.isActive() || schedule.isEncrypted()).map(Schedule::queue)
             .distinct().toList();
-        if (queues.isEmpty()) {
-            return Set::of;
-        }
-        Rows<String> encrypting = pipeline.query(ENCRYPTING_QUEUES, row -> row.getString("name"), tenant, SqlArray.texts(queues));
-        return () -> Set.copyOf(encrypting.list());
+        Rows<String> encrypting = queues.isEmpty() ? Rows.none()
+            : pipeline.query(ENCRYPTING_QUEUES, row -> row.getString("name"), tenant, SqlArray.texts(queues));
+        return () -> new TimerState(locked.list().get(locked.count() - 1).now(), locked.list().stream()
+            .filter(row -> row.stored().messageId() != null).collect(Collectors.toMap(Locked::key, Locked::stored)),
+            Set.copyOf(encrypting.list()));
     }
 
     /**
      * Adds the statements that schedule and cancel timers. After the commit the clock of this server knows when the first one is due.
      *
-     * @param results gets what returns rows: the same pipeline, or one that runs behind it
-     * @param encryptingQueues as {@link #lock} returned them
-     * @return one result for each timer, in order, once both have run
+     * @param pipeline should be empty, so that a native query tells the count of the first statement; if not, it costs a round trip
+     * @return one result for each timer, in order. It must be asked for once the pipeline has run, in the same transaction.
      */
-    public Supplier<List<TimerSet>> write(Pipeline pipeline, Pipeline results, Caller caller, List<Timer> timers,
-                                          Set<String> encryptingQueues) {
-        // timers that are due at once fire in this order, and then their ids, which are created in it too, need no later created_at
-        List<Schedule> schedules = schedules(timers).stream().sorted(Comparator.comparing(Timer::queue).thenComparing(Timer::timerKey)).toList();
-        List<Timer> cancels = timers.stream().filter(timer -> timer.type() == Timer.Type.CANCEL).toList();
-        Rows<Scheduled> scheduled = schedules.isEmpty() ? Rows.none() : schedule(pipeline, results, caller, schedules, encryptingQueues);
-        Rows<Cancelled> cancelled = cancels.isEmpty() ? Rows.none() : results.query(CANCEL,
-            row -> new Cancelled(key(row), row.getString("transaction_id")),
-            SqlArray.texts(cancels, Timer::queue), SqlArray.texts(cancels, Timer::timerKey), caller.tenant());
-        if (!schedules.isEmpty()) {
-            firing.notifyAfterCommit(() -> firstDue(scheduled.list()));
-        }
-        return () -> results(timers, scheduled.list(), cancelled.list());
-    }
-
-    private static List<Schedule> schedules(List<Timer> timers) {
-        return timers.stream().filter(Schedule.class::isInstance).map(Schedule.class::cast).toList();
-    }
-
-    private Rows<Scheduled> schedule(Pipeline pipeline, Pipeline results, Caller caller, List<Schedule> schedules,
-                                     Set<String> encryptingQueues) {
-        if (schedules.stream().anyMatch(schedule -> !schedule.headers().isEmpty())) {
+    public Supplier<List<TimerSet>> write(Pipeline pipeline, Caller caller, List<Timer> timers, TimerState state) {
+        if (schedules(timers).anyMatch(schedule -> !schedule.headers().isEmpty())) {
             olderNodes.requireNone(OlderFormat.TWO, "headers");
         }
-        List<Payload> payloads = schedules.stream().map(schedule -> stored(caller.tenant(), schedule, encryptingQueues)).toList();
-        pipeline.update(SCHEDULE, caller.tenant(), caller.producerSub(),
-            SqlArray.texts(schedules, Schedule::queue), SqlArray.texts(schedules, Schedule::timerKey),
-            SqlArray.texts(schedules, Schedule::partition), SqlArray.bigints(schedules, schedule -> micros(schedule.delay())),
-            SqlArray.texts(schedules, Schedule::transactionId),
-            SqlArray.uuids(payloads, Payload::messageId),
-            SqlArray.bytes(payloads, Payload::bytes), SqlArray.booleans(payloads, Payload::isEncrypted),
-            SqlArray.texts(schedules, schedule -> MessageHeaders.text(schedule.headers())));
-        return results.query(SCHEDULED, TimerRepository::scheduled, SqlArray.texts(schedules, Schedule::queue),
-            SqlArray.texts(schedules, Schedule::timerKey), caller.tenant());
+        // timers that are due at once fire in this order, and then their ids, which are created in it too, need no later created_at
+        List<Scheduled> scheduled = schedules(timers).sorted(Comparator.comparing(Timer::queue).thenComparing(Timer::timerKey))
+            .map(schedule -> scheduled(caller.tenant(), schedule, state)).toList();
+        Rows<Void> written = schedule(pipeline, caller, scheduled, state);
+        TimerFiringRepository.delete(pipeline, caller.tenant(), timers.stream().filter(timer -> timer.type() == Timer.Type.CANCEL)
+            .map(TimerKey::of).filter(state.stored()::containsKey).toList());
+        scheduled.stream().map(one -> one.timer().delay()).min(Comparator.naturalOrder()).ifPresent(firing::notifyAfterCommit);
+        return () -> {
+            Map<TimerKey, TimerSet> results = new HashMap<>();
+            List<Scheduled> late = written.count() == scheduled.size() ? List.of() : replaceUnseen(caller, scheduled);
+            scheduled.forEach(one -> results.put(TimerKey.of(one.timer()),
+                result(one, state.stored().containsKey(TimerKey.of(one.timer())))));
+            late.forEach(one -> results.put(TimerKey.of(one.timer()), result(one, true)));
+            return timers.stream().map(timer -> timer.type() == Timer.Type.SCHEDULE ? results.get(TimerKey.of(timer))
+                : cancellation(timer, state.stored().get(TimerKey.of(timer)))).toList();
+        };
     }
 
-    private Payload stored(UUID tenant, Schedule schedule, Set<String> encryptingQueues) {
-        UUID messageId = MessageIds.ahead(micros(schedule.delay()));
-        Optional<String> encrypted = !encryptingQueues.contains(schedule.queue()) ? Optional.empty()
-            : cipher.encrypt(schedule.payload(), new PayloadCipher.Place(tenant, schedule.queue(), schedule.partition(), messageId));
-        return encrypted.map(envelope -> new Payload(messageId, envelope.getBytes(StandardCharsets.UTF_8), true))
-            .orElseGet(() -> new Payload(messageId, schedule.payload(), false));
+    /** Replaces the timers that another transaction has created since the load, and returns them. */
+    private List<Scheduled> replaceUnseen(Caller caller, List<Scheduled> all) {
+        Pipeline load = new Pipeline();
+        Supplier<TimerState> loaded = lockAndLoad(load, caller.tenant(), all.stream().map(Scheduled::timer).toList());
+        run(load);
+        TimerState state = loaded.get();
+        List<Scheduled> unseen = all.stream()
+            .filter(one -> !state.stored().get(TimerKey.of(one.timer())).messageId().equals(one.messageId())).toList();
+        Pipeline write = new Pipeline();
+        schedule(write, caller, unseen, state);
+        run(write);
+        return unseen;
+    }
+
+    private static Stream<Schedule> schedules(List<? extends Timer> timers) {
+        return timers.stream().filter(Schedule.class::isInstance).map(Schedule.class::cast);
+    }
+
+    private static Rows<Void> schedule(Pipeline pipeline, Caller caller, List<Scheduled> all, TimerState state) {
+        List<Schedule> timers = all.stream().map(Scheduled::timer).toList();
+        return all.isEmpty() ? Rows.none() : pipeline.update(SCHEDULE, caller.tenant(), caller.producerSub(), state.now(),
+            SqlArray.texts(timers, Schedule::queue), SqlArray.texts(timers, Schedule::timerKey), SqlArray.texts(timers, Schedule::partition),
+            SqlArray.instants(all, Scheduled::deliverAt), SqlArray.texts(timers, Schedule::transactionId),
+            SqlArray.uuids(all, Scheduled::messageId), SqlArray.bytes(all, Scheduled::payload), SqlArray.booleans(all, Scheduled::isEncrypted),
+            SqlArray.texts(timers, timer -> MessageHeaders.text(timer.headers())), SqlArray.instants(timers,
+                timer -> Optional.ofNullable(state.stored().get(TimerKey.of(timer))).map(Stored::createdAt).orElse(state.now())));
+    }
+
+    private Scheduled scheduled(UUID tenant, Schedule timer, TimerState state) {
+        UUID messageId = MessageIds.ahead(micros(timer.delay()));
+        Instant wanted = state.now().plus(micros(timer.delay()), ChronoUnit.MICROS);
+        Optional<String> encrypted = !state.encryptingQueues().contains(timer.queue()) ? Optional.empty()
+            : cipher.encrypt(timer.payload(), new PayloadCipher.Place(tenant, timer.queue(), timer.partition(), messageId));
+        return new Scheduled(timer, wanted.isAfter(LATEST) ? LATEST : wanted, messageId,
+            encrypted.map(envelope -> envelope.getBytes(StandardCharsets.UTF_8)).orElseGet(timer::payload), encrypted.isPresent());
     }
 
     /** Rounded, and cut to what a timestamp can hold. */
@@ -216,59 +218,30 @@ public class TimerRepository extends PipelineRepository {
         return TimeUnit.SECONDS.toMicros(delay.getSeconds()) + (delay.getNano() + 500) / 1000;
     }
 
-    private static Scheduled scheduled(ResultSet row) throws SQLException {
-        return new Scheduled(key(row), Columns.instant(row, "deliver_at"), Columns.uuid(row, "message_id"), row.getBoolean("replaced"),
-            TimerFiring.nanosAfter(row.getLong("micros_left")));
-    }
-
     private static TimerKey key(ResultSet row) throws SQLException {
         return new TimerKey(row.getString("queue_name"), row.getString("timer_key"));
     }
 
-    private static OptionalLong firstDue(List<Scheduled> scheduled) {
-        // values of nanoTime may overflow, so only their difference can be compared
-        return scheduled.stream().mapToLong(Scheduled::dueNanos).reduce((a, b) -> a - b < 0 ? a : b);
-    }
-
-    private static List<TimerSet> results(List<Timer> timers, List<Scheduled> scheduled, List<Cancelled> cancelled) {
-        Map<TimerKey, Scheduled> schedules = new HashMap<>();
-        scheduled.forEach(row -> schedules.put(row.key(), row));
-        Map<TimerKey, Cancelled> cancels = new HashMap<>();
-        cancelled.forEach(row -> cancels.put(row.key(), row));
-        List<TimerSet> results = new ArrayList<>(timers.size());
-        for (Timer timer : timers) {
-            TimerKey key = new TimerKey(timer.queue(), timer.timerKey());
-            results.add(switch (timer.type()) {
-                case SCHEDULE -> result(timer, schedules.get(key));
-                case CANCEL -> result(timer, cancels.get(key));
-            });
-        }
-        return results;
-    }
-
-    private static TimerSet result(Timer timer, Scheduled row) {
-        return new TimerSet(timer.queue(), timer.timerKey(), row.replaced() ? TimerStatus.RESCHEDULED : TimerStatus.SCHEDULED,
-            timer.transactionId(), row.messageId(), row.deliverAt());
+    private static TimerSet result(Scheduled one, boolean replaces) {
+        return new TimerSet(one.timer().queue(), one.timer().timerKey(), replaces ? TimerStatus.RESCHEDULED : TimerStatus.SCHEDULED,
+            one.timer().transactionId(), one.messageId(), one.deliverAt());
     }
 
     /** A cancellation returns its own transactionId if it has one, otherwise that of the timer. */
-    private static TimerSet result(Timer timer, Cancelled row) {
+    private static TimerSet cancellation(Timer timer, Stored row) {
         String transactionId = timer.transactionId() == null && row != null ? row.transactionId() : timer.transactionId();
         return new TimerSet(timer.queue(), timer.timerKey(), row == null ? TimerStatus.ABSENT : TimerStatus.CANCELLED, transactionId, null, null);
     }
 
     /** Changes when a timer fires. */
     TimerSet move(UUID tenant, TimerKey key, Duration delay) {
-        record Moved(Scheduled timer, String transactionId) {
-        }
         Pipeline pipeline = new Pipeline();
-        Rows<Moved> rows = pipeline.query(MOVE, row -> new Moved(scheduled(row), row.getString("transaction_id")), micros(delay), tenant,
+        Rows<TimerSet> moved = pipeline.query(MOVE, row -> new TimerSet(key.queue(), key.timerKey(), TimerStatus.RESCHEDULED,
+            row.getString("transaction_id"), Columns.uuid(row, "message_id"), Columns.instant(row, "deliver_at")), micros(delay), tenant,
             key.queue(), key.timerKey());
         run(pipeline);
-        firing.notifyAfterCommit(() -> firstDue(rows.list().stream().map(Moved::timer).toList()));
-        return rows.first().map(moved -> new TimerSet(key.queue(), key.timerKey(), TimerStatus.RESCHEDULED, moved.transactionId(),
-                moved.timer().messageId(), moved.timer().deliverAt()))
-            .orElseGet(() -> new TimerSet(key.queue(), key.timerKey(), TimerStatus.ABSENT, null, null, null));
+        moved.first().ifPresent(any -> firing.notifyAfterCommit(delay));
+        return moved.first().orElseGet(() -> new TimerSet(key.queue(), key.timerKey(), TimerStatus.ABSENT, null, null, null));
     }
 
     /** The filter's timers in the order in which they fire, without their payloads. */

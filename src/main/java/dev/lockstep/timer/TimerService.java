@@ -13,7 +13,6 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /** Schedules and cancels timers that are not part of a step. */
@@ -43,9 +42,10 @@ public class TimerService {
             return List.of();
         }
         Pipeline lock = new Pipeline();
-        Supplier<Set<String>> encryptingQueues = repository.lock(lock, caller.tenant(), timers);
+        Supplier<TimerState> loaded = repository.lockAndLoad(lock, caller.tenant(), timers);
         repository.run(lock);
-        TimerParser.encryptedTwice(timers, encryptingQueues.get()).ifPresent(index -> {
+        TimerState state = loaded.get();
+        TimerParser.encryptedTwice(timers, state.encryptingQueues()).ifPresent(index -> {
             throw new Refusal(ErrorCode.TIMERS_ENCRYPTED_CONFLICT,
                 "QTIMER op " + index + ": the queue encrypts what it stores, so encrypted must not be claimed");
         });
@@ -53,7 +53,7 @@ public class TimerService {
             storage.requireRoom();
         }
         Pipeline write = new Pipeline();
-        Supplier<List<TimerSet>> results = repository.write(write, write, caller, timers, encryptingQueues.get());
+        Supplier<List<TimerSet>> results = repository.write(write, caller, timers, state);
         repository.run(write);
         return results.get();
     }

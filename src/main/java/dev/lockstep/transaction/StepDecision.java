@@ -50,7 +50,7 @@ record StepDecision(StepCall call, CursorChanges cursors, AckDecision acks, KvDe
      * @throws StepRefusedException for the first part that cannot be applied
      */
     static StepDecision of(StepCall call, State state, long maxBytes) {
-        TimerParser.encryptedTwice(call.step().timers(), state.encryptingQueues()).ifPresent(index -> {
+        TimerParser.encryptedTwice(call.step().timers(), state.timers() == null ? Set.of() : state.timers().encryptingQueues()).ifPresent(index -> {
             throw new StepRefusedException(ErrorCode.BAD_REQUEST.wireName(),
                 "QTIMER op " + index + ": encrypted must not be claimed on a queue that encrypts at rest");
         });

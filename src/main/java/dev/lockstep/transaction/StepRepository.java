@@ -28,13 +28,13 @@ import dev.lockstep.step.KeyOperation;
 import dev.lockstep.step.Position;
 import dev.lockstep.step.Timer;
 import dev.lockstep.timer.TimerRepository;
+import dev.lockstep.timer.TimerState;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -75,15 +75,15 @@ public class StepRepository extends PipelineRepository {
     /** The state of steps, loaded under their locks. What no step of the call needs is null. */
     static final class State {
         private final KvState keys;
-        private final Set<String> encryptingQueues;
+        private final TimerState timers;
         private final AckState cursors;
         private final List<Target> targets;
         private final Supplier<PushState> partitions;
         private PushState pushes;
 
-        State(KvState keys, Set<String> encryptingQueues, AckState cursors, List<Target> targets, Supplier<PushState> partitions) {
+        State(KvState keys, TimerState timers, AckState cursors, List<Target> targets, Supplier<PushState> partitions) {
             this.keys = keys;
-            this.encryptingQueues = encryptingQueues;
+            this.timers = timers;
             this.cursors = cursors;
             this.targets = targets;
             this.partitions = partitions;
@@ -93,9 +93,8 @@ public class StepRepository extends PipelineRepository {
             return keys;
         }
 
-        /** The queues of timers that encrypt what they store. */
-        Set<String> encryptingQueues() {
-            return encryptingQueues;
+        TimerState timers() {
+            return timers;
         }
 
         AckState cursors() {
@@ -126,7 +125,7 @@ public class StepRepository extends PipelineRepository {
         }
         Supplier<PushState> partition = appends.lock(pipeline, call.origin(), call.tenant(), call.messages(), Locking.WAIT_FOR_LAST_WRITE);
         run(pipeline);
-        return new State(null, Set.of(), null, List.of(), partition);
+        return new State(null, null, null, List.of(), partition);
     }
 
     /** Runs the pipeline with the statements of the step behind those that it has. */
@@ -138,12 +137,13 @@ public class StepRepository extends PipelineRepository {
         }
         Supplier<AckState> held = lockCursors(pipeline, tenant, call.acks(), positions);
         Supplier<KvState> keys = keys(pipeline, tenant, call.step().keys());
-        Supplier<Set<String>> encryptingQueues = timers(pipeline, tenant, call.step().timers());
+        lockTimers(pipeline, tenant, call.step().timers());
         Rows<Target> targets = positions.isEmpty() ? Rows.none() : resolve(pipeline, tenant, positions);
         Supplier<PushState> partitions = call.messages().isEmpty() ? null
             : appends.lock(pipeline, call.origin(), tenant, call.messages(), Locking.WAIT);
+        Supplier<TimerState> due = loadTimers(pipeline, tenant, call.step().timers());
         run(pipeline);
-        return new State(keys.get(), encryptingQueues.get(), held.get(), targets.list(), partitions);
+        return new State(keys.get(), due.get(), held.get(), targets.list(), partitions);
     }
 
     /**
@@ -161,11 +161,12 @@ public class StepRepository extends PipelineRepository {
             pipeline.waitAMoment();
         }
         Supplier<KvState> keys = keys(pipeline, tenant, allKeys);
-        Supplier<Set<String>> encryptingQueues = timers(pipeline, tenant, allTimers);
+        lockTimers(pipeline, tenant, allTimers);
         Supplier<AckState> held = acks.isEmpty() ? () -> null : cursors.lockFreeAndLoad(pipeline, acks);
         Supplier<PushState> partitions = pushed.isEmpty() ? null : appends.lock(pipeline, Origin.STEP, tenant, pushed, Locking.SKIP);
+        Supplier<TimerState> due = loadTimers(pipeline, tenant, allTimers);
         run(pipeline);
-        return new State(keys.get(), encryptingQueues.get(), held.get(), List.of(), partitions);
+        return new State(keys.get(), due.get(), held.get(), List.of(), partitions);
     }
 
     static <T> List<T> all(List<StepCall> calls, Function<StepCall, List<T>> part) {
@@ -176,8 +177,15 @@ public class StepRepository extends PipelineRepository {
         return operations.isEmpty() ? () -> null : kv.lockAndLoad(pipeline, tenant, operations);
     }
 
-    private Supplier<Set<String>> timers(Pipeline pipeline, UUID tenant, List<Timer> wanted) {
-        return wanted.isEmpty() ? Set::of : timers.lock(pipeline, tenant, wanted);
+    private void lockTimers(Pipeline pipeline, UUID tenant, List<Timer> wanted) {
+        if (!wanted.isEmpty()) {
+            timers.lock(pipeline, tenant, wanted);
+        }
+    }
+
+    /** Comes last, so that a step sees the timers of another whose partition it has waited for. */
+    private Supplier<TimerState> loadTimers(Pipeline pipeline, UUID tenant, List<Timer> wanted) {
+        return wanted.isEmpty() ? () -> null : timers.lockAndLoad(pipeline, tenant, wanted);
     }
 
     private Supplier<AckState> lockCursors(Pipeline pipeline, UUID tenant, List<Ack> acks, List<Position> positions) {

@@ -99,7 +99,7 @@ public class StepService {
                 call.held().get(0).isShared() ? "the lease is lost" : "the handler ended its transaction, or settled its message, by itself");
         }
         StepDecision decision = decide(call, state);
-        return write(new Pipeline(), List.of(decision), state, false).get(0).tell();
+        return write(List.of(decision), List.of(), state, false).get(0).tell();
     }
 
     /** Only takes the locks of a step. Steps that together have all its parts must follow in the same transaction. */
@@ -121,13 +121,8 @@ public class StepService {
         State state = steps.lockFreeAndLoad(calls);
         List<Attempt> attempts = calls.stream().map(call -> attempt(call, state)).toList();
         List<StepDecision> decisions = attempts.stream().map(Attempt::decision).filter(Objects::nonNull).toList();
-        Pipeline pipeline = new Pipeline();
-        if (decisions.stream().anyMatch(step -> step.acks() != null && step.acks().hasDeadLetters())) {
-            pipeline.waitAMoment();
-        }
-        attempts.stream().filter(attempt -> attempt.decision() == null && !attempt.call().step().keys().isEmpty())
-            .forEach(attempt -> kv.unlock(pipeline, attempt.call().tenant(), attempt.call().step().keys(), state.keys()));
-        Iterator<Outcome> outcomes = write(pipeline, decisions, state, true).iterator();
+        List<StepCall> left = attempts.stream().filter(attempt -> attempt.decision() == null).map(Attempt::call).toList();
+        Iterator<Outcome> outcomes = write(decisions, left, state, true).iterator();
         return attempts.stream().map(attempt -> attempt.outcome(outcomes)).toList();
     }
 
@@ -170,43 +165,42 @@ public class StepService {
         }
     }
 
-    /** Adds the changes of the steps, writes them, reads their results and claims for their pops. */
-    private List<Outcome> write(Pipeline pipeline, List<StepDecision> decisions, State state, boolean together) {
-        if (decisions.isEmpty()) {
-            steps.run(pipeline);
-            return List.of();
-        }
-        Caller caller = decisions.get(0).call().caller();
+    /**
+     * Writes the changes of the steps with one native query, and claims for their pops.
+     *
+     * @param left the steps of a batch of which nothing is written
+     */
+    private List<Outcome> write(List<StepDecision> decisions, List<StepCall> left, State state, boolean together) {
         List<StepCall> calls = decisions.stream().map(StepDecision::call).toList();
-        List<KvDecision> keys = decisions.stream().map(StepDecision::keys).filter(Objects::nonNull).toList();
-        boolean byJpa = jpa.fitsTransaction();
-        Pipeline reads = byJpa ? new Pipeline() : pipeline;
-        if (!keys.isEmpty()) {
-            kv.write(pipeline, caller.tenant(), state.keys(), keys);
-        }
+        Caller caller = (calls.isEmpty() ? left : calls).get(0).caller();
+        Pipeline pipeline = new Pipeline();
         List<Timer> allTimers = StepRepository.all(calls, call -> call.step().timers());
-        Supplier<List<TimerSet>> timersSet = allTimers.isEmpty() ? List::of
-            : timers.write(pipeline, reads, caller, allTimers, state.encryptingQueues());
+        Supplier<List<TimerSet>> timersSet = allTimers.isEmpty() ? List::of : timers.write(pipeline, caller, allTimers, state.timers());
+        kv.unlock(pipeline, caller.tenant(), StepRepository.all(left, call -> call.step().keys()), state.keys());
+        List<KvDecision> keys = decisions.stream().map(StepDecision::keys).filter(Objects::nonNull).toList();
+        kv.write(pipeline, caller.tenant(), state.keys(), keys);
         List<AckDecision> acks = decisions.stream().map(StepDecision::acks).filter(Objects::nonNull).toList();
+        if (together && acks.stream().anyMatch(AckDecision::hasDeadLetters)) {
+            pipeline.waitAMoment();
+        }
         if (!acks.isEmpty() || !state.targets().isEmpty()) {
             cursors.write(pipeline, decisions.stream().map(StepDecision::cursors).toList(), acks);
         }
         List<PushDecision.Result> results = append(pipeline, calls, state);
-        if (history.isOn()) {
+        if (history.isOn() && !calls.isEmpty()) {
             Iterator<String> transactionIds = results.stream().map(PushDecision.Result::transactionId).iterator();
             history.add(pipeline, caller, decisions.stream().map(decision -> decision.recorded(transactionIds)).toList());
         }
+        jpa.write(pipeline);
+        Iterator<TimerSet> timer = timersSet.get().iterator();
+        Pipeline reads = new Pipeline();
         List<PopCall> wanted = calls.stream().map(StepCall::pop).filter(Objects::nonNull).map(StepPop::call).toList();
         Supplier<List<Optional<Delivery>>> claims = wanted.isEmpty() ? List::of
             : pops.claim(reads, wanted, together ? PopService.Company.STEPS : PopService.Company.STEP);
-        if (byJpa) {
-            jpa.write(pipeline);
-        }
         steps.run(reads);
         notifyAfterCommit(decisions, state);
         Iterator<PushDecision.Result> pushed = results.iterator();
         Iterator<Optional<Delivery>> next = claims.get().iterator();
-        Iterator<TimerSet> timer = timersSet.get().iterator();
         Map<KvKey, Long> version = keys.isEmpty() ? Map.of() : state.keys().versions();
         return decisions.stream().map(decision -> new Outcome(UuidCreator.getTimeOrderedEpochPlus1(),
             decision.result(pushed, version, timer),

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.step.StepRefusedException.Reason;
 import dev.lockstep.step.StepResult.TimerStatus;
-import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Http.Response;
@@ -137,6 +137,11 @@ class JavaCallerIT {
         assertEquals(usual, planner());
         own("set local enable_seqscan = off");
         lockstep.apply(new Step().push(queue, 2));
+        assertEquals(usual.replaceFirst("on", "off"), planner());
+        // appended by the function, so only its write needs the settings
+        lockstep.apply(new Step().push(Push.to(queue, 2).ttl(Duration.ofDays(1))));
+        assertEquals(usual.replaceFirst("on", "off"), planner());
+        lockstep.apply(new Step().push(queue, 2).position(Position.at(queue, "readers", "Default", 1)));
         assertEquals(usual.replaceFirst("on", "off"), planner());
         transaction.commit();
         assertEquals(usual, planner());

@@ -62,6 +62,31 @@ class ConcurrencyIT {
         assertDense(broker.drain(queue), 10);
     }
 
+    /** The step has found no timer, and meets one when it writes. */
+    @Test
+    void stepReplacesATimerCreatedMeanwhile() throws Exception {
+        String queue = Broker.unique("timer");
+        TestDatabase database = TestDatabase.ofTestServer();
+        broker.commit(new StepRequest().timer(queue, "model", 86_400_000));
+        CompletableFuture<Response> step;
+        try (Connection holder = database.open(); Statement statement = holder.createStatement()) {
+            holder.setAutoCommit(false);
+            statement.execute("create temporary table copy as select * from lockstep.timer where queue_name = '" + queue
+                + "'; update copy set timer_key = 'b', message_id = gen_random_uuid(); insert into lockstep.timer select * from copy");
+            step = CompletableFuture.supplyAsync(() -> broker.commit(new StepRequest().timer(queue, "a", 3_600_000)
+                .timer(queue, "b", 3_600_000).timer(queue, "model", 3_600_000)));
+            // longer than a batch waits
+            Awaitility.await().until(() -> database.number(
+                "select count(*) from pg_locks where not granted and waitstart < clock_timestamp() - interval '0.3 seconds'") > 0);
+            holder.commit();
+        }
+
+        JsonNode response = step.get(30, TimeUnit.SECONDS).json();
+        assertEquals(List.of("scheduled", "rescheduled", "rescheduled"), response.findValuesAsText("status"), response.toString());
+        assertEquals(response.findValuesAsText("messageId"),
+            database.texts("select message_id::text from lockstep.timer where queue_name = '" + queue + "' order by timer_key"));
+    }
+
     @Test
     void positionKeepsTheCountOfACursorCreatedMeanwhile() throws Exception {
         String queue = Broker.unique("position");

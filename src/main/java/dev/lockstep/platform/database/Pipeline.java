@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -106,16 +107,14 @@ public final class Pipeline {
     }
 
     private <T> Rows<T> add(String statement, RowReader<T> reader, Object... values) {
-        if (sql.length() > 0) {
-            sql.append(";\n");
-        }
-        sql.append(statement);
-        for (Object value : values) {
-            parameters.add(value);
-        }
-        Rows<T> rows = new Rows<>();
-        results.add(new Result<>(statement, values, rows, reader));
-        return rows;
+        return add(new Result<>(statement, values, new Rows<>(), reader));
+    }
+
+    private <T> Rows<T> add(Result<T> result) {
+        sql.append(results.isEmpty() ? "" : ";\n").append(result.sql());
+        Collections.addAll(parameters, result.values());
+        results.add(result);
+        return result.rows();
     }
 
     public boolean isEmpty() {
@@ -134,43 +133,54 @@ public final class Pipeline {
         readsTables |= first.readsTables;
     }
 
-    /**
-     * The statements as native queries of JPA, in order. Such a query may have several statements only if none returns rows. No {@link Rows}
-     * are filled.
-     */
-    List<NativeStatements> asNativeQueries() {
-        List<Pipeline> parts = new ArrayList<>();
-        for (int i = 0; i < results.size(); i++) {
-            Result<?> next = results.get(i);
-            if (i == 0 || next.reader() != null || results.get(i - 1).reader() != null) {
-                parts.add(new Pipeline());
+    /** Divides the statements, with what the planner needs around them, into queries of JPA: several in one only if none returns rows. */
+    List<Pipeline> asQueries(Planner planner) {
+        List<Pipeline> queries = new ArrayList<>();
+        for (Result<?> next : isEmpty() ? results : framed(planner.frame(planning, isFollowed).withoutRows()).results) {
+            if (queries.isEmpty() || next.reader() != null || queries.get(queries.size() - 1).returnsRows()) {
+                queries.add(new Pipeline());
             }
-            parts.get(parts.size() - 1).add(next.sql(), next.reader(), next.values());
+            queries.get(queries.size() - 1).add(next);
         }
-        return parts.stream().map(part -> {
-            SingleRow form = part.form();
-            return new NativeStatements(form.sql(), part.results.get(0).reader() != null, statement -> part.bind(statement, form));
-        }).toList();
+        return queries;
     }
 
-    private SingleRow form() {
+    private Pipeline framed(Planner.Frame frame) {
+        Pipeline framed = new Pipeline(planning);
+        frame.before().ifPresent(framed::command);
+        results.forEach(framed::add);
+        frame.after().ifPresent(framed::command);
+        return framed;
+    }
+
+    boolean returnsRows() {
+        return results.get(0).reader() != null;
+    }
+
+    void countFirst(int changed) {
+        results.get(0).rows().changed(changed);
+    }
+
+    List<Object> parameters() {
+        return parameters;
+    }
+
+    SingleRow form() {
         return planning == Planner.Mode.KEPT_PLANS && SingleRow.fits(parameters) ? SingleRow.of(sql.toString(), parameters)
             : new SingleRow(sql.toString(), new BitSet());
     }
 
     void runOn(Connection connection, Schema schema, Planner planner) {
-        Planner.Frame frame = planner.frame(readsTables || planner.isBorrowed() ? planning : Planner.Mode.COMMANDS, isFollowed);
-        SingleRow form = form();
-        try (PreparedStatement statement = connection.prepareStatement(frame.before() + schema.sql(form.sql()) + frame.after())) {
-            bind(statement, form);
+        Pipeline all = framed(planner.frame(readsTables || planner.isBorrowed() ? planning : Planner.Mode.COMMANDS, isFollowed));
+        SingleRow form = all.form();
+        try (PreparedStatement statement = connection.prepareStatement(schema.sql(form.sql()))) {
+            for (int i = 0; i < parameters.size(); i++) {
+                bind(statement, form, i);
+            }
             statement.execute();
-            boolean isAtResult = frame.before().isEmpty();
-            for (Result<?> result : results) {
-                if (!isAtResult) {
-                    statement.getMoreResults();
-                }
+            for (Result<?> result : all.results) {
                 result.take(statement);
-                isAtResult = false;
+                statement.getMoreResults();
             }
         } catch (SQLException e) {
             if (READ_ONLY_SERVER.equals(e.getSQLState())) {
@@ -189,12 +199,6 @@ public final class Pipeline {
             connection.abort(Runnable::run);
         } catch (SQLException e) {
             System.getLogger(Pipeline.class.getName()).log(System.Logger.Level.DEBUG, "the connection is closed already", e);
-        }
-    }
-
-    private void bind(PreparedStatement statement, SingleRow form) throws SQLException {
-        for (int i = 0; i < parameters.size(); i++) {
-            bind(statement, form, i);
         }
     }
 

@@ -22,7 +22,7 @@ public abstract class PipelineRepository {
     @Inject
     protected Planner planner;
     @PersistenceContext(unitName = "lockstep")
-    private EntityManager unguarded;
+    EntityManager unguarded;
     @Inject
     private MoveGuard guard;
     @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")

@@ -7,6 +7,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Makes the planner settings of Lockstep's own statements, and keeps them from the SQL of applications. A transaction of Lockstep alone makes
@@ -32,8 +33,7 @@ public class Planner {
                        current_setting('join_collapse_limit'), current_setting('plan_cache_mode'), current_setting('jit')), true),
                    set_config('enable_seqscan', '%1$s', true), set_config('enable_bitmapscan', '%1$s', true),
                    set_config('join_collapse_limit', '%2$s', true), set_config('plan_cache_mode', '%3$s', true),
-                   set_config('jit', 'off', true);
-            """;
+                   set_config('jit', 'off', true)""";
 
         private final String settings;
 
@@ -63,8 +63,15 @@ public class Planner {
         makesSettings = settings.flag(Setting.PLANNER_SETTINGS);
     }
 
-    /** SQL that a pipeline needs around its own. Both may be empty; otherwise each is one statement that returns a row. */
-    record Frame(String before, String after) {
+    /** The queries that a pipeline needs around its own statements. */
+    record Frame(Optional<String> before, Optional<String> after) {
+        static final Frame NONE = new Frame(Optional.empty(), Optional.empty());
+
+        /** An update of JPA must return no rows. So each query becomes the condition, evaluated once, of a write that matches no row. */
+        Frame withoutRows() {
+            UnaryOperator<String> silent = query -> "delete from lockstep.system_switch where (select s::text from (" + query + ") s) = ''";
+            return new Frame(before.map(silent), after.map(silent));
+        }
     }
 
     /** Says that from here on the current transaction also runs SQL of an application. */
@@ -100,13 +107,13 @@ public class Planner {
     Frame frame(Mode mode, boolean isFollowed) {
         Object current = transaction.getResource(Planner.class);
         if (mode == Mode.COMMANDS || mode == current || !makesSettings()) {
-            return new Frame("", "");
+            return Frame.NONE;
         }
         if (current == SHARED || current == BORROWED) {
             transaction.putResource(Planner.class, isFollowed ? BORROWED : SHARED);
-            return new Frame(current == SHARED ? mode.settings : "", isFollowed ? "" : ";\n" + RESTORE);
+            return new Frame(Optional.ofNullable(current == SHARED ? mode.settings : null), isFollowed ? Optional.empty() : restoration());
         }
         transaction.putResource(Planner.class, mode);
-        return new Frame(mode.settings, "");
+        return new Frame(Optional.of(mode.settings), Optional.empty());
     }
 }

@@ -157,8 +157,8 @@ class RoundTripsIT {
         taken.addAll(Broker.messages(broker.pop("step", "consumerGroup=g&partitions=64&batch=64")));
         taken.addAll(Broker.messages(broker.pop("step", "consumerGroup=g&partitions=64&batch=64")));
         broker.push("out", "p", null, 0);
-        atMost(4, "step: ack, push, 2 KV, timer, position", i -> broker.commit(whole(taken.get(i), "p", i)));
-        atMost(5, "the same, which makes a partition", i -> broker.commit(whole(taken.get(WARM_UP + CALLS + i), "new" + i, i)));
+        atMost(3, "step: ack, push, 2 KV, timer, position", i -> broker.commit(whole(taken.get(i), "p", i)));
+        atMost(4, "the same, which makes a partition", i -> broker.commit(whole(taken.get(WARM_UP + CALLS + i), "new" + i, i)));
         broker.http().post("/api/v1/system/steps", Map.of("enabled", true));
         atMost(4, "step that is recorded", i -> broker.commit(new StepRequest().push("out", "p", null, i)));
         assertTrue(database.number(SCHEMA.sql("select count(*) from lockstep.recorded_step")) >= CALLS);
