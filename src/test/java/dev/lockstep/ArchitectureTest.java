@@ -30,6 +30,8 @@ import dev.lockstep.message.FastAppendRepository;
 import dev.lockstep.message.MessageRepository;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
+import dev.lockstep.platform.database.NativeQueryRepository;
+import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.step.StatementLimit;
 import dev.lockstep.testing.ClassesOfTheWar;
 import dev.lockstep.workqueue.HandOuts;
@@ -48,6 +50,7 @@ import jakarta.transaction.Transactional;
 import jakarta.transaction.UserTransaction;
 import jakarta.ws.rs.Path;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Paths;
 import java.time.Clock;
@@ -226,6 +229,27 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule ONE_WAY_TO_GIVE_UP = onlyCalledBy(DeadLetterWriteRepository.class, "add", "FailureRepository", "GiveUpRepository");
 
+    /** Only {@code Schema} and {@code SingleRow} change statements, all in the same way and as they are sent. */
+    @ArchTest
+    static final ArchRule SQL_IS_NOT_REWRITTEN = noClasses()
+            .that(describe("contain or send SQL", type -> hasSql(topLevel(type))))
+            .should().callMethodWhere(describe("replaces text", call -> call.getName().matches("replace.*|appendReplacement")
+                    && call.getTargetOwner().getSimpleName().matches("String|StringBuilder|Matcher")))
+            .because("a statement is read where it is written");
+
+    @ArchTest
+    static final ArchRule NO_INTERNALS_OF_HIBERNATE = noClasses()
+            .should().dependOnClassesThat(resideInAPackage("org.hibernate..")
+                    .and(describe("are internal or SPI", type -> type.getName().matches(".*\\.(internal|spi|usertype)\\..*")
+                            // what the setting statement_inspector takes
+                            && !type.getSimpleName().equals("StatementInspector"))))
+            .because("the application server chooses its version");
+
+    @ArchTest
+    static final ArchRule STEPS_ARE_WRITTEN_BY_JPA = classes()
+            .that().haveSimpleName("StepService")
+            .should().callMethod(NativeQueryRepository.class, "write", Pipeline.class);
+
     /** The released types of the API are left out: a step names its parts, and they implement an interface inside it. */
     @ArchTest
     static final ArchRule NO_CYCLES_OF_FILES = slices().assignedFrom(new SliceAssignment() {
@@ -298,6 +322,16 @@ class ArchitectureTest {
                         !topLevel(type).isEquivalentTo(owner) && !List.of(callers).contains(topLevel(type).getSimpleName())))
                 .should().accessTargetWhere(describe("it is " + methods + " of " + owner.getSimpleName(), access ->
                         access.getTargetOwner().isEquivalentTo(owner) && access.getName().matches(methods)));
+    }
+
+    private static boolean hasSql(JavaClass type) {
+        var source = Paths.get("src/main/java", type.getName().replace('.', '/') + ".java");
+        try {
+            return type.getSimpleName().matches(".*Repository|Pipeline|Planner|Newest")
+                    || Files.exists(source) && Pattern.compile("(from|join|into|update) lockstep\\.").matcher(Files.readString(source)).find();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static DescribedPredicate<JavaClass> areOfLockstepOutside(String... packages) {

@@ -25,15 +25,15 @@ public class EncryptedPayloadRepository extends PipelineRepository {
         group by 1, 2""".formatted(KEY_ID);
 
     /** Each group of rows says where its last one is. */
-    private static final String OF_PAGE = """
+    private static final String MESSAGES = """
         select encrypted, case when encrypted then %s end as key_id, count(*) as payloads, max(place) as last
-        from (:page limit %d) page
+        from (select encrypted, payload, array[partition_id, message_offset] as place from lockstep.message
+              where (partition_id, message_offset) > (?, ?) order by partition_id, message_offset limit %d) page
         group by 1, 2 order by last""".formatted(KEY_ID, PAGE);
-    private static final String MESSAGES = OF_PAGE.replace(":page", """
-        select encrypted, payload, array[partition_id, message_offset] as place from lockstep.message
-        where (partition_id, message_offset) > (?, ?) order by partition_id, message_offset""");
-    private static final String ARCHIVE = OF_PAGE.replace(":page",
-        "select encrypted, payload, array[id] as place from lockstep.message_archive where id > ? order by id");
+    private static final String ARCHIVE = """
+        select encrypted, case when encrypted then %s end as key_id, count(*) as payloads, max(place) as last
+        from (select encrypted, payload, array[id] as place from lockstep.message_archive where id > ? order by id limit %d) page
+        group by 1, 2 order by last""".formatted(KEY_ID, PAGE);
 
     /** The tables that may be too large for one statement, in the order in which a payload comes to them. */
     enum Large {

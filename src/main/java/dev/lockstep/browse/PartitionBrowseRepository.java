@@ -76,7 +76,7 @@ public class PartitionBrowseRepository extends PipelineRepository {
             where o.partition_id = b.partition_id and o.consumer_group = b.consumer_group and o.message_offset >= p.log_start
               and o.attempts > 0 and o.lease_id is null and o.due_at > clock_timestamp()) w
         cross join lateral (
-            select greatest(c.not_before, :heldUntil) as until) h
+            select greatest(c.not_before, %s) as until) h
         left join lateral (
             select d.full_at,
                 (select sum(case when (select g.conflation from lockstep.consumer_group g
@@ -85,7 +85,7 @@ public class PartitionBrowseRepository extends PipelineRepository {
                  from unnest(d.partition_ids, d.groups) as u (partition_id, consumer_group)
                  join lockstep.cursor k on k.partition_id = u.partition_id and k.consumer_group = u.consumer_group
                  where k.lease_end > k.committed and k.lease_until > clock_timestamp()
-                   and (q.limit_key not like '/%' or not exists (
+                   and (q.limit_key not like '/%%' or not exists (
                        select from lockstep.message o where o.partition_id = k.partition_id and o.message_offset = k.lease_start
                        and o.limit_key is distinct from m.limit_key))) as leased,
                    (select count(*)
@@ -93,14 +93,14 @@ public class PartitionBrowseRepository extends PipelineRepository {
                     join lockstep.open_message k on k.partition_id = u.partition_id and k.consumer_group = u.consumer_group
                     join lockstep.message o on o.partition_id = k.partition_id and o.message_offset = k.message_offset
                     where k.lease_id is not null and k.due_at > clock_timestamp()
-                      and (q.limit_key not like '/%' or o.limit_key is not distinct from m.limit_key)) as leased_open
+                      and (q.limit_key not like '/%%' or o.limit_key is not distinct from m.limit_key)) as leased_open
             from lockstep.delivery_limit d
             where d.queue_id = b.queue_id and d.consumer_group = case when q.shared_limits then '' else b.consumer_group end
               and d.limit_key = case q.limit_key when 'queue' then '' when 'partition' then p.name
                   when 'prefix' then coalesce(substring(p.name from '^[^/]*/'), p.name) else '=' || coalesce(m.limit_key::text, '') end) l
             on q.max_leased + q.rate_limit > 0
         order by b.unsettled desc, b.consumer_group
-        limit 1000""".replace(":heldUntil", HELD_UNTIL);
+        limit 1000""".formatted(HELD_UNTIL);
 
     private static final String OPEN = """
         select o.*

@@ -36,7 +36,7 @@ public class UnsettledRepository extends PipelineRepository {
     private static final int MAX_EXAMINED = 5000;
     private static final long MAX_COST = 64L * 1024 * 1024;
 
-    private static final String PLACES = Backlog.ofGroupInPartitions(Backlog.OF_QUEUE + " and p.id >= ?") + """
+    private static final String PLACES = """
 
         select b.partition_id, b.partition, b.is_shared, b.next_read, b.committed, p.next_offset, g.message_filter,
           case when b.lease_id is not null then (select max(c.lease_end) + 1 from lockstep.cursor c
@@ -80,7 +80,7 @@ public class UnsettledRepository extends PipelineRepository {
 
         Kind(State state, String count, String isOpen) {
             this.state = state;
-            this.places = PLACES.replace("%s", count);
+            this.places = Backlog.ofGroupInPartitions(Backlog.OF_QUEUE + " and p.id >= ?") + PLACES.formatted(count);
             this.open = OPEN.formatted(isOpen);
         }
     }

@@ -20,18 +20,20 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class ClaimedMessageRepository {
-    private static final String OF_RANGES = AttributesRepository.DELIVERED.in("""
+    private static final String OF_RANGES = """
         select m.*
         from unnest(?, ?, ?) as a (partition_id, first, last)
         cross join lateral (
-            select partition_id, message_offset, message_id, transaction_id, payload, created_at, encrypted, :attributes
+            select partition_id, message_offset, message_id, transaction_id, payload, created_at, encrypted, trace_id, producer_sub,
+                trace_context, headers
             from lockstep.message where partition_id = a.partition_id and message_offset between a.first and a.last
-            order by message_offset offset 0) m""");
+            order by message_offset offset 0) m""";
 
-    private static final String OF_OFFSETS = AttributesRepository.DELIVERED.in("""
-        select m.partition_id, m.message_offset, m.message_id, m.transaction_id, m.payload, m.created_at, m.encrypted, :attributes
+    private static final String OF_OFFSETS = """
+        select m.partition_id, m.message_offset, m.message_id, m.transaction_id, m.payload, m.created_at, m.encrypted, m.trace_id,
+            m.producer_sub, m.trace_context, m.headers
         from unnest(?) as a (message_offset)
-        cross join lateral (select * from lockstep.message where partition_id = ? and message_offset = a.message_offset offset 0) m""");
+        cross join lateral (select * from lockstep.message where partition_id = ? and message_offset = a.message_offset offset 0) m""";
 
     @Inject
     private PayloadCipher cipher;

@@ -4,7 +4,6 @@ import dev.lockstep.claim.ClaimedMessageRepository;
 import dev.lockstep.claim.Claims.MessageRow;
 import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.LeaseId;
-import dev.lockstep.message.AttributesRepository;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -37,11 +36,11 @@ public class FastClaimRepository extends PipelineRepository {
     /** A message that retention may remove so soon is left to the general claim. */
     private static final long AGING_SECONDS = 120;
 
-    private static final String TAKE_NEXT = AttributesRepository.DELIVERED.in("""
+    private static final String TAKE_NEXT = """
         select ?::bigint as partition_id, partition, next_offset, message_offset, message_id, transaction_id, payload, created_at,
-            encrypted, :attributes, %s
+            encrypted, trace_id, producer_sub, trace_context, headers, %s
         from lockstep.take_next_message(?, ?::tid, ?::xid, ?, ?, ?::bigint)
-        where message_offset is not null""".formatted(HeldRepository.SESSION));
+        where message_offset is not null""".formatted(HeldRepository.SESSION);
 
     @Inject
     private PayloadCipher cipher;

@@ -40,9 +40,9 @@ public class LimitRepository extends PipelineRepository {
               from unnest(?, ?, ?) as i (queue_id, consumer_group, limit_key)
               order by 1, 2) k""";
 
-    /** Whether a lease {@code c} has messages of the value that a limit counts: its partition may have messages of several values. */
+    /** Whether the message of {@code c} at an offset has the value that a limit counts. A partition may have several values. */
     private static final String HAS_VALUE = """
-        not exists (select from lockstep.message m where m.partition_id = c.partition_id and m.message_offset = c.lease_start
+        not exists (select from lockstep.message m where m.partition_id = c.partition_id and m.message_offset = %s
                     and '=' || coalesce(m.limit_key::text, '') <> %s.limit_key)""";
 
     /**
@@ -79,7 +79,7 @@ public class LimitRepository extends PipelineRepository {
                    or (select e.lease_until <= clock_timestamp() from lockstep.cursor e where e.ctid = c.place
                        for no key update skip locked) is not true)) c on true
         order by w.place""".formatted(NEWEST, Cursors.NEWEST, SharedCursors.inLane("c", SharedCursors.LEASED),
-            HAS_VALUE.formatted("w").replace("c.lease_start", "o.message_offset"), HAS_VALUE.formatted("w"));
+            HAS_VALUE.formatted("o.message_offset", "w"), HAS_VALUE.formatted("c.lease_start", "w"));
 
     private static final String VALUES = """
         (select ?::bigint as queue_id, ?::text as consumer_group, ?::text as limit_key, ?::bigint[] as partition_ids, ?::text[] as groups,
@@ -112,7 +112,7 @@ public class LimitRepository extends PipelineRepository {
                               where c.lease_until > statement_timestamp() and %s)
             order by l.queue_id, l.consumer_group, l.limit_key
             offset ? limit ?
-            for update skip locked)""".formatted(Cursors.NEWEST, HAS_VALUE.formatted("l"));
+            for update skip locked)""".formatted(Cursors.NEWEST, HAS_VALUE.formatted("c.lease_start", "l"));
 
     private record LimitRow(int place, Instant fullAt, Instant now, boolean isCounted, Leased leased) {
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.message;
 
+import dev.lockstep.message.AttributesRepository.Written;
 import dev.lockstep.message.NewMessage.StoredPayload;
 import dev.lockstep.message.PushDecision.Append;
 import dev.lockstep.message.PushDecision.Tail;
@@ -34,15 +35,24 @@ final class AppendRepository {
      * Instants are microseconds since 1970. Payloads are sent as bytes: the driver copies an array of bytes once, an array of texts four
      * times.
      */
-    private static final String APPEND = """
+    private static final String APPEND_BASIC = """
         insert into lockstep.message (partition_id, message_offset, created_at, message_id, transaction_id, payload, encrypted, limit_key,
-          :attributes)
+          trace_id, producer_sub, trace_context)
         select a.partition_id, a.message_offset, timestamptz 'epoch' + a.created_at * interval '1 microsecond', a.message_id,
-          a.transaction_id, convert_from(a.payload, 'UTF8'), a.encrypted, a.limit_key, :values
-        from unnest(?, ?, ?, ?, ?, ?, ?, ?, :parameters)
-          as a (partition_id, message_offset, created_at, message_id, transaction_id, payload, encrypted, limit_key, :attributes)""";
-    private static final String APPEND_BASIC = AttributesRepository.BASIC.in(APPEND);
-    private static final String APPEND_ANY = AttributesRepository.STORED.in(APPEND);
+          a.transaction_id, convert_from(a.payload, 'UTF8'), a.encrypted, a.limit_key, a.trace_id, a.producer_sub, a.trace_context
+        from unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) as a (partition_id, message_offset, created_at, message_id, transaction_id, payload,
+          encrypted, limit_key, trace_id, producer_sub, trace_context)""";
+
+    private static final String APPEND_ANY = """
+        insert into lockstep.message (partition_id, message_offset, created_at, message_id, transaction_id, payload, encrypted, limit_key,
+          trace_id, producer_sub, trace_context, headers, priority, expires_at, pushed_at, replay_of, only_group)
+        select a.partition_id, a.message_offset, timestamptz 'epoch' + a.created_at * interval '1 microsecond', a.message_id,
+          a.transaction_id, convert_from(a.payload, 'UTF8'), a.encrypted, a.limit_key, a.trace_id, a.producer_sub, a.trace_context,
+          a.headers, a.priority, statement_timestamp() + a.ttl::float8 * interval '1 millisecond', a.pushed_at::timestamptz, a.replay_of,
+          a.only_group
+        from unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) as a (partition_id, message_offset, created_at, message_id,
+          transaction_id, payload, encrypted, limit_key, trace_id, producer_sub, trace_context, headers, priority, ttl, pushed_at,
+          replay_of, only_group)""";
 
     /** The partitions are locked, and have grown by messages with a time to live. */
     private static final String MARK_EXPIRING = """
@@ -94,8 +104,7 @@ final class AppendRepository {
             SqlArray.bigints(decision.tails(), tail -> largest.get(tail.partitionId())));
         List<NewMessage> messages = appends.stream().map(Append::message).toList();
         boolean areBasic = messages.stream().allMatch(message -> message.attributes().isBasic());
-        AttributesRepository attributes = areBasic ? AttributesRepository.BASIC : AttributesRepository.STORED;
-        pipeline.update(areBasic ? APPEND_BASIC : APPEND_ANY, attributes.parameters(messages,
+        pipeline.update(areBasic ? APPEND_BASIC : APPEND_ANY, (areBasic ? Written.BASIC : Written.STORED).parameters(messages,
             SqlArray.bigints(appends, append -> append.partition().id()), SqlArray.bigints(appends, Append::offset),
             SqlArray.bigints(appends, Append::createdAt), SqlArray.uuids(appends, Append::messageId),
             SqlArray.texts(appends, Append::transactionId), SqlArray.bytes(texts, text -> text),

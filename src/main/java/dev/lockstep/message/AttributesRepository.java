@@ -8,11 +8,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -20,72 +20,41 @@ import org.jspecify.annotations.Nullable;
 /** The columns of {@link MessageAttributes}. They have the same names in all tables that hold messages. */
 @NullMarked
 public final class AttributesRepository {
-    /** A column, the expression for its value in a row {@code a} of parameters, and these parameters. */
-    private record Attribute(String column, String value, Function<List<MessageAttributes>, SqlArray> parameter) {
-        static Attribute of(String column, Function<List<MessageAttributes>, SqlArray> parameter) {
-            return new Attribute(column, "a." + column, parameter);
+    /** The attributes that a statement ends with, as one array each. Times from now are in milliseconds. */
+    enum Written {
+        /** trace_id, producer_sub, trace_context: messages that are {@link MessageAttributes#isBasic basic} do not pay for the others. */
+        BASIC,
+        /** Also headers, priority and the time to live. */
+        PUSHED,
+        /** Those of PUSHED, pushed_at, replay_of and only_group: for the table {@code message}. */
+        STORED,
+        /** Those of PUSHED, pushed_at and the delay: for buffered and delayed messages. */
+        WAITING;
+
+        Object[] parameters(List<NewMessage> messages, @Nullable Object... first) {
+            List<MessageAttributes> all = messages.stream().map(NewMessage::attributes).toList();
+            List<SqlArray> arrays = new ArrayList<>(List.of(SqlArray.uuids(all, MessageAttributes::traceId),
+                SqlArray.texts(all, MessageAttributes::producerSub),
+                SqlArray.texts(all, one -> one.trace() == null ? null : one.trace().text())));
+            if (this != BASIC) {
+                Collections.addAll(arrays, SqlArray.texts(all, MessageAttributes::headers),
+                    SqlArray.bigints(all, MessageAttributes::priority), SqlArray.bigints(all, MessageAttributes::ttlMillis));
+            }
+            if (this == STORED) {
+                Collections.addAll(arrays, SqlArray.instants(all, MessageAttributes::pushedAt),
+                    SqlArray.texts(all, MessageAttributes::replayOf), SqlArray.texts(all, MessageAttributes::onlyGroup));
+            } else if (this == WAITING) {
+                Collections.addAll(arrays, SqlArray.instants(all, MessageAttributes::pushedAt),
+                    SqlArray.bigints(all, MessageAttributes::delayMillis));
+            }
+            return Stream.concat(Arrays.stream(first), arrays.stream().map(SqlArray::emptyIfAllNull)).toArray();
         }
-
-        static Attribute fromNow(String column, Function<List<MessageAttributes>, SqlArray> millis) {
-            return new Attribute(column, "statement_timestamp() + a." + column + "::float8 * interval '1 millisecond'", millis);
-        }
     }
 
-    /** Enough for messages that are {@link MessageAttributes#isBasic basic}, so that they do not pay for the others. */
-    static final AttributesRepository BASIC = new AttributesRepository(List.of(
-        Attribute.of("trace_id", all -> SqlArray.uuids(all, MessageAttributes::traceId)),
-        Attribute.of("producer_sub", all -> SqlArray.texts(all, MessageAttributes::producerSub)),
-        Attribute.of("trace_context", all -> SqlArray.texts(all, one -> one.trace() == null ? null : one.trace().text()))));
-    /** What {@link #read} needs. */
-    public static final AttributesRepository DELIVERED = BASIC.and(
-        Attribute.of("headers", all -> SqlArray.texts(all, MessageAttributes::headers)));
-    /** What a producer can give a message that is appended at once. */
-    static final AttributesRepository PUSHED = DELIVERED.and(
-        Attribute.of("priority", all -> SqlArray.bigints(all, MessageAttributes::priority)),
-        Attribute.fromNow("expires_at", all -> SqlArray.bigints(all, MessageAttributes::ttlMillis)));
-    /** Those of the table {@code message}. */
-    static final AttributesRepository STORED = PUSHED.and(
-        new Attribute("pushed_at", "a.pushed_at::timestamptz", all -> SqlArray.instants(all, MessageAttributes::pushedAt)),
-        Attribute.of("replay_of", all -> SqlArray.texts(all, MessageAttributes::replayOf)),
-        Attribute.of("only_group", all -> SqlArray.texts(all, MessageAttributes::onlyGroup)));
-
-    /** Those of buffered and delayed messages. */
-    static final AttributesRepository WAITING = PUSHED.and(
-        new Attribute("pushed_at", "coalesce(a.pushed_at::timestamptz, statement_timestamp())",
-            all -> SqlArray.instants(all, MessageAttributes::pushedAt)),
-        Attribute.fromNow("due_at", all -> SqlArray.bigints(all, MessageAttributes::delayMillis)));
-
-    private final List<Attribute> attributes;
-
-    private AttributesRepository(List<Attribute> attributes) {
-        this.attributes = attributes;
+    private AttributesRepository() {
     }
 
-    private AttributesRepository and(Attribute... more) {
-        return new AttributesRepository(Stream.concat(attributes.stream(), Stream.of(more)).toList());
-    }
-
-    /** Puts the columns into a statement: their names for {@code :attributes}, and {@code :values} and {@code :parameters} likewise. */
-    public String in(String statement) {
-        return statement.replace(":attributes", list(Attribute::column)).replace(":values", list(Attribute::value))
-            .replace(":parameters", list(any -> "?"));
-    }
-
-    private String list(Function<Attribute, String> text) {
-        return attributes.stream().map(text).collect(Collectors.joining(", "));
-    }
-
-    /** The parameters of a statement that ends with {@code :parameters}. */
-    Object[] parameters(List<NewMessage> messages, @Nullable Object... first) {
-        List<MessageAttributes> all = messages.stream().map(NewMessage::attributes).toList();
-        Object[] parameters = Arrays.copyOf(first, first.length + attributes.size());
-        for (int i = 0; i < attributes.size(); i++) {
-            parameters[first.length + i] = attributes.get(i).parameter().apply(all).emptyIfAllNull();
-        }
-        return parameters;
-    }
-
-    /** Reads what a consumer is shown. */
+    /** Reads what a consumer is shown: trace_id, producer_sub, trace_context and headers. */
     public static MessageAttributes read(ResultSet row) throws SQLException {
         return read(row, null, null, null, null);
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.message;
 
+import dev.lockstep.message.AttributesRepository.Written;
 import dev.lockstep.message.NewMessage.StoredPayload;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
@@ -26,13 +27,15 @@ public class BufferedMessageRepository extends PipelineRepository {
         select q.name from lockstep.queue q where q.tenant = ? and q.name = any (?) and q.encryption_enabled""";
 
     /** The ids, which are the order, are assigned in the order of the arrays. */
-    private static final String ADD = AttributesRepository.WAITING.in("""
+    private static final String ADD = """
         insert into lockstep.buffered_message (tenant, queue_name, partition_name, message_id, transaction_id, payload, encrypted,
-          :attributes)
-        select ?, a.queue_name, a.partition_name, a.message_id, a.transaction_id, a.payload, a.encrypted, :values
-        from unnest(?, ?, ?, ?, ?, ?, :parameters) with ordinality
-          as a (queue_name, partition_name, message_id, transaction_id, payload, encrypted, :attributes, place)
-        order by a.place""");
+          trace_id, producer_sub, trace_context, headers, priority, expires_at, pushed_at, due_at)
+        select ?, a.queue_name, a.partition_name, a.message_id, a.transaction_id, a.payload, a.encrypted, a.trace_id, a.producer_sub,
+          a.trace_context, a.headers, a.priority, statement_timestamp() + a.ttl::float8 * interval '1 millisecond',
+          coalesce(a.pushed_at::timestamptz, statement_timestamp()), statement_timestamp() + a.delay::float8 * interval '1 millisecond'
+        from unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) with ordinality as a (queue_name, partition_name, message_id, transaction_id,
+          payload, encrypted, trace_id, producer_sub, trace_context, headers, priority, ttl, pushed_at, delay, place)
+        order by a.place""";
 
     /** Locks the switch of push maintenance: one node at a time stores buffered messages, and the switch stays as it is until then. */
     private static final String TAKE_TOKEN = """
@@ -102,7 +105,7 @@ public class BufferedMessageRepository extends PipelineRepository {
         List<StoredPayload> payloads = messages.stream()
             .map(message -> message.storedPayload(tenant, message.messageId(), encryptingQueues.contains(message.queue()), cipher))
             .toList();
-        pipeline.update(ADD, AttributesRepository.WAITING.parameters(messages, tenant, SqlArray.texts(messages, NewMessage::queue),
+        pipeline.update(ADD, Written.WAITING.parameters(messages, tenant, SqlArray.texts(messages, NewMessage::queue),
             SqlArray.texts(messages, NewMessage::partition), SqlArray.uuids(messages, NewMessage::messageId),
             SqlArray.texts(messages, NewMessage::transactionId), SqlArray.texts(payloads, StoredPayload::text),
             SqlArray.booleans(payloads, StoredPayload::encrypted)));

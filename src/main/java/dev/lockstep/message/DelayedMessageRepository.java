@@ -1,5 +1,6 @@
 package dev.lockstep.message;
 
+import dev.lockstep.message.AttributesRepository.Written;
 import dev.lockstep.message.NewMessage.StoredPayload;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
@@ -27,10 +28,14 @@ public class DelayedMessageRepository extends PipelineRepository {
     public static final int MAX_MESSAGES = 500;
     private static final long MAX_BYTES = 8L * 1024 * 1024;
 
-    private static final String ADD = AttributesRepository.WAITING.in("""
-        insert into lockstep.delayed_message (partition_id, message_id, transaction_id, payload, encrypted, :attributes)
-        select a.partition_id, a.message_id, a.transaction_id, convert_from(a.payload, 'UTF8'), a.encrypted, :values
-        from unnest(?, ?, ?, ?, ?, :parameters) as a (partition_id, message_id, transaction_id, payload, encrypted, :attributes)""");
+    private static final String ADD = """
+        insert into lockstep.delayed_message (partition_id, message_id, transaction_id, payload, encrypted, trace_id, producer_sub,
+          trace_context, headers, priority, expires_at, pushed_at, due_at)
+        select a.partition_id, a.message_id, a.transaction_id, convert_from(a.payload, 'UTF8'), a.encrypted, a.trace_id, a.producer_sub,
+          a.trace_context, a.headers, a.priority, statement_timestamp() + a.ttl::float8 * interval '1 millisecond',
+          coalesce(a.pushed_at::timestamptz, statement_timestamp()), statement_timestamp() + a.delay::float8 * interval '1 millisecond'
+        from unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) as a (partition_id, message_id, transaction_id, payload, encrypted, trace_id,
+          producer_sub, trace_context, headers, priority, ttl, pushed_at, delay)""";
     private static final String MARK = """
         update lockstep.partition p
         set has_delayed = true
@@ -90,7 +95,7 @@ public class DelayedMessageRepository extends PipelineRepository {
         List<StoredPayload> payloads = all.stream()
             .map(one -> one.message().storedPayload(tenant, one.message().messageId(), one.partition().encrypts(), cipher)).toList();
         pipeline.update(MARK, SqlArray.bigints(all.stream().map(one -> one.partition().id()).distinct().toList()));
-        pipeline.update(ADD, AttributesRepository.WAITING.parameters(messages, SqlArray.bigints(all, one -> one.partition().id()),
+        pipeline.update(ADD, Written.WAITING.parameters(messages, SqlArray.bigints(all, one -> one.partition().id()),
             SqlArray.uuids(messages, NewMessage::messageId), SqlArray.texts(messages, NewMessage::transactionId),
             SqlArray.bytes(payloads, StoredPayload::utf8), SqlArray.booleans(payloads, StoredPayload::encrypted)));
     }

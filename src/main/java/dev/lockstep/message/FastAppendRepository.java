@@ -1,5 +1,6 @@
 package dev.lockstep.message;
 
+import dev.lockstep.message.AttributesRepository.Written;
 import dev.lockstep.message.PushState.LockedPartition;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -32,14 +33,15 @@ public class FastAppendRepository extends PipelineRepository {
     /** A larger message may be refused, and gains nothing. */
     private static final int MAX_CHARACTERS = 65_536;
 
-    private static final String APPEND = AttributesRepository.PUSHED.in("""
+    private static final String APPEND = """
         select f.partition_id, f.message_offset, f.was_empty, f.created_micros
         from (select ?::bigint, ?::tid, ?::xid, ?::text, ?::bigint, ?::text, ?::text, ?::bigint)
             as m (queue_id, place, writer, partition, id_end, transaction_id, payload, bytes)
-        cross join unnest(:parameters) as a (:attributes)
+        cross join unnest(?, ?, ?, ?, ?, ?) as a (trace_id, producer_sub, trace_context, headers, priority, ttl)
         cross join lateral lockstep.append_message(
-            m.queue_id, m.place, m.writer, m.partition, m.id_end, m.transaction_id, m.payload, m.bytes, :values) f
-        where f.created_micros is not null""");
+            m.queue_id, m.place, m.writer, m.partition, m.id_end, m.transaction_id, m.payload, m.bytes, a.trace_id, a.producer_sub,
+            a.trace_context, a.headers, a.priority, statement_timestamp() + a.ttl::float8 * interval '1 millisecond') f
+        where f.created_micros is not null""";
 
     @Inject
     private QueueVersionRepository queues;
@@ -62,7 +64,7 @@ public class FastAppendRepository extends PipelineRepository {
             row -> new LockedPartition(row.getLong("partition_id"), queue.queueId(), row.getLong("message_offset"),
                 row.getLong("created_micros"), false, queue.retentionSeconds() != null && row.getBoolean("was_empty"), false, null, 0,
                 !queue.setOptions().contains("ordered")),
-            AttributesRepository.PUSHED.parameters(List.of(message), queue.queueId(), queue.place(), queue.writer(), message.partition(),
+            Written.PUSHED.parameters(List.of(message), queue.queueId(), queue.place(), queue.writer(), message.partition(),
                 MessageIds.of(0, 0, random).getLeastSignificantBits(), message.transactionId(), message.payload(),
                 message.storedBytes(message.payload().getBytes(StandardCharsets.UTF_8))));
         return () -> appended.first().map(before -> new PushState(Map.of(message.target(), before), Map.of(), random)).orElseGet(() -> {

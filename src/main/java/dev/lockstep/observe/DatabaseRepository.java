@@ -38,11 +38,11 @@ public class DatabaseRepository extends PipelineRepository {
         select (select numbackends from pg_stat_database where datname = current_database()) as total,
                current_setting('max_connections')::integer as max,
                count(*) filter (where state = 'active') as active, count(*) filter (where state = 'idle') as idle,
-               count(*) filter (where state like 'idle in transaction%') as in_transaction,
+               count(*) filter (where state like 'idle in transaction%%') as in_transaction,
                count(*) filter (where wait_event_type = 'Lock') as waiting,
-               round(:oldest)::bigint as oldest_snapshot
+               round(%s)::bigint as oldest_snapshot
         from pg_stat_activity
-        where datname = current_database() and pid <> pg_backend_pid()""".replace(":oldest", OldestSnapshot.SECONDS);
+        where datname = current_database() and pid <> pg_backend_pid()""".formatted(OldestSnapshot.SECONDS);
 
     private static final String TABLES = """
         select t.relname, greatest(c.reltuples, 0)::bigint as rows, t.n_live_tup, t.n_dead_tup, t.n_tup_upd, t.n_tup_hot_upd,

@@ -40,7 +40,7 @@ public class PeekRepository extends PipelineRepository {
           from (select ?::text as name, ?::bigint as seen, ?::boolean as deliverable, '%2$s'::text as consumer_group,
                   statement_timestamp() as now) a
           cross join (select v.id, v.name, v.log_start, v.next_offset, v.queue_id from lockstep.partition v
-            where v.queue_id = (select id from lockstep.queue where tenant = ? and name = ?) and :partitions order by v.name offset 0) p
+            where v.queue_id = (select id from lockstep.queue where tenant = ? and name = ?) and %9$s order by v.name offset 0) p
           cross join lateral (select ordered from lockstep.queue where id = p.queue_id offset 0) q
           left join lateral %3$s c on true
           cross join lateral (select greatest(p.log_start - 1, case when p.name = a.name then a.seen end) as seen,
@@ -71,14 +71,17 @@ public class PeekRepository extends PipelineRepository {
           cross join lateral (select * from lockstep.message where partition_id = p.id and message_offset = n.message_offset offset 0) m
           where n.message_offset > s.seen
           order by p.name, m.message_offset limit %4$d) page) counted
-        where before < %5$d order by name, message_offset"""
-        .formatted(Push.DEFAULT_PRIORITY, Ack.QUEUE_MODE, Newest.of("lockstep.cursor", "partition_id, consumer_group",
-            "p.id, a.consumer_group"), PAGE, PAGE_BYTES, SharedCursors.LEASED, SharedCursors.inLane("c", "lane.n"), FEW_DUE);
-    private static final String OF_DEFAULT = WAITING.replace(":partitions", "v.name = ?");
-    private static final String OF_NAMED = WAITING.replace(":partitions", "v.name >= ? and v.name <> 'Default'");
+        where before < %5$d order by name, message_offset""";
+    private static final String OF_DEFAULT = waiting("v.name = ?");
+    private static final String OF_NAMED = waiting("v.name >= ? and v.name <> 'Default'");
 
     @Inject
     private PayloadCipher cipher;
+
+    private static String waiting(String partitions) {
+        return WAITING.formatted(Push.DEFAULT_PRIORITY, Ack.QUEUE_MODE, Newest.of("lockstep.cursor", "partition_id, consumer_group",
+            "p.id, a.consumer_group"), PAGE, PAGE_BYTES, SharedCursors.LEASED, SharedCursors.inLane("c", "lane.n"), FEW_DUE, partitions);
+    }
 
     List<Peek.Found> read(UUID tenant, Peek page) {
         Pipeline pipeline = new Pipeline();

@@ -73,8 +73,12 @@ public class QueueDefaults {
     /** The chosen options as their columns hold them. */
     Map<String, @Nullable Object> columns() {
         Map<String, @Nullable Object> columns = new TreeMap<>();
-        chosen.forEach((name, value) -> columns.put(name.replaceAll("(?=[A-Z])", "_").toLowerCase(Locale.ROOT),
+        chosen.forEach((name, value) -> columns.put(column(name),
             value instanceof RetryBackoff backoff ? new RetryBackoff.AsText().convertToDatabaseColumn(backoff) : value));
         return columns;
+    }
+
+    static String column(String option) {
+        return option.replaceAll("(?=[A-Z])", "_").toLowerCase(Locale.ROOT);
     }
 }

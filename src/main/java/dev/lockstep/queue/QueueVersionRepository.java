@@ -6,7 +6,6 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -53,7 +52,7 @@ public class QueueVersionRepository {
         // maxQueueSize is a second name of maxSize
         return defaults.entrySet().stream().filter(option -> !option.getKey().equals("maxQueueSize"))
             .map(option -> "case when q.%s is distinct from %s then '%s' end".formatted(
-                option.getKey().replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT),
+                QueueDefaults.column(option.getKey()),
                 option.getValue() == null ? "null" : "'" + option.getValue() + "'", option.getKey()))
             .collect(Collectors.joining(", "));
     }
