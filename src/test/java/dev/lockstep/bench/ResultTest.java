@@ -37,7 +37,8 @@ class ResultTest {
                 "items_per_operation", "p50_ms", "p99_ms", "limit_p50_ms", "limit_p99_ms", "server_cpu_s_per_1000",
                 "database_cpu_s_per_1000", "client_cpu_s_per_1000", "limit_database_cpu_s_per_1000",
                 "limit_client_cpu_s_per_1000", "wal_bytes", "limit_wal_bytes",
-                "round_trips"), names);
+                "round_trips",
+                "limit_server_cpu_s_per_1000"), names);
         assertEquals("push-10x16", one.get("scenario").textValue());
         assertEquals(500, one.get("per_s").doubleValue());
         assertEquals(1000, one.get("limit_per_s").doubleValue());
