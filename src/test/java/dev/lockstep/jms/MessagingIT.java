@@ -9,6 +9,8 @@ import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.FreePorts;
+import jakarta.jms.ConnectionFactory;
 import jakarta.jms.IllegalStateRuntimeException;
 import jakarta.jms.InvalidClientIDRuntimeException;
 import jakarta.jms.InvalidDestinationRuntimeException;
@@ -26,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.naming.Context;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.junit.jupiter.api.Test;
@@ -47,6 +50,20 @@ class MessagingIT extends MessagingCase {
         Message message = jms.createConsumer(queue).receive(PATIENCE);
         assertEquals(List.of("[ 1.0,\n2]", topic), List.of(((TextMessage) message).getText(), message.getJMSReplyTo()));
         assertEquals(1, client.deadLetters(name, 10, 0).size());
+    }
+
+    /** As a client of WildFly or Artemis is written. Its first server is gone, and its password is the old one. */
+    @Test
+    void servesAClientThatKnowsOnlyJndi() throws Exception {
+        Context names = JndiTest.context("java.naming.provider.url=(http://localhost:" + FreePorts.next() + "," + Relay.SERVER
+            + ")?ha=true&clientID=" + name + "&deserializationAllowList=dev.lockstep", "queue.jms/queue/test=" + name);
+        Queue found = (Queue) names.lookup("jms/queue/test");
+        try (JMSContext remote = ((ConnectionFactory) names.lookup("jms/RemoteConnectionFactory")).createContext("guest", "guest")) {
+            names.close();
+            jms.createProducer().send(queue, Relay.Mode.FORWARD);
+            assertEquals(Relay.Mode.FORWARD, remote.createConsumer(found).receiveBody(Relay.Mode.class, PATIENCE));
+            assertEquals(name, remote.getClientID());
+        }
     }
 
     @Test

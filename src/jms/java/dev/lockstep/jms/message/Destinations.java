@@ -71,7 +71,7 @@ public final class Destinations {
         return queue.startsWith(JmsDestination.TOPIC) ? topic(queue.substring(JmsDestination.TOPIC.length())) : queue(queue);
     }
 
-    /** The destination of another provider stands for Lockstep's of the same name, without the prefix that WildFly's Artemis adds. */
+    /** The destination of another provider stands for Lockstep's of the same name. */
     public static JmsDestination of(@Nullable Destination any) throws JMSException {
         if (any instanceof JmsDestination own && !own.getName().isEmpty()) {
             return own;
@@ -80,12 +80,17 @@ public final class Destinations {
             throw new InvalidDestinationException(any + " is a temporary destination of another provider");
         }
         if (any instanceof Queue queue) {
-            return queue(Objects.toString(queue.getQueueName(), "").replaceFirst("^jms\\.queue\\.", ""));
+            return ofArtemis(Objects.toString(queue.getQueueName(), ""), false);
         }
         if (any instanceof Topic topic) {
-            return topic(Objects.toString(topic.getTopicName(), "").replaceFirst("^jms\\.topic\\.", ""));
+            return ofArtemis(Objects.toString(topic.getTopicName(), ""), true);
         }
         throw new InvalidDestinationException("the destination " + any + " is neither a queue nor a topic");
+    }
+
+    /** The destination of this name, without the prefix that WildFly's Artemis adds. */
+    public static JmsDestination ofArtemis(String name, boolean isTopic) throws JMSException {
+        return isTopic ? topic(name.replaceFirst("^jms\\.topic\\.", "")) : queue(name.replaceFirst("^jms\\.queue\\.", ""));
     }
 
     private static <D extends JmsDestination> D named(D destination, @Nullable String name) throws JMSException {

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.jms.LockstepConnectionFactory;
+import dev.lockstep.jms.LockstepInitialContextFactory;
 import dev.lockstep.testing.ServerProcess;
+import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.JMSSecurityRuntimeException;
@@ -14,6 +16,10 @@ import jakarta.jms.Topic;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
+import javax.naming.Context;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
 import org.junit.jupiter.api.Test;
 
 /** The password of a connection of Jakarta Messaging is its token. */
@@ -42,6 +48,17 @@ interface MessagingTokens {
         }
         try (JMSContext jms = connect(TestCaller.token(Map.of("role", "admin")))) {
             jms.unsubscribe("tokens");
+        }
+    }
+
+    @Test
+    default void takesTheTokenFromJndi() throws NamingException {
+        Properties properties = new Properties();
+        properties.putAll(Map.of(Context.INITIAL_CONTEXT_FACTORY, LockstepInitialContextFactory.class.getName(), Context.PROVIDER_URL,
+            "http://localhost:" + server().httpPort(), Context.SECURITY_CREDENTIALS, TestCaller.token(Map.of("role", "read-write"))));
+        try (JMSContext jms = ((ConnectionFactory) new InitialContext(properties).lookup("ConnectionFactory")).createContext()) {
+            jms.createProducer().send(jms.createQueue("jndi-token"), "let in");
+            assertEquals("let in", jms.createConsumer(jms.createQueue("jndi-token")).receiveBody(String.class, 60_000));
         }
     }
 
