@@ -3,6 +3,7 @@ package dev.lockstep.worker;
 import dev.lockstep.hold.HeldMessage.LeasedBatch;
 import dev.lockstep.hold.LeaseService;
 import dev.lockstep.hold.RunningLease;
+import dev.lockstep.platform.error.FailureLog;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 @ApplicationScoped
 public class LeaseRenewals {
-    private static final System.Logger LOG = System.getLogger(LeaseRenewals.class.getName());
+    private static final FailureLog FAILURES =
+        new FailureLog(System.getLogger(LeaseRenewals.class.getName()), "leases of handlers were not renewed");
     /** A lease is renewed after this part of its length. */
     private static final int RENEWALS_PER_LEASE = 3;
 
@@ -81,7 +83,7 @@ public class LeaseRenewals {
                 due.forEach(lease -> renewed(lease, live.get(lease.lease.token()), now));
             }
         } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.WARNING, "leases of handlers were not renewed and will be tried again: {0}", e.toString());
+            FAILURES.add("they will be tried again", e);
         } finally {
             renewing.set(false);
         }

@@ -1,0 +1,75 @@
+package dev.lockstep.platform.database;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.logging.Filter;
+import java.util.logging.LogRecord;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Lets the first entry about a lost connection to Lockstep's database into the log, and counts the others until {@link #end}. It runs in
+ * threads that hold locks of the pool, so it must not ask the database.
+ */
+@NullMarked
+final class OutageFilter implements Filter {
+    /** Entries without an exception: of Hibernate, the driver, the transaction manager and Lockstep. */
+    private static final Pattern LOST = Pattern.compile("SQLState: (null|08|57P)|IJ000453|An I/O error occurred while sending"
+        + "|connection has been closed|FATAL: terminating connection|ARJUNA012091|" + DatabaseFailure.DISCONNECTED.message()
+        + "|in the database: " + DatabaseFailure.DISCONNECTED);
+    /** The causes of an application's exception may form a circle. */
+    private static final int MAX_CAUSES = 50;
+
+    private final AtomicBoolean hasBegun = new AtomicBoolean();
+    private final AtomicLong leftOut = new AtomicLong();
+
+    @Override
+    public boolean isLoggable(LogRecord entry) {
+        List<Throwable> causes = Stream.iterate(entry.getThrown(), Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
+        boolean isLost = causes.isEmpty() ? LOST.matcher(String.valueOf(entry.getMessage())).find()
+            : causes.stream().anyMatch(OutageFilter::isLostConnection) && causes.stream().noneMatch(OutageFilter::isInDoubt);
+        if (!isLost) {
+            return true;
+        }
+        if (!hasBegun.get() && (!isOfLockstep(entry, causes) || hasBegun.compareAndSet(false, true))) {
+            return true;
+        }
+        leftOut.incrementAndGet();
+        return false;
+    }
+
+    private static boolean isLostConnection(Throwable cause) {
+        return cause instanceof SQLException failure && String.valueOf(failure.getSQLState()).matches("08...|57P..");
+    }
+
+    /** A person may have to find out whether that commit has happened. */
+    private static boolean isInDoubt(Throwable cause) {
+        return cause.getClass().getSimpleName().startsWith("Heuristic");
+    }
+
+    /** Not the outage of another database, and not a line without an exception, which a full pool causes too. */
+    private static boolean isOfLockstep(LogRecord entry, List<Throwable> causes) {
+        return String.valueOf(entry.getLoggerName()).startsWith("dev.lockstep.")
+            || causes.stream().anyMatch(cause -> String.valueOf(cause.getMessage()).contains("jdbc/lockstep"))
+            || causes.stream().flatMap(cause -> Stream.of(cause.getStackTrace()))
+                .anyMatch(frame -> frame.getClassName().startsWith("dev.lockstep."));
+    }
+
+    boolean hasBegun() {
+        return hasBegun.get();
+    }
+
+    /** The next entry about a lost connection is logged again. */
+    void end() {
+        hasBegun.set(false);
+    }
+
+    /** How many entries were left out since the last call. */
+    long takeLeftOut() {
+        return leftOut.getAndSet(0);
+    }
+}
