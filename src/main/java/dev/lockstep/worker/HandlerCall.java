@@ -34,12 +34,13 @@ final class HandlerCall {
     private final Services services;
     private final Signals signals;
     private final HandlerActivity activity;
+    private final Departure departure;
     private final Message message;
     private final HandlerOutput output;
     private final long startedAt = System.nanoTime();
 
     HandlerCall(DeployedHandler handler, HandlerPlan plan, HeldMessage held, Caller caller, Services services, Signals signals,
-                HandlerActivity activity) {
+                HandlerActivity activity, Departure departure) {
         this.handler = handler;
         this.plan = plan;
         this.held = held;
@@ -47,6 +48,7 @@ final class HandlerCall {
         this.services = services;
         this.signals = signals;
         this.activity = activity;
+        this.departure = departure;
         PoppedMessage popped = held.message();
         this.message = new Message(popped.id(), popped.transactionId(), popped.traceId(), popped.queue(), popped.partition(),
             held.partitionId(), popped.offset(), popped.data(), popped.producerSub(), popped.createdAt(),
@@ -107,8 +109,17 @@ final class HandlerCall {
             ? Disposition.ofRefusal(refused, output.step()).orElseGet(() -> dispositionOf(thrown)) : dispositionOf(thrown);
     }
 
+    /** For a handler that has returned, but whose transaction cannot be committed. */
+    Disposition spoilt(String why) {
+        return isStopping() ? Disposition.abandoned("stopped: " + why) : failed(why, null);
+    }
+
+    private boolean isStopping() {
+        return signals.stopRequested().getAsBoolean() || departure.explainsFailure();
+    }
+
     Disposition dispositionOf(Throwable thrown) {
-        boolean stopping = signals.stopRequested().getAsBoolean() || signals.leaseLost().getAsBoolean();
+        boolean stopping = isStopping() || signals.leaseLost().getAsBoolean();
         return plan.isTransactional() ? Disposition.ofTransaction(thrown, plan.retry(), handler.classifier(), attempt(), stopping)
             : Disposition.of(thrown, plan.retry(), handler.classifier(), attempt(), stopping);
     }

@@ -77,7 +77,7 @@ public class HandlerTransactions {
             return new Handled(call, Disposition.abandoned("stopped"));
         }
         boolean isSpoilt = returned.keepsWork() && !transaction.isActive(key);
-        return new Handled(call, isSpoilt ? call.failed(whyNotActive(call, key), null) : returned);
+        return new Handled(call, isSpoilt ? call.spoilt(whyNotActive(call, key)) : returned);
     }
 
     private Ended finish(Object key, List<Handled> all, Handled last) {

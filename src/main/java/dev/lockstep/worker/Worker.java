@@ -5,6 +5,7 @@ import dev.lockstep.hold.HeldMessage.LeasedBatch;
 import dev.lockstep.hold.WorkQueue;
 import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.platform.error.LogText;
+import dev.lockstep.platform.health.DeploymentState;
 import dev.lockstep.pull.Pulls;
 import dev.lockstep.worker.spi.DeployedHandler;
 import dev.lockstep.worker.spi.HandlerRegistration.Selecting;
@@ -41,6 +42,7 @@ final class Worker implements RunningHandler {
     private final HandlerActivity activity = new HandlerActivity();
     private final IdleSlots idleSlots = new IdleSlots();
     private final Set<Runnable> leases = ConcurrentHashMap.newKeySet();
+    private final Departure departure;
     private volatile HandlerPlan plan;
     private volatile boolean started;
     private volatile boolean abandoned;
@@ -49,6 +51,7 @@ final class Worker implements RunningHandler {
         this.handler = handler;
         this.queue = queue;
         this.services = services;
+        this.departure = new Departure(() -> DeploymentState.isIncomplete(handler.type()), System::nanoTime);
         this.stock = services.transactional().newStock();
         this.picks = handler.handler() instanceof Selecting selecting ? new Picks(services.pulls(), plan, selecting.wanted()) : null;
         setConcurrency(plan);
@@ -93,7 +96,7 @@ final class Worker implements RunningHandler {
 
     @Override
     public boolean isWorking() {
-        return started && !services.suspended().getAsBoolean();
+        return started && !services.suspended().getAsBoolean() && !departure.isUnderWay();
     }
 
     void markStarted() {
@@ -113,6 +116,7 @@ final class Worker implements RunningHandler {
 
     /** Starts the slots that neither run nor wait, after a failure or a suspension. */
     void resume() {
+        departure.refresh();
         List<HeldMessage> stale = stock.removeStale(false);
         if (!stale.isEmpty()) {
             services.threads().execute(() -> services.transactional().release(stale));
@@ -166,7 +170,7 @@ final class Worker implements RunningHandler {
         }
         return new HandlerCall(handler, plan, message, queue.caller(),
             new HandlerCall.Services(services.steps(), services.sql(), services.metrics()),
-            new CallContext.Signals(() -> !isWorking(), leaseLost, hasTransaction), activity);
+            new CallContext.Signals(() -> !isWorking(), leaseLost, hasTransaction), activity, departure);
     }
 
     HandlerActivity.Report report() {
