@@ -26,6 +26,18 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Writes are refused for lack of storage."
+      - alert: LockstepBeanCannotStart
+        expr: lockstep_application_faults{kind="cannot_start"} > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "A message-driven bean or a handler on {{ $labels.instance }} cannot start. Its console and its log name it."
+      - alert: LockstepSecondDataSource
+        expr: lockstep_application_faults{kind="second_data_source"} > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "An application on {{ $labels.instance }} has a second data source, so a crash can lose its work. The console names it."
       - alert: LockstepStorageLow
         expr: max by (cell) (lockstep_storage_used_bytes / (lockstep_storage_budget_bytes > 0)) > 0.8
         for: 5m

@@ -16,10 +16,12 @@ tests:
       - {series: 'lockstep_schedule_runs_total{outcome="failed"}', values: 0x30 0+1x30}
       - {series: lockstep_job_failures_total, values: 0x30 0+1x30}
       - {series: lockstep_database_oldest_snapshot_seconds, values: 1800x30 1801x30}
+      - {series: 'lockstep_application_faults{kind="cannot_start"}', values: 0x30 1x30}
+      - {series: 'lockstep_application_faults{kind="second_data_source"}', values: 0x30 1x30}
       - {series: lockstep_storage_budget_bytes, values: 100x60}
       - {series: lockstep_storage_used_bytes, values: 80x30 81x30}
       - {series: lockstep_storage_daily_growth_bytes, values: 2x30 3x30}
     promql_expr_test:
       - {eval_time: 30m, expr: ALERTS, exp_samples: []}
-      - {eval_time: 55m, expr: 'count(ALERTS{alertstate="firing"})', exp_samples: [{value: 12}]}
+      - {eval_time: 55m, expr: 'count(ALERTS{alertstate="firing"})', exp_samples: [{value: 14}]}
       - {eval_time: 75m, expr: 'count(ALERTS{alertstate="firing", alertname="LockstepDown"})', exp_samples: [{value: 1}]}

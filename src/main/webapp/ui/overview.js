@@ -28,6 +28,8 @@ function remedy(item) {
     case 'dead_letters': return ['See the reasons', to(['dead-letters'], { queue: item.queue })]
     case 'storage_full': case 'storage_low': case 'keeps_settled': return ['Open storage', to(['storage'])]
     case 'stalled': return ['See its consumers', to(queue, { group: item.consumerGroup })]
+    case 'cannot_start': return item.queue ? ['Open the queue', to(queue)] : ['Open workers', to(['workers'])]
+    case 'second_data_source': return ['Open workers', to(['workers'])]
     case 'timers_overdue': return ['Open timers', to(['timers'])]
     case 'unreadable_payload': case 'unread': case 'behind': case 'paused': return item.queue === undefined || item.queue === null ? ['Open system', to(['system'])] : ['Open the queue', to(queue)]
     default: return ['Open system', to(['system'])]
@@ -36,7 +38,8 @@ function remedy(item) {
 const WORDS = { stuck: 'Stuck', retrying: 'Retrying', unread: 'No reader', behind: 'Behind', dead_letters: 'Dead letters', timers_overdue: 'Timers late', paused: 'Paused',
   maintenance: 'Maintenance', statistics_old: 'Old figures', old_snapshot: 'Old snapshot', job_failed: 'Job failed',
   unreadable_payload: 'Cannot decrypt', unopened_data: 'Old data not served', older_nodes: 'Upgrade under way',
-  stalled: 'No progress', storage_full: 'Storage full', storage_low: 'Storage low', keeps_settled: 'Never deletes' }
+  stalled: 'No progress', storage_full: 'Storage full', storage_low: 'Storage low', keeps_settled: 'Never deletes',
+  cannot_start: 'Cannot start', second_data_source: 'Second data source' }
 
 /** What the title and the figures of a card do not say. */
 function about(item) {
@@ -49,6 +52,7 @@ function about(item) {
     case 'unread': return 'Messages wait, and nobody has ever read this queue.'
     case 'paused': return 'An operator has paused the deliveries.'
     case 'dead_letters': return 'Messages have failed for good.'
+    case 'cannot_start': return `${item.message.replace(/^the /, 'The ')}.`
     default: return `${item.message}.`
   }
 }
@@ -56,7 +60,7 @@ function about(item) {
 function card(item, capturedAt, me) {
   const [words, link] = remedy(item)
   return html`<li data-row class=${item.severity}>${mark(item.severity)}
-    <div><h2>${WORDS[item.kind] ?? item.kind}${item.queue !== undefined && item.queue !== null ? html`<span> ${named(item.queue)}${item.consumerGroup ? html` <span aria-label="to">→</span> ${group(item.consumerGroup)}` : nothing}</span>` : nothing}</h2>
+    <div><h2>${WORDS[item.kind] ?? item.kind}${item.name ? html`<span> ${item.kind === 'cannot_start' ? item.name.replace(/^[a-z0-9_.]+\.(?=[A-Z])/, '') : item.name}</span>` : item.queue !== undefined && item.queue !== null ? html`<span> ${named(item.queue)}${item.consumerGroup ? html` <span aria-label="to">→</span> ${group(item.consumerGroup)}` : nothing}</span>` : nothing}</h2>
       <p>${about(item)}${item.error ? html` <q>${item.error}</q>` : nothing}</p></div>
     <dl>${item.waiting ? html`<div><dt>${item.kind !== 'dead_letters' ? item.kind === 'timers_overdue' ? 'overdue' : 'unsettled' : item.waiting === 1 ? 'dead letter' : 'dead letters'}</dt><dd>${compact(item.waiting)}</dd></div>` : nothing}
       ${item.since ? html`<div><dt>${item.kind === 'dead_letters' ? 'since the first' : 'ago'}</dt><dd>${age(item.since, capturedAt)}</dd></div>` : nothing}

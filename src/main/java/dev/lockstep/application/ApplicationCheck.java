@@ -1,8 +1,11 @@
 package dev.lockstep.application;
 
+import dev.lockstep.application.WildFlyModules.Deployed;
 import dev.lockstep.application.WildFlyModules.Part;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.job.PeriodicJob;
+import dev.lockstep.worker.spi.ApplicationFaults;
+import dev.lockstep.worker.spi.ApplicationFaults.Fault;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -14,7 +17,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.NullMarked;
 
-/** Inspects each application of a WildFly once after its deployment, and logs what keeps it from working with Lockstep. */
+/** Inspects each application of a WildFly once after its deployment, and reports what keeps it from working with Lockstep. */
 @NullMarked
 @ApplicationScoped
 public class ApplicationCheck implements PeriodicJob {
@@ -40,7 +43,11 @@ public class ApplicationCheck implements PeriodicJob {
             return;
         }
         try {
-            for (List<Part> parts : WildFlyModules.applications()) {
+            // read first, so that an application that is deployed right now does not count as gone
+            Set<Object> owners = ApplicationFaults.owners();
+            Deployed deployed = WildFlyModules.deployed();
+            owners.stream().filter(deployed::isGone).forEach(ApplicationFaults::withdraw);
+            for (List<Part> parts : deployed.applications()) {
                 List<ClassLoader> loaders = parts.stream().map(Part::loader).toList();
                 // in the second run that sees it: the beans of an EJB module learn of their start after the deployment is complete
                 if (!loaders.contains(ApplicationCheck.class.getClassLoader()) && !seen.addAll(loaders) && inspected.addAll(loaders)) {
@@ -59,10 +66,13 @@ public class ApplicationCheck implements PeriodicJob {
         for (Part part : parts) {
             inspection.add(part, run::continues);
         }
-        List<String> faults = inspection.faults();
+        List<Fault> faults = inspection.faults();
         // an undeployment in the meantime has removed handlers, too
-        if (!faults.isEmpty() && WildFlyModules.applications().stream().anyMatch(deployed -> deployed.containsAll(parts))) {
-            faults.forEach(fault -> LOG.log(Level.ERROR, fault));
+        if (!faults.isEmpty() && WildFlyModules.deployed().applications().stream().anyMatch(one -> one.containsAll(parts))) {
+            for (Fault fault : faults) {
+                LOG.log(Level.ERROR, fault.message());
+                ApplicationFaults.report(parts.get(0).loader(), fault);
+            }
         }
     }
 }

@@ -1,17 +1,18 @@
 package dev.lockstep.application;
 
 import dev.lockstep.application.WildFlyModules.Part;
+import dev.lockstep.worker.spi.ApplicationFaults.Fault;
+import dev.lockstep.worker.spi.ApplicationFaults.Kind;
 import dev.lockstep.worker.spi.HandlerClasses;
 import dev.lockstep.worker.spi.HandlerDeployment;
 import dev.lockstep.worker.spi.QueueHandler;
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ final class Inspection {
     private static final String STARTER = HandlerDeployment.class.getName().replace('.', '/');
     private static final String STEPS = "dev/lockstep/step/";
 
-    private final Set<String> faults = new TreeSet<>();
+    private final Set<Fault> faults = new LinkedHashSet<>();
     private final Map<Class<?>, Part> handlers = new LinkedHashMap<>();
     private boolean hasStarter;
 
@@ -42,12 +43,13 @@ final class Inspection {
                     add(name, part);
                 }
             } else if (api == null && (isHandler || bytes.contains(STEPS))) {
-                faults.add(part.name() + " uses Lockstep but does not see its classes, so no handler or step of it works. Add " + DEPENDENCY
-                    + " to its dependencies. If it has a jboss-deployment-structure.xml, add it there: WildFly then ignores that part of "
-                    + "jboss-all.xml" + (part.name().contains(".ear") ? ". In an EAR the dependency also needs export=\"true\"" : ""));
+                fault(part.name(), part.name() + " uses Lockstep but does not see its classes, so no handler or step of it works. Add "
+                    + DEPENDENCY + " to its dependencies. If it has a jboss-deployment-structure.xml, add it there: WildFly then ignores "
+                    + "that part of jboss-all.xml"
+                    + (part.name().contains(".ear") ? ". In an EAR the dependency also needs export=\"true\"" : ""));
             } else if (api != null && isHandler && !isAnotherLockstep(api)) {
-                faults.add(part.name() + " has its own copy of lockstep-api, so its handlers do not run. Give that library the scope "
-                    + "provided, and add " + DEPENDENCY + " to the dependencies of the deployment");
+                fault(part.name(), part.name() + " has its own copy of lockstep-api, so its handlers do not run. Give that library the "
+                    + "scope provided, and add " + DEPENDENCY + " to the dependencies of the deployment");
             }
         });
     }
@@ -55,7 +57,7 @@ final class Inspection {
     private void add(String name, Part part) {
         Class<?> type = load(name, part);
         if (type == null) {
-            faults.add(part.name() + ": the class " + name + " cannot be loaded, because a class that it needs is missing");
+            fault(name, part.name() + ": the class " + name + " cannot be loaded, because a class that it needs is missing");
         } else {
             hasStarter |= HandlerDeployment.class.isAssignableFrom(type);
             handlers.put(type, part);
@@ -75,9 +77,17 @@ final class Inspection {
     }
 
     /** A sentence for each thing that does not work, with its remedy. */
-    List<String> faults() {
-        return Stream.concat(faults.stream(), handlers.entrySet().stream().filter(handler -> HandlerClasses.isLeftOut(handler.getKey()))
-            .map(handler -> handler.getValue().name() + ": " + reason(handler.getKey()))).toList();
+    List<Fault> faults() {
+        handlers.forEach((handler, part) -> {
+            if (HandlerClasses.isLeftOut(handler)) {
+                fault(handler.getName(), part.name() + ": " + reason(handler));
+            }
+        });
+        return List.copyOf(faults);
+    }
+
+    private void fault(String name, String message) {
+        faults.add(new Fault(Kind.CANNOT_START, name, null, message));
     }
 
     private String reason(Class<?> handler) {

@@ -23,6 +23,26 @@ final class WildFlyModules {
     record Part(String name, ClassLoader loader) {
     }
 
+    /**
+     * What a WildFly runs.
+     *
+     * @param parts also of applications that are still being deployed
+     * @param complete the names of the applications whose deployment is complete
+     */
+    record Deployed(List<Part> parts, List<String> complete) {
+        /** The parts of each application whose deployment is complete. */
+        List<List<Part>> applications() {
+            return complete.stream().map(name -> parts.stream().filter(part -> (part.name() + ".").startsWith(name + ".")).toList())
+                .toList();
+        }
+
+        /** Whether it is the class loader of an application that has been undeployed. */
+        boolean isGone(Object loader) {
+            return loader instanceof ClassLoader module && String.valueOf(module.getName()).startsWith("deployment.")
+                && parts.stream().noneMatch(part -> part.loader().equals(module));
+        }
+    }
+
     private WildFlyModules() {
     }
 
@@ -35,8 +55,7 @@ final class WildFlyModules {
         }
     }
 
-    /** The parts of each application whose deployment is complete. */
-    static List<List<Part>> applications() throws ReflectiveOperationException {
+    static Deployed deployed() throws ReflectiveOperationException {
         Object services = Class.forName(SERVICES).getMethod("getServiceContainer").invoke(null);
         Class<?> names = Class.forName("org.jboss.msc.service.ServiceName");
         Class<?> registry = Class.forName("org.jboss.msc.service.ServiceRegistry");
@@ -62,7 +81,7 @@ final class WildFlyModules {
                 deployed.add(match.group(1));
             }
         }
-        return deployed.stream().map(name -> parts.stream().filter(part -> (part.name() + ".").startsWith(name + ".")).toList()).toList();
+        return new Deployed(parts, deployed);
     }
 
     /** Gives the name and the bytes, as text, of each class of the part and its libraries to a reader. Loads no class. */

@@ -8,6 +8,7 @@ import dev.lockstep.observe.StatisticsRepository.Place;
 import dev.lockstep.observe.StatisticsRepository.QueueRow;
 import dev.lockstep.observe.StatisticsRepository.TimerRow;
 import dev.lockstep.step.Ack;
+import dev.lockstep.worker.spi.ApplicationFaults.Fault;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ final class Attention {
 
     /** What an item is about, the most urgent first. */
     enum Kind {
-        STORAGE_FULL(true),
+        STORAGE_FULL(true), CANNOT_START(true), SECOND_DATA_SOURCE(true),
         STATISTICS_OLD(true), UNREADABLE_PAYLOAD(true), STUCK(true), RETRYING(false), TIMERS_OVERDUE(true), DEAD_LETTERS(true),
         JOB_FAILED(true), UNOPENED_DATA(true), STORAGE_LOW(false), STALLED(false),
         BEHIND(false), UNREAD(false), PAUSED(false), MAINTENANCE(false), OLDER_NODES(false),
@@ -81,7 +82,17 @@ final class Attention {
      * @param secondsToCatchUp at the speed of the last minutes; null also if the group does not catch up
      */
     record Item(Kind kind, boolean isUrgent, String queue, String consumerGroup, Place place, Instant since, Long waiting,
-                Instant oldestAt, Long secondsToCatchUp, String error, String message) {
+                Instant oldestAt, Long secondsToCatchUp, String error, String message, String name) {
+        Item(Kind kind, boolean isUrgent, String queue, String consumerGroup, Place place, Instant since, Long waiting, Instant oldestAt,
+             Long secondsToCatchUp, String error, String message) {
+            this(kind, isUrgent, queue, consumerGroup, place, since, waiting, oldestAt, secondsToCatchUp, error, message, null);
+        }
+
+        static Item of(Fault fault) {
+            Kind kind = Kind.valueOf(fault.kind().name());
+            return new Item(kind, kind.isUrgent, fault.queue(), null, null, null, null, null, null, null, fault.message(), fault.name());
+        }
+
         static Item ofQueue(Kind kind, String queue, String message) {
             return new Item(kind, kind.isUrgent, queue, null, null, null, null, null, null, null, message);
         }

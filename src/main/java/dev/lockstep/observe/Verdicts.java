@@ -1,5 +1,6 @@
 package dev.lockstep.observe;
 
+import dev.lockstep.application.ShownFaults;
 import dev.lockstep.observe.Attention.Item;
 import dev.lockstep.observe.Attention.Kind;
 import dev.lockstep.platform.job.PeriodicJobs;
@@ -46,6 +47,8 @@ public class Verdicts {
     @Inject
     private UnopenedData unopened;
     @Inject
+    private ShownFaults faults;
+    @Inject
     private CurrentCaller caller;
 
     /**
@@ -68,15 +71,16 @@ public class Verdicts {
      * @param oldestAt when the first of them was created
      * @param secondsToCatchUp how long a group that is behind needs at its present speed; null if it does not catch up
      * @param message all of it as a sentence
+     * @param name of the bean, the handler or the data source
      */
     public record AttentionItem(String kind, String severity, @Nullable String queue, @Nullable String consumerGroup,
             @Nullable String partition, @Nullable String partitionId, @Nullable String since, @Nullable Long waiting,
-            @Nullable String oldestAt, @Nullable Long secondsToCatchUp, @Nullable String error, String message) {
+            @Nullable String oldestAt, @Nullable Long secondsToCatchUp, @Nullable String error, String message, @Nullable String name) {
         private static AttentionItem of(Item item) {
             return new AttentionItem(item.kind().name().toLowerCase(Locale.ROOT), item.isUrgent() ? "urgent" : "notice", item.queue(),
                 item.consumerGroup(), item.place() == null ? null : item.place().partition(),
                 item.place() == null ? null : Long.toString(item.place().partitionId()), WireTime.millis(item.since()), item.waiting(),
-                WireTime.millis(item.oldestAt()), item.secondsToCatchUp(), item.error(), item.message());
+                WireTime.millis(item.oldestAt()), item.secondsToCatchUp(), item.error(), item.message(), item.name());
         }
     }
 
@@ -96,7 +100,7 @@ public class Verdicts {
             Attention.inOrder(items).stream().limit(page.limit()).map(AttentionItem::of).toList());
     }
 
-    /** What concerns the whole server. Only the default tenant learns about its jobs and its database. */
+    /** What concerns the whole server. Only the default tenant learns about its jobs, its applications and its database. */
     private List<Item> ofServer(Instant now) {
         List<Item> items = new ArrayList<>();
         if (latest.isOld()) {
@@ -109,6 +113,7 @@ public class Verdicts {
         maintenance(items, Switch.TIMERS_SCHEDULE, false, "No timers can be scheduled: this is paused");
         maintenance(items, Switch.TIMERS_FIRE, false, "Timers do not fire: this is paused");
         if (caller.get().tenant().equals(Caller.DEFAULT_TENANT)) {
+            faults.all().forEach(fault -> items.add(Item.of(fault)));
             storage.warning().ifPresent(text -> items.add(Item.ofServer(Kind.STORAGE_LOW, null, text)));
             unopened.advice().ifPresent(advice -> items.add(Item.ofServer(Kind.UNOPENED_DATA, null, advice)));
             if (olderNodes.mayBeRunning()) {

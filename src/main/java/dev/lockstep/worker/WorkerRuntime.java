@@ -76,6 +76,7 @@ public class WorkerRuntime extends HandlerHost {
     @Inject
     private Settings settings;
     private final Map<HandlerDeployment, List<Worker>> deployed = new HashMap<>();
+    private String lastRefusal;
 
     /** Runs before the handlers of this deployment are found. */
     void start(@Observes @Priority(Interceptor.Priority.APPLICATION) @Initialized(ApplicationScoped.class) Object started) {
@@ -124,9 +125,14 @@ public class WorkerRuntime extends HandlerHost {
         try {
             requirePool(Stream.concat(all().stream().filter(Worker::isStarted), added.stream()).map(Worker::plan));
         } catch (IllegalStateException e) {
-            LOG.log(System.Logger.Level.ERROR, "Handlers do not start: " + e.getMessage());
+            // the adapter tries its beans again and again
+            if (!e.getMessage().equals(lastRefusal)) {
+                LOG.log(System.Logger.Level.ERROR, "Handlers do not start: " + e.getMessage());
+            }
+            lastRefusal = e.getMessage();
             throw e;
         }
+        lastRefusal = null;
         whenAllowed.run();
         added.forEach(Worker::markStarted);
         if (!added.isEmpty()) {

@@ -1,15 +1,21 @@
 package dev.lockstep.jms;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.PayaraServer;
 import dev.lockstep.testing.TestDatabase;
+import java.time.Duration;
+import java.util.List;
+import org.awaitility.Awaitility;
 import org.jboss.arquillian.container.test.api.Deployer;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.arquillian.test.api.ArquillianResource;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
 
@@ -32,10 +38,25 @@ class MessagingOnPayara {
         return MessageDrivenShop.archive();
     }
 
+    @Deployment(name = "sources", testable = false, managed = false)
+    static WebArchive sources() {
+        return ShrinkWrap.create(WebArchive.class, "sources.war").addClass(TwoSourcesBean.class);
+    }
+
     @Test
     void runsMessageDrivenBeans() throws Exception {
         PayaraServer server = new PayaraServer();
         server.installJms();
+        server.nameThePool("jdbc/orders");
+        deployer.deploy("sources");
+        try {
+            Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertEquals(List.of("jdbc/__default"),
+                Broker.ofTestServer().http().get("/api/v1/attention").json().findParents("kind").stream()
+                    .filter(item -> item.get("kind").asText().equals("second_data_source")).map(item -> item.get("name").asText())
+                    .toList()));
+        } finally {
+            deployer.undeploy("sources");
+        }
         deployer.deploy("shop");
         try {
             new MessageDrivenShop(Broker.ofTestServer(), Http.to(Integer.getInteger("test.http.port")), TestDatabase.ofTestServer())

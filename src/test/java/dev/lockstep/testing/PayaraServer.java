@@ -48,6 +48,11 @@ public final class PayaraServer {
             System.getProperty("test.management.port"));
     }
 
+    /** Gives Lockstep's pool one more JNDI name. */
+    public void nameThePool(String jndiName) {
+        asadmin("create-jdbc-resource", "--connectionpoolid", "LockstepPool", jndiName);
+    }
+
     /** Kills the server without a chance to clean up. */
     public void kill9() {
         try {

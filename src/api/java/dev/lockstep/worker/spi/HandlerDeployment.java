@@ -97,7 +97,7 @@ public abstract class HandlerDeployment implements Workers {
         ContextService contexts = InitialContext.doLookup("java:comp/DefaultContextService");
         payara = payaraTransactions();
         List<DeployedHandler> handlers = handlers(contexts);
-        DataSourceAdvice.give(beanClasses(beans), !handlers.isEmpty());
+        DataSourceAdvice.give(this, beanClasses(beans), !handlers.isEmpty());
         HandlerHost.enter(this, handlers);
     }
 

@@ -1,5 +1,7 @@
 package dev.lockstep.worker.spi;
 
+import dev.lockstep.worker.spi.ApplicationFaults.Fault;
+import dev.lockstep.worker.spi.ApplicationFaults.Kind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +36,10 @@ public abstract class HandlerHost implements Workers {
             try {
                 deploy(deployment, handlers);
             } catch (RuntimeException e) {
-                LOG.log(System.Logger.Level.ERROR, "Handlers of a deployment that started before Lockstep do not work: " + e.getMessage());
+                String message = "Handlers of a deployment that started before Lockstep do not work: " + e.getMessage();
+                LOG.log(System.Logger.Level.ERROR, message);
+                handlers.forEach(handler -> ApplicationFaults.report(deployment,
+                    new Fault(Kind.CANNOT_START, handler.type().getName(), handler.options().queue(), message)));
             }
         });
     }
@@ -86,6 +91,7 @@ public abstract class HandlerHost implements Workers {
             synchronized (DEPLOYED) {
                 DEPLOYED.remove(deployment);
             }
+            ApplicationFaults.withdraw(deployment);
             throw e;
         }
     }
@@ -96,6 +102,7 @@ public abstract class HandlerHost implements Workers {
             DEPLOYED.remove(deployment);
             host = open;
         }
+        ApplicationFaults.withdraw(deployment);
         if (host != null) {
             host.undeploy(deployment);
         }

@@ -4,21 +4,26 @@ import dev.lockstep.jms.broker.Provider;
 import dev.lockstep.jms.broker.Source;
 import dev.lockstep.jms.message.JmsDestination;
 import dev.lockstep.step.StepFailedException;
+import dev.lockstep.worker.spi.ApplicationFaults;
+import dev.lockstep.worker.spi.ApplicationFaults.Fault;
+import dev.lockstep.worker.spi.ApplicationFaults.Kind;
 import dev.lockstep.worker.spi.HandlerRegistration;
 import jakarta.ejb.EJBException;
 import jakarta.jms.JMSException;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.management.ManagementFactory;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message-driven bean from its activation to its deactivation. A fault fails its deployment. But Payara activates beans before Lockstep
- * runs, and WildFly does not boot at all if one activation fails. Then the fault is logged, and the bean starts as soon as it can.
+ * runs, and WildFly does not boot at all if one activation fails. Then the fault is reported, and the bean starts as soon as it can.
  */
 @NullMarked
 final class BeanActivation {
@@ -27,9 +32,14 @@ final class BeanActivation {
     private final BeanOptions options;
     private final int usualConcurrency;
     private final String bean;
+    private final ServerTransport transport;
+    /** The server activates a bean in the context of its application. */
+    private final ClassLoader application = Thread.currentThread().getContextClassLoader();
     private Runnable stop = () -> { };
     private boolean ended;
     private String logged = "";
+    private volatile String renewalFailure = "";
+    private volatile long renewalFailedAt;
 
     BeanActivation(Provider provider, MessageEndpointFactory beans, BeanOptions options, int usualConcurrency) {
         this.provider = provider;
@@ -37,6 +47,11 @@ final class BeanActivation {
         this.options = options;
         this.usualConcurrency = usualConcurrency;
         this.bean = beans.getEndpointClass().getName();
+        this.transport = (ServerTransport) provider.transport();
+    }
+
+    ClassLoader application() {
+        return application;
     }
 
     synchronized void begin() throws ResourceException {
@@ -56,24 +71,36 @@ final class BeanActivation {
                 options.refused = true;
                 throw new ResourceException(why(e), e);
             }
-            log(isAway ? System.Logger.Level.WARNING : System.Logger.Level.ERROR, e);
+            report(isAway ? System.Logger.Level.WARNING : System.Logger.Level.ERROR, e, destination);
             if (destination != null) {
                 keepTrying(destination);
             }
         }
         options.deployed = true;
+        inspectDataSources();
+    }
+
+    /** A bean without a transaction is inspected like any code, when it sends in one of its own. */
+    private void inspectDataSources() throws ResourceException {
+        try {
+            if (BeanHandler.isTransacted(beans)) {
+                transport.dataSources().inspect(application, Set.of(beans.getEndpointClass()));
+            }
+        } catch (NoSuchMethodException e) {
+            throw new ResourceException(e);
+        }
     }
 
     synchronized void end() {
         ended = true;
+        ApplicationFaults.withdraw(this);
         stop.run();
     }
 
     private void start(JmsDestination destination) throws JMSException, NoSuchMethodException {
-        Source source = options.open(provider, destination, beans.getEndpointClass(), failure ->
-            Provider.LOG.log(System.Logger.Level.WARNING, "The subscription of {0} was not renewed: {1}", bean, failure));
+        Source source = options.open(provider, destination, beans.getEndpointClass(), this::notRenewed);
         try {
-            HandlerRegistration handler = new BeanHandler(beans, source, (ServerTransport) provider.transport(), provider.allowed())
+            HandlerRegistration handler = new BeanHandler(beans, source, transport, provider.allowed(), application)
                 .start(options, usualConcurrency);
             stop = () -> {
                 handler.close();
@@ -82,6 +109,17 @@ final class BeanActivation {
         } catch (NoSuchMethodException | RuntimeException e) {
             source.close();
             throw e;
+        }
+    }
+
+    /** During an outage each renewal fails in the same way. */
+    private void notRenewed(JMSException failure) {
+        long now = System.nanoTime();
+        boolean isRepeated = failure.toString().equals(renewalFailure) && now - renewalFailedAt < TimeUnit.MINUTES.toNanos(1);
+        renewalFailure = failure.toString();
+        renewalFailedAt = now;
+        if (!isRepeated) {
+            Provider.LOG.log(System.Logger.Level.WARNING, "The subscription of {0} was not renewed: {1}", bean, failure);
         }
     }
 
@@ -101,18 +139,22 @@ final class BeanActivation {
         try {
             if (!ended) {
                 start(destination);
+                ApplicationFaults.withdraw(this);
+                Provider.LOG.log(System.Logger.Level.INFO, "The message-driven bean {0} has started now", bean);
             }
             return true;
         } catch (JMSException | NoSuchMethodException | RuntimeException e) {
-            log(System.Logger.Level.WARNING, e);
+            report(System.Logger.Level.WARNING, e, destination);
             return false;
         }
     }
 
-    private void log(System.Logger.Level level, Exception failure) {
+    private void report(System.Logger.Level level, Exception failure, @Nullable JmsDestination destination) {
         if (!logged.equals(why(failure))) {
             logged = why(failure);
             Provider.LOG.log(level, logged);
+            ApplicationFaults.withdraw(this);
+            ApplicationFaults.report(this, new Fault(Kind.CANNOT_START, bean, destination == null ? null : destination.queue(), logged));
         }
     }
 

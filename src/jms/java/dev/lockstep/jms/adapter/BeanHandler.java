@@ -27,12 +27,15 @@ import org.jspecify.annotations.NullMarked;
  * called, because it would begin a second one.
  */
 @NullMarked
-record BeanHandler(MessageEndpointFactory beans, Source source, ServerTransport transport, AllowedClasses allowed)
-        implements MessageHandler<Message> {
+record BeanHandler(MessageEndpointFactory beans, Source source, ServerTransport transport, AllowedClasses allowed,
+                   ClassLoader application) implements MessageHandler<Message> {
+    static boolean isTransacted(MessageEndpointFactory beans) throws NoSuchMethodException {
+        return beans.isDeliveryTransacted(MessageListener.class.getMethod("onMessage", jakarta.jms.Message.class));
+    }
+
     HandlerRegistration start(BeanOptions bean, int usualConcurrency) throws NoSuchMethodException {
-        boolean isTransacted = beans.isDeliveryTransacted(MessageListener.class.getMethod("onMessage", jakarta.jms.Message.class));
         Map<String, Object> options = new HashMap<>(Map.of("queue", source.destination().queue(), "group", source.group(), "subscription",
-            Subscribe.NEW, "mode", isTransacted ? Mode.TRANSACTIONAL : Mode.REGULAR, "concurrency", usualConcurrency));
+            Subscribe.NEW, "mode", isTransacted(beans) ? Mode.TRANSACTIONAL : Mode.REGULAR, "concurrency", usualConcurrency));
         options.putAll(bean.ofHandler());
         return HandlerRegistration.start(beans.getEndpointClass(), options, source.leavesOthers()
             ? new HandlerRegistration.Selecting(source.selector(), this) : this);
@@ -59,6 +62,7 @@ record BeanHandler(MessageEndpointFactory beans, Source source, ServerTransport 
         }
 
         try {
+            transport.dataSources().watch(application);
             transport.deliver(context, () -> ((MessageListener) bean).onMessage(message));
             return HandlerResult.completed();
         } catch (EJBException wrapped) {

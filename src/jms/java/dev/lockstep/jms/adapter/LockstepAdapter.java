@@ -9,7 +9,6 @@ import jakarta.resource.spi.ResourceAdapter;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.NullMarked;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The resource adapter: runs each message-driven bean as a handler of Lockstep. */
 @NullMarked
 public class LockstepAdapter implements ResourceAdapter {
-    private final Map<Activation, Runnable> stops = new ConcurrentHashMap<>();
+    private final Map<Activation, BeanActivation> active = new ConcurrentHashMap<>();
     private String allowedClasses = "";
     private int maxSession = 4;
     private volatile @Nullable Provider provider;
@@ -55,7 +54,7 @@ public class LockstepAdapter implements ResourceAdapter {
 
     @Override
     public void stop() {
-        stops.keySet().forEach(active -> endpointDeactivation(active.beans(), active.options()));
+        active.keySet().forEach(one -> endpointDeactivation(one.beans(), one.options()));
     }
 
     @Override
@@ -65,13 +64,19 @@ public class LockstepAdapter implements ResourceAdapter {
         if (!options.refused) {
             BeanActivation bean = new BeanActivation(provider(), beans, options, maxSession);
             bean.begin();
-            stops.put(new Activation(beans, spec), bean::end);
+            active.put(new Activation(beans, spec), bean);
         }
     }
 
     @Override
     public void endpointDeactivation(MessageEndpointFactory beans, ActivationSpec spec) {
-        Optional.ofNullable(stops.remove(new Activation(beans, spec))).ifPresent(Runnable::run);
+        BeanActivation bean = active.remove(new Activation(beans, spec));
+        if (bean != null) {
+            bean.end();
+            if (active.values().stream().noneMatch(other -> other.application().equals(bean.application()))) {
+                ((ServerTransport) provider().transport()).dataSources().forget(bean.application());
+            }
+        }
     }
 
     @Override

@@ -30,6 +30,7 @@ final class ServerTransport implements Transport {
     private static final long LOOK_UP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final TransactionSynchronizationRegistry transactions;
+    private final DataSourceWatch dataSources;
     private volatile @Nullable Beans beans;
 
     private record Beans(Lockstep steps, Queues queues, long foundAt) {
@@ -40,6 +41,11 @@ final class ServerTransport implements Transport {
 
     ServerTransport(TransactionSynchronizationRegistry transactions) {
         this.transactions = transactions;
+        this.dataSources = new DataSourceWatch(transactions);
+    }
+
+    DataSourceWatch dataSources() {
+        return dataSources;
     }
 
     @SuppressWarnings("BanJNDI")
@@ -88,6 +94,7 @@ final class ServerTransport implements Transport {
         /** Holds a message with a delay or a time to live until it is known what is left of them. Later ones stay behind it. */
         @Override
         public void send(Push message) {
+            dataSources.watchCaller();
             Sent sent = new Sent(message);
             Delivering delivering = DELIVERING.get();
             if (delivering != null && transactions.getTransactionKey().equals(delivering.transaction())) {
@@ -115,6 +122,7 @@ final class ServerTransport implements Transport {
                 ended.accept(false);
                 throw e;
             }
+            dataSources.watchCaller();
             applyAtCommit(new Step().ack(ack));
         }
     }

@@ -124,6 +124,7 @@ class ApplicationSetupIT extends SetupCase {
                 broker.http().get("/api/v1/dlq?queue=second-source").text().contains("use jdbc/lockstep")),
             () -> awaitLogged("unit apart", "java:app/xa", "not in the same commit"),
             () -> awaitLogged("SourcesHandler.second", "java:app/second"),
+            () -> awaitShown("second_data_source", "java:app/xa"),
             () -> awaitLogged("sources", "StatementLimit"),
             () -> assertFalse(isLogged("unit together", "same commit")));
     }

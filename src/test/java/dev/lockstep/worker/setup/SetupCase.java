@@ -65,6 +65,13 @@ abstract class SetupCase {
         Awaitility.await(String.join(" ... ", parts)).atMost(Duration.ofMinutes(1)).until(() -> isLogged(parts));
     }
 
+    /** Waits until the console has a fault of this kind and name. */
+    void awaitShown(String kind, String name) {
+        Awaitility.await(kind + " " + name).atMost(Duration.ofMinutes(1)).until(() -> broker.http().get("/api/v1/attention")
+            .json().findParents("kind").stream()
+            .anyMatch(item -> item.get("kind").asText().equals(kind) && item.get("name").asText().equals(name)));
+    }
+
     long running(Class<?> handler) {
         return broker.http().get("/api/v1/workers").json().findValuesAsText("handler").stream().filter(handler.getName()::equals).count();
     }

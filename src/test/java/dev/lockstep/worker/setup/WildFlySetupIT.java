@@ -82,6 +82,7 @@ class WildFlySetupIT extends SetupCase {
             () -> awaitLogged("ERROR", "scopeless.war", "UnscopedHandler", "@ApplicationScoped"),
             () -> awaitLogged("ERROR", "hidden.war", STRUCTURE),
             () -> awaitLogged("ERROR", "unexported.ear", "export=\"true\""),
+            () -> awaitShown("cannot_start", UnscopedHandler.class.getName()),
             () -> assertEquals(1, running(PairHandler.class)),
             () -> assertFalse(isLogged("ERROR", " exported.ear")));
     }
