@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.lockstep.testing.FullTier;
 import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.StockWildFly;
+import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -34,5 +35,40 @@ class StockWildFlyIT {
     @Test
     void runsLockstep() {
         assertEquals(200, wildFly.onLockstep().server().http().get("/health").status());
+    }
+
+    @Test
+    void namesASecondDataSourceUntilItIsMended() throws IOException {
+        try (Ledger ledger = new Ledger(wildFly.onLockstep())) {
+            ledger.namesASecondDataSourceUntilItIsMended();
+        }
+    }
+
+    @Test
+    void findsADataSourceThatASenderLooksUp() throws IOException {
+        try (Ledger ledger = new Ledger(wildFly.onLockstep())) {
+            ledger.findsADataSourceThatASenderLooksUp();
+        }
+    }
+
+    @Test
+    void namesTheBeansThatThePoolHasNoRoomFor() throws IOException {
+        try (Ledger ledger = new Ledger(wildFly.onLockstep())) {
+            ledger.namesTheBeansThatThePoolHasNoRoomFor();
+        }
+    }
+
+    @Test
+    void logsAnOutageOnce() throws IOException {
+        try (Ledger ledger = new Ledger(wildFly.onLockstep())) {
+            ledger.logsAnOutageOnce();
+        }
+    }
+
+    @Test
+    void losesNoAttemptToAnUndeploymentOrAReload() throws IOException {
+        try (Ledger ledger = new Ledger(wildFly.onLockstep())) {
+            ledger.losesNoAttemptToAnUndeploymentOrAReload();
+        }
     }
 }

@@ -1,0 +1,27 @@
+package dev.lockstep.jms.ledger;
+
+import jakarta.ejb.Stateless;
+import jakarta.inject.Inject;
+import jakarta.jms.JMSContext;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+
+/** The service behind the beans. This package knows nothing of Lockstep. */
+@Stateless
+public class Bookkeeper {
+    @PersistenceContext
+    private EntityManager entities;
+
+    @Inject
+    private JMSContext jms;
+
+    public void check() {
+        entities.createNativeQuery("select cast(pg_sleep(0.05) as text)").getSingleResult();
+    }
+
+    public void book(String text, int delivery) {
+        entities.createNativeQuery("insert into public.ledger values (?, ?)").setParameter(1, text).setParameter(2, delivery)
+            .executeUpdate();
+        jms.createProducer().send(jms.createQueue("ledger_out"), text);
+    }
+}
