@@ -9,6 +9,8 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The running product and its database.
@@ -53,6 +55,13 @@ record Bench(BenchOptions options, int httpPort, TestDatabase postgres, long ser
         try (Connection connection = database(); Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }
+    }
+
+    /** Makes all commits slower, as a cloud disk or a synchronous standby does. */
+    void delayCommits(Duration delay) throws SQLException {
+        execute("alter system set commit_siblings = 0");
+        execute("alter system set commit_delay = " + TimeUnit.NANOSECONDS.toMicros(delay.toNanos()));
+        execute("select pg_reload_conf()");
     }
 
     /** Creates the schema of the limit. */

@@ -1,5 +1,6 @@
 package dev.lockstep.bench;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -40,6 +41,11 @@ final class Scenarios {
         all.add(new WorkerScenario(true));
         all.addAll(JobScenario.all());
         all.add(new MdbScenario("mdb"));
+        all.add(new SqlPushScenario());
+        all.add(new SqlWakeScenario("sql-wake", Duration.ZERO, 100));
+        all.add(new SqlWakeScenario("sql-wake-idle", Duration.ofMillis(600), 30));
+        all.add(new IntakeScenario("sql-backlog", false));
+        all.add(new IntakeScenario("sql-snapshot", true));
         all.add(new ClosedLoop("many-partitions", false, 8, new ManyPartitionsComparison(8)));
         all.add(options("limits", "{\"maxLeased\":100,\"rateLimit\":1000000}"));
         all.add(options("limits-field", "{\"maxLeased\":100,\"rateLimit\":1000000,\"limitKey\":\"/pad\"}"));

@@ -155,6 +155,16 @@ class SqlAckIT {
     }
 
     @Test
+    void theFunctionsDoNotReachOtherTenants() {
+        TestQueue queue = queueOf(true, "a");
+        JsonNode message = queue.one();
+        String move = "update lockstep.queue set tenant = gen_random_uuid() where name = ?";
+
+        assertEquals("LK002", sql.run(move, queue.name()).tryAck(message));
+        assertEquals("42704", sql.run(move, queue.name()).tryPush(queue.name(), "1", null, null, null));
+    }
+
+    @Test
     void onlyAWholeReceiptIsTaken() {
         TestQueue queue = queueOf(false, "a", "b");
         assertFalse(queue.one("autoAck", true, "consumerGroup", "auto").has("receipt"));

@@ -12,6 +12,7 @@ import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.SmallDisk;
+import dev.lockstep.testing.SqlSession;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -114,6 +116,10 @@ class StorageIT implements OperatedServer {
         JsonNode message = next();
         assertTrue(step(Map.of("type", "ack", "transactionId", message.get("transactionId"), "partitionId", message.get("partitionId"),
             "leaseId", message.get("leaseId"), "status", "completed"), push).json().get("success").asBoolean());
+        try (SqlSession sql = SqlSession.open(database())) {
+            Awaitility.await().pollInSameThread().until(() -> sql.rollback().tryPush(queue + "-next", "0", "p", null, null).equals("LK003"));
+            assertEquals(SqlSession.OK, sql.ack(next()).tryPush(queue + "-next", "2", null, null, null));
+        }
         assertEquals(List.of("1"), payloads(queue + "-next"));
         settleAndDelete();
     }

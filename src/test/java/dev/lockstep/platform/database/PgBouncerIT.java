@@ -3,18 +3,22 @@ package dev.lockstep.platform.database;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.FreePorts;
 import dev.lockstep.testing.FullTier;
 import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.ServerProcess;
+import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +51,7 @@ class PgBouncerIT {
 
             server.with("LOCKSTEP_PG_PREPARE_THRESHOLD", "0").with("LOCKSTEP_NOTIFICATIONS", "false").start();
             assertEquals(Map.of("200 true", STEPS), steps(server));
+            acksAndPushesInSql(server, database.url().replace(":" + database.port() + "/", ":" + port + "/"));
             assertEquals(0, database.number("select count(*) from pg_stat_activity where datname = current_database() and query = 'select pg_notify($1, $2)'"));
         } finally {
             pooler.destroy();
@@ -65,6 +70,17 @@ class PgBouncerIT {
         } finally {
             pooler.destroy();
         }
+    }
+
+    private static void acksAndPushesInSql(ServerProcess server, String url) throws SQLException {
+        Broker broker = new Broker(server.http());
+        try (SqlSession sql = new SqlSession(DriverManager.getConnection(url + "?prepareThreshold=0", "postgres", ""))) {
+            JsonNode message = Broker.messages(broker.pop("pooled", "batch=1")).get(0);
+            sql.ack(message).push("pooled", "undone").rollback().ack(message).push("pooled", "kept").commit();
+            assertEquals("LK002", sql.tryAck(message));
+        }
+        SqlSession.awaitMoved(server.database(), "pooled");
+        assertEquals(STEPS + 1, broker.drain("pooled").size());
     }
 
     static boolean canKeepStatements() throws IOException {

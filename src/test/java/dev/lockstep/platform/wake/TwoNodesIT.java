@@ -10,6 +10,7 @@ import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Race;
 import dev.lockstep.testing.ServerProcess;
+import dev.lockstep.testing.SqlSession;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -83,6 +84,22 @@ class TwoNodesIT {
 
         assertEquals(50, committed);
         assertEquals("50 0 49", text("select count(*) || ' ' || min(message_offset) || ' ' || max(message_offset)" + messagesOf("dense")));
+    }
+
+    @Test
+    @Order(2)
+    void pushesInSqlAreAppendedOnceAndInOrderByEitherNode() {
+        here.http().post("/api/v1/configure", Map.of("queue", "intake"));
+        Race.of(WORKERS, caller -> {
+            try (SqlSession sql = SqlSession.open(here.database())) {
+                IntStream.range(0, 400).forEach(n -> sql.run("select lockstep.push('intake', ?, ?)", n, "p" + caller).commit());
+            }
+            return true;
+        });
+        SqlSession.awaitMoved(here.database(), "intake");
+
+        assertEquals(WORKERS * 400 + " true",
+            text("select count(*) || ' ' || bool_and(payload = message_offset::text)" + messagesOf("intake")));
     }
 
     @Test
