@@ -20,7 +20,7 @@ class JavaExcerptTest {
     private static final Pattern EXCERPT = Pattern.compile("```(?:java|properties|xml)\n(.*?)```", Pattern.DOTALL);
 
     @ParameterizedTest
-    @ValueSource(strings = {"README.md", "docs/java.md", "docs/workers.md", "docs/recipes.md", "docs/client.md"})
+    @ValueSource(strings = {"README.md", "docs/java.md", "docs/workers.md", "docs/recipes.md", "docs/retries.md", "docs/client.md"})
     void everyExcerptIsTested(String document) throws IOException {
         List<String> excerpts = EXCERPT.matcher(Files.readString(Path.of(document))).results().map(JavaExcerptTest::text).toList();
         String tested = tested();

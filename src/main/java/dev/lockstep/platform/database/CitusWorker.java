@@ -23,7 +23,7 @@ final class CitusWorker {
     static void refuse(Connection connection, String database) throws SQLException {
         if (finds(connection, HAS_CATALOG) && finds(connection, IS_WORKER)) {
             throw new IllegalStateException("The database (" + database + ") is a worker of a Citus cluster, where nodes would not see "
-                + "each other's locks. Start with the address of the coordinator (docs/scaling.md)");
+                + "each other's locks. Start with the address of the coordinator (docs/citus.md)");
         }
     }
 

@@ -28,7 +28,7 @@ final class SchemaMigration {
      */
     private static final String BEHIND_POOLER = "the database is behind a connection pooler such as PgBouncer: set "
         + "ignore_startup_parameters=options in the pooler, and either max_prepared_statements there (PgBouncer 1.21 and newer) or "
-        + "LOCKSTEP_PG_PREPARE_THRESHOLD=0 here (docs/operations.md)";
+        + "LOCKSTEP_PG_PREPARE_THRESHOLD=0 here (docs/high-availability.md)";
     private static final long LOG_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final DataSource database;

@@ -1,0 +1,67 @@
+package dev.lockstep.documents;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.LockstepArchive;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands of the guides work, and answer what their pages say. */
+@ArquillianTest
+@RunAsClient
+class GuidesIT {
+    private static final String NAMES = "\\b(payments|mails|welcomed|carts|monthly-report|unpaid|receipts|morning-report|reports)\\b";
+
+    @TempDir
+    private Path folder;
+
+    @Deployment
+    static WebArchive war() {
+        return LockstepArchive.with();
+    }
+
+    private String run(String page) throws IOException, InterruptedException {
+        String output = PageCommands.run(PageCommands.of(page).replaceAll(NAMES, Broker.unique("$1"))
+            .replace("\"initialMs\":1000", "\"initialMs\":1"), folder);
+        assertFalse(output.contains("\"warnings\""), output);
+        return output;
+    }
+
+    private static void assertInOrder(String output, String... parts) {
+        assertTrue(Pattern.compile(Stream.of(parts).map(Pattern::quote).collect(Collectors.joining(".*")), Pattern.DOTALL)
+            .matcher(output).find(), output);
+    }
+
+    @Test
+    void theSixthFailureMakesADeadLetter() throws IOException, InterruptedException {
+        assertInOrder(run("retries.md"), "\"errorMessage\":\"the bank is down\"", "\"done\":1");
+    }
+
+    @Test
+    void limitsAreSet() throws IOException, InterruptedException {
+        assertInOrder(run("limits.md"), "\"rateLimit\":100", "\"limitKey\":\"/customer/id\"", "\"queued\"");
+    }
+
+    @Test
+    void aMarkerRefusesTheSecondStep() throws IOException, InterruptedException {
+        String output = run("keys-and-locks.md");
+        assertInOrder(output, "\"success\":true", "\"success\":false", "\"acquired\":true", "\"guard\"");
+        assertTrue(output.lines().anyMatch(line -> line.contains("\"applied\":true") && line.contains("{\"items\":2}")), output);
+    }
+
+    @Test
+    void aTimerIsCancelledAndAScheduleShowsItsRuns() throws IOException, InterruptedException {
+        assertInOrder(run("timers.md"), "\"scheduled\"", "\"cancelled\"", "\"nextRuns\"");
+    }
+}
