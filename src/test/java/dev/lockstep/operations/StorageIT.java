@@ -117,7 +117,8 @@ class StorageIT implements OperatedServer {
         assertTrue(step(Map.of("type", "ack", "transactionId", message.get("transactionId"), "partitionId", message.get("partitionId"),
             "leaseId", message.get("leaseId"), "status", "completed"), push).json().get("success").asBoolean());
         try (SqlSession sql = SqlSession.open(database())) {
-            Awaitility.await().pollInSameThread().until(() -> sql.rollback().tryPush(queue + "-next", "0", "p", null, null).equals("LK003"));
+            Awaitility.await().pollInSameThread()
+                .until(() -> sql.rollback().tryPush(queue + "-next", "0", "p", null, null).equals("LK003"));
             assertEquals(SqlSession.OK, sql.ack(next()).tryPush(queue + "-next", "2", null, null, null));
         }
         assertEquals(List.of("1"), payloads(queue + "-next"));
