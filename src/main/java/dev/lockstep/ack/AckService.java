@@ -23,9 +23,7 @@ public class AckService {
 
     /** The result of each item of the call, in order. */
     public List<ItemResponse> ack(AckCall call) {
-        Pipeline load = new Pipeline();
-        Supplier<AckState> state = cursors.lockAndLoad(load, call.acks());
-        cursors.run(load);
+        Supplier<AckState> state = cursors.runAlone(load -> cursors.lockAndLoad(load, call.acks()));
         return settle(List.of(call), state.get(), false).get(0);
     }
 
@@ -34,10 +32,8 @@ public class AckService {
      * nothing of it is written.
      */
     public List<Optional<List<ItemResponse>>> ackTogether(List<AckCall> calls) {
-        Pipeline load = new Pipeline();
-        Supplier<AckState> loaded = cursors.lockFreeAndLoad(load, calls.stream().flatMap(call -> call.acks().stream()).toList());
-        cursors.run(load);
-        AckState state = loaded.get();
+        AckState state = cursors.runAlone(load ->
+            cursors.lockFreeAndLoad(load, calls.stream().flatMap(call -> call.acks().stream()).toList())).get();
         List<AckCall> held = calls.stream().filter(call -> state.holds(call.acks())).toList();
         Iterator<List<ItemResponse>> responses = settle(held, state, true).iterator();
         return calls.stream()

@@ -37,9 +37,6 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
      */
     public record AckedPartition(long id, long queueId, UUID tenant, String queue, long logStart, long nextOffset,
                                  RetryPolicy retryPolicy, boolean isOrdered) {
-        public AckedPartition(long id, long queueId, UUID tenant, String queue, long logStart, long nextOffset, RetryPolicy retryPolicy) {
-            this(id, queueId, tenant, queue, logStart, nextOffset, retryPolicy, true);
-        }
     }
 
     /**
@@ -50,10 +47,6 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
      * @param backoff null without one
      */
     public record RetryPolicy(long retryLimit, boolean deadLetters, RetryBackoff backoff) {
-        public RetryPolicy(long retryLimit, boolean deadLetters) {
-            this(retryLimit, deadLetters, null);
-        }
-
         /** How long a message waits that the ack gives back. @param failures how often it has failed before */
         Duration delay(Ack ack, long failures) {
             if (ack.delay() != null) {
@@ -78,9 +71,6 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
      * @param expiresAt null without a time to live, and if all acks complete their messages
      */
     public record FoundMessage(long offset, boolean deadLettered, boolean onlyGroup, String decryptedPayload, Instant expiresAt) {
-        public FoundMessage(long offset, boolean deadLettered, boolean onlyGroup, String decryptedPayload) {
-            this(offset, deadLettered, onlyGroup, decryptedPayload, null);
-        }
     }
 
     /** A locked open message. */

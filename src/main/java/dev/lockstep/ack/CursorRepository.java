@@ -156,17 +156,14 @@ public class CursorRepository extends PipelineRepository {
         RowReader<FoundRow> reader = row -> found(row, decrypted(row), Columns.instant(row, "expires_at"));
         if (cipher.isActive() && CallMemory.isCounting()) {
             PayloadRows<FoundRow> rows = new PayloadRows<>(pipeline, MESSAGES_THAT_MAY_FAIL, "octet_length(encrypted_payload)", reader, values);
-            return () -> rows.read(this, Pipeline::new);
+            return () -> rows.read(this);
         }
         return pipeline.query(MESSAGES_THAT_MAY_FAIL, reader, values)::list;
     }
 
     /** For acks whose lease does not tell that the cursor is shared: they have none, or got it before. */
     private AckState.Found lockOpen(List<Ack> acks) {
-        Pipeline pipeline = new Pipeline();
-        Supplier<AckState.Found> open = OpenMessageRepository.lock(pipeline, acks);
-        run(pipeline);
-        return open.get();
+        return runAlone(pipeline -> OpenMessageRepository.lock(pipeline, acks)).get();
     }
 
     private static AckState state(Rows<Instant> now, Rows<CursorRow> locked, Rows<AckedPartition> partitions, List<FoundRow> found) {

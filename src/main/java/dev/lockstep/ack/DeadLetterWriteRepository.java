@@ -100,10 +100,7 @@ public class DeadLetterWriteRepository extends PipelineRepository {
 
     /** Whether all of them were there. */
     public boolean delete(List<UUID> ids) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Void> deleted = pipeline.update("delete from lockstep.dead_letter where id = any (?)", SqlArray.uuids(ids));
-        run(pipeline);
-        return deleted.count() == ids.size();
+        return change("delete from lockstep.dead_letter where id = any (?)", SqlArray.uuids(ids)).count() == ids.size();
     }
 
     /** Deletes the oldest of those that failed more than so many seconds ago, and returns whether there may be more. */

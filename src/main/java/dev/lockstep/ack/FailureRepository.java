@@ -5,7 +5,6 @@ import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Collection;
@@ -73,9 +72,6 @@ public class FailureRepository extends PipelineRepository {
      * @return whether there may be more
      */
     boolean deleteSettled(int skipped, int limit) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Void> deleted = pipeline.update(DELETE_SETTLED, skipped, limit);
-        run(pipeline);
-        return deleted.count() == limit;
+        return change(DELETE_SETTLED, skipped, limit).count() == limit;
     }
 }

@@ -5,9 +5,7 @@ import dev.lockstep.cursor.Cursors;
 import dev.lockstep.group.FilteredPartition;
 import dev.lockstep.group.MatchRepository;
 import dev.lockstep.platform.database.Newest;
-import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.Rows;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -46,19 +44,14 @@ public class NextMessageRepository extends PipelineRepository {
 
     /** Whether a locked cursor is shared only because no pop has come since its queue is ordered again. */
     boolean isDrained(CursorKey cursor) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Boolean> drained = pipeline.query(IS_DRAINED, row -> true, cursor.partitionId(), cursor.group());
-        run(pipeline);
-        return drained.count() > 0;
+        return select(IS_DRAINED, row -> true, cursor.partitionId(), cursor.group()).count() > 0;
     }
 
     /** The first offset from {@code first} to {@code last} that is for the group and matches its filter. The cursor is locked. */
     Optional<Long> find(AckState.AckedPartition partition, String group, long first, long last) {
-        Pipeline pipeline = new Pipeline();
-        Rows<First> stored = pipeline.query(FIRST, row -> new First(row.getString("name"), row.getString("message_filter"),
-            row.getLong("message_offset")), partition.id(), group, first);
-        run(pipeline);
-        return stored.first().filter(next -> next.offset() <= last).flatMap(next -> next.filter() == null ? Optional.of(next.offset())
+        return select(FIRST, row -> new First(row.getString("name"), row.getString("message_filter"),
+            row.getLong("message_offset")), partition.id(), group, first)
+            .first().filter(next -> next.offset() <= last).flatMap(next -> next.filter() == null ? Optional.of(next.offset())
             : matches.judge(new FilteredPartition(partition.tenant(), partition.queueId(), partition.queue(), partition.id(),
                 next.partition(), group, next.filter())).next(next.offset(), last + 1, 1, Long.MAX_VALUE).offsets().stream().findFirst());
     }

@@ -149,10 +149,7 @@ public class PartitionControlService {
     }
 
     private boolean endDelay(CursorKey cursor) {
-        Pipeline write = new Pipeline();
-        Rows<Void> ended = CursorWriteRepository.delay(write, Map.of(cursor, Duration.ZERO));
-        cursors.run(write);
-        return ended.count() > 0;
+        return cursors.runAlone(write -> CursorWriteRepository.delay(write, Map.of(cursor, Duration.ZERO))).count() > 0;
     }
 
     /** Ends all leases of a shared cursor, or all delays, and returns how many messages had one. */
@@ -160,17 +157,13 @@ public class PartitionControlService {
         if (!locked.cursor().isShared()) {
             return 0;
         }
-        Pipeline write = new Pipeline();
-        Rows<Void> messages = OpenMessageWriteRepository.makeDue(write, locked.key(), leased, offset);
-        cursors.run(write);
+        Rows<Void> messages = cursors.runAlone(write -> OpenMessageWriteRepository.makeDue(write, locked.key(), leased, offset));
         notifier.notifyAfterCommit(locked.key(), locked.state().partitions());
         return messages.count();
     }
 
     private void write(Locked locked, List<AckDecision> decisions) {
-        Pipeline write = new Pipeline();
-        cursors.write(write, List.of(locked.changes()), decisions);
-        cursors.run(write);
+        cursors.run(write -> cursors.write(write, List.of(locked.changes()), decisions));
         notifier.notifyAfterCommit(decisions, List.of(locked.changes()), locked.state().partitions());
     }
 

@@ -1,8 +1,6 @@
 package dev.lockstep.admin;
 
-import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.security.PayloadCipher;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -65,22 +63,15 @@ public class EncryptedPayloadRepository extends PipelineRepository {
 
     /** Those that are no message yet. */
     List<Count> countWaiting() {
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<Count> counts = pipeline.query(WAITING,
-            row -> new Count(row.getString("source"), row.getString("key_id"), row.getLong("payloads")));
-        run(pipeline);
-        return counts.list();
+        return search(WAITING, row -> new Count(row.getString("source"), row.getString("key_id"), row.getLong("payloads"))).list();
     }
 
     /** Counts the page behind the end of another, or the first one. */
     CountedPage count(Large large, @Nullable List<Long> after) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Group> rows = pipeline.query(large.sql, row -> new Group(row.getBoolean("encrypted"),
+        List<Group> groups = select(large.sql, row -> new Group(row.getBoolean("encrypted"),
                 new Count(large.table, row.getString("key_id"), row.getLong("payloads")),
                 List.of((Long[]) row.getArray("last").getArray())),
-            (after == null ? large.start : after).toArray());
-        run(pipeline);
-        List<Group> groups = rows.list();
+            (after == null ? large.start : after).toArray()).list();
         return new CountedPage(groups.stream().filter(Group::isEncrypted).map(Group::count).toList(),
             groups.isEmpty() ? null : groups.get(groups.size() - 1).last());
     }

@@ -3,7 +3,6 @@ package dev.lockstep.admin;
 import dev.lockstep.archive.ArchiveRepository;
 import dev.lockstep.history.TraceRepository;
 import dev.lockstep.kv.KvRepository;
-import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.idempotency.KeptResponseRepository;
@@ -48,17 +47,11 @@ public class TenantRepository extends PipelineRepository {
 
     /** Names of the tenant's queues that come after a name, in order. */
     List<String> queues(UUID tenant, String after, int limit) {
-        Pipeline pipeline = new Pipeline();
-        Rows<String> names = pipeline.query(QUEUES, row -> row.getString("name"), tenant, after, tenant, after, limit);
-        run(pipeline);
-        return names.list();
+        return select(QUEUES, row -> row.getString("name"), tenant, after, tenant, after, limit).list();
     }
 
     /** Deletes at most so many rows; returns how many. */
     int deleteSome(Part part, UUID tenant, int limit) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Void> deleted = pipeline.update(part.deleteSome, tenant, limit);
-        run(pipeline);
-        return deleted.count();
+        return change(part.deleteSome, tenant, limit).count();
     }
 }

@@ -76,10 +76,7 @@ public class Appends {
 
     /** The same in a round trip of its own, waiting for the locks. */
     public PushState lock(Origin origin, UUID tenant, List<NewMessage> all) {
-        Pipeline pipeline = new Pipeline();
-        Supplier<PushState> state = lock(pipeline, origin, tenant, all, Locking.WAIT);
-        messages.run(pipeline);
-        return state.get();
+        return messages.runAlone(pipeline -> lock(pipeline, origin, tenant, all, Locking.WAIT)).get();
     }
 
     /**
@@ -124,7 +121,7 @@ public class Appends {
         messages.requireKnownToAllNodes(all);
         List<NewMessage> identified = all.stream().map(NewMessage::identified).toList();
         buffered.add(pipeline, tenant, identified, buffered.encryptingQueues(tenant, queuesOf(all)));
-        notifier.countBufferedAfterCommit(all.size());
+        notifier.countAfterCommit(PushNotifier.Outcome.BUFFERED, all.size());
         return identified.stream().map(message -> new Result(message, Status.BUFFERED, null)).toList();
     }
 

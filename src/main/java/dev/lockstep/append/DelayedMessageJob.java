@@ -90,12 +90,8 @@ public class DelayedMessageJob implements PeriodicJob, Polled, DueMessages.Sourc
     @Override
     public List<List<Upcoming>> due() {
         skippedUntil.values().removeIf(until -> until - System.nanoTime() <= 0);
-        List<Upcoming> first = transactions.call(() -> {
-            Pipeline pipeline = new Pipeline();
-            Rows<Upcoming> rows = repository.first(pipeline, DelayedMessageRepository.MAX_MESSAGES, List.copyOf(skippedUntil.keySet()));
-            repository.run(pipeline);
-            return rows.list();
-        });
+        List<Upcoming> first = transactions.call(() -> repository.runAlone(pipeline ->
+            repository.first(pipeline, DelayedMessageRepository.MAX_MESSAGES, List.copyOf(skippedUntil.keySet())))).list();
         untilNextMillis = first.isEmpty() ? MAX_PAUSE_MILLIS : Math.max(0, first.get(0).millis());
         return List.copyOf(first.stream().filter(one -> one.millis() <= 0).collect(Collectors.groupingBy(Upcoming::tenant)).values());
     }

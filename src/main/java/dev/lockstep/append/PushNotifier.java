@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 public class PushNotifier {
     /** The values of the metric's label. */
-    private enum Outcome { QUEUED, DUPLICATE, BUFFERED, DELAYED, ERROR }
+    public enum Outcome { QUEUED, DUPLICATE, BUFFERED, DELAYED, ERROR }
 
     @Inject
     private AfterCommit afterCommit;
@@ -62,17 +62,8 @@ public class PushNotifier {
         pushed.add(result.status() != Status.QUEUED ? Outcome.DUPLICATE : result.original().isDelayed() ? Outcome.DELAYED : Outcome.QUEUED);
     }
 
-    /** Counts when the current transaction has committed: a batch that fails is repeated, call by call. */
-    void countBufferedAfterCommit(int messages) {
-        countAfterCommit(Outcome.BUFFERED, messages);
-    }
-
-    /** Counts messages that are too large, when the current transaction has committed. */
-    public void countErrorsAfterCommit(int messages) {
-        countAfterCommit(Outcome.ERROR, messages);
-    }
-
-    private void countAfterCommit(Outcome outcome, int messages) {
+    /** Counts messages that are buffered or too large. It waits for the commit: a batch that fails is repeated, call by call. */
+    public void countAfterCommit(Outcome outcome, int messages) {
         if (messages > 0) {
             afterCommit.run(() -> pushed.add(outcome, messages));
         }

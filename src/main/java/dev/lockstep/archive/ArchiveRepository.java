@@ -7,7 +7,6 @@ import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.WireTime;
@@ -84,12 +83,9 @@ public class ArchiveRepository extends PipelineRepository {
             String[] parts = after.split("/", 2);
             asked.and("(archived_at, id) < (?, ?)", WireTime.read("after", parts[0]), Long.valueOf(parts[1]));
         }
-        Pipeline pipeline = Pipeline.ofSearches();
-        PayloadRows<Found> rows = new PayloadRows<>(pipeline, PAGE.formatted(asked.sql()), PayloadRows.MESSAGE,
+        List<Found> found = PayloadRows.read(this, Pipeline.ofSearches(), PAGE.formatted(asked.sql()), PayloadRows.MESSAGE,
             row -> new Found(entry(row, tenant), row.getBoolean("has_more")),
             asked.between(List.of(tenant), limit + 1, Page.PAYLOAD_BYTES, limit));
-        run(pipeline);
-        List<Found> found = rows.read(this, Pipeline::ofSearches);
         return new ArchivePage(found.stream().map(Found::entry).toList(), found.stream().reduce((earlier, last) -> last)
             .filter(Found::hasMore).map(last -> last.entry().archivedAt() + "/" + last.entry().id()).orElse(null));
     }
@@ -108,21 +104,14 @@ public class ArchiveRepository extends PipelineRepository {
     /** Deletes the oldest, at most so many, and returns when each was archived. */
     List<Instant> deleteSome(UUID tenant, Selection selection, int limit) {
         Conditions asked = selection.conditions();
-        Pipeline pipeline = new Pipeline();
-        Rows<Instant> deleted = pipeline.query(
-            DELETE.formatted("tenant = ?" + asked.sql() + " order by archived_at limit ?") + " returning archived_at",
-            row -> Columns.instant(row, "archived_at"), asked.between(List.of(tenant), limit));
-        run(pipeline);
-        return deleted.list();
+        return select(DELETE.formatted("tenant = ?" + asked.sql() + " order by archived_at limit ?") + " returning archived_at",
+            row -> Columns.instant(row, "archived_at"), asked.between(List.of(tenant), limit)).list();
     }
 
     /** Deletes the oldest of those that were archived more than so many seconds ago, and returns whether there may be more. */
     public boolean deleteOld(long seconds, int skipped, int limit) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Void> deleted = pipeline.update(
+        return change(
             DELETE.formatted("archived_at < statement_timestamp() - make_interval(secs => ?) order by archived_at offset ? limit ?"),
-            seconds, skipped, limit);
-        run(pipeline);
-        return deleted.count() == limit;
+            seconds, skipped, limit).count() == limit;
     }
 }

@@ -9,7 +9,6 @@ import dev.lockstep.group.GroupTraitsRepository.Traits;
 import dev.lockstep.message.DelayedMessageRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
-import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.RowReader;
 import dev.lockstep.platform.database.Rows;
@@ -166,10 +165,8 @@ public class BacklogRepository extends PipelineRepository {
             return Depth.of(queue.name(), group, row.getLong("all_pending"), row.getLong("all_processing"),
                 row.getLong("partitions_pending"), row.getLong("partitions_ready"), row.getBoolean("conflation"), partitions);
         };
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<Depth> rows = group == null ? pipeline.query(DEPTH_OF_SLOWEST, reader, queue.id(), MAX_PARTITIONS)
-            : pipeline.query(DEPTH_OF_GROUP, reader, queue.id(), group, MAX_PARTITIONS);
-        run(pipeline);
+        Rows<Depth> rows = group == null ? search(DEPTH_OF_SLOWEST, reader, queue.id(), MAX_PARTITIONS)
+            : search(DEPTH_OF_GROUP, reader, queue.id(), group, MAX_PARTITIONS);
         return rows.first().orElseGet(() -> Depth.of(queue.name(), group, 0, 0, 0, 0, conflates, partitions)).with(waiting, isFiltered);
     }
 
@@ -183,15 +180,15 @@ public class BacklogRepository extends PipelineRepository {
     List<PartitionBacklog> largest(UUID tenant, String queue, String partition, String search, long limit) {
         Conditions asked = new Conditions().and("q.name = ?", queue);
         Conditions named = new Conditions().and("p.name = ?", partition).and("p.name ~ ?", NameSearch.pattern(search));
-        return list(Backlog.inPartitions(partitions(asked) + named.sql()) + LARGEST, row -> new PartitionBacklog(row.getString("queue"),
+        return search(Backlog.inPartitions(partitions(asked) + named.sql()) + LARGEST, row -> new PartitionBacklog(row.getString("queue"),
             row.getString("partition"), row.getString("id"), row.getLong("unsettled") - row.getLong("leased"), row.getLong("leased"),
             Columns.longOrNull(row, "lag"), row.getLong("retrying")),
-            asked.between(List.of(tenant), named.between(List.of(), limit)));
+            asked.between(List.of(tenant), named.between(List.of(), limit))).list();
     }
 
     /** How far the tenant's queues are behind, over those that are. */
     public Lag lag(UUID tenant) {
-        return list(SPREAD, row -> new Lag(spread(row, "age"), spread(row, "messages")), tenant).get(0);
+        return search(SPREAD, row -> new Lag(spread(row, "age"), spread(row, "messages")), tenant).list().get(0);
     }
 
     private static Spread spread(ResultSet row, String of) throws SQLException {
@@ -201,19 +198,12 @@ public class BacklogRepository extends PipelineRepository {
     /** Each group that lags on a queue, the one with the oldest message first. */
     public List<QueueLag> lags(UUID tenant, QueueFilter filter) {
         Conditions asked = filter.conditions();
-        return list(Backlog.of(partitions(asked)) + LAGS, row -> new QueueLag(row.getString("queue"), row.getString("namespace"),
+        return search(Backlog.of(partitions(asked)) + LAGS, row -> new QueueLag(row.getString("queue"), row.getString("namespace"),
             row.getString("task"), row.getString("consumer_group"), row.getLong("partitions"), row.getLong("messages"),
-            row.getLong("avg_ms"), row.getLong("max_ms")), asked.between(List.of(tenant), MAX_LAGS));
+            row.getLong("avg_ms"), row.getLong("max_ms")), asked.between(List.of(tenant), MAX_LAGS)).list();
     }
 
     private static String partitions(Conditions ofQueue) {
         return "p.queue_id in (select q.id from lockstep.queue q where q.tenant = ?" + ofQueue.sql() + ")";
-    }
-
-    private <T> List<T> list(String sql, RowReader<T> reader, Object... parameters) {
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<T> rows = pipeline.query(sql, reader, parameters);
-        run(pipeline);
-        return rows.list();
     }
 }

@@ -136,10 +136,7 @@ public class DelayedBrowseRepository extends PipelineRepository {
     }
 
     private DelayedList read(Queue queue, String page, @Nullable Object... values) {
-        Pipeline pipeline = new Pipeline();
-        PayloadRows<Row> found = new PayloadRows<>(pipeline, page + SHOWN, MessageRowRepository.BYTES, row -> row(queue, row), values);
-        run(pipeline);
-        List<Row> rows = found.read(this, Pipeline::new);
+        List<Row> rows = PayloadRows.read(this, new Pipeline(), page + SHOWN, MessageRowRepository.BYTES, row -> row(queue, row), values);
         return new DelayedList(rows.stream().map(Row::view).toList(), rows.isEmpty() ? null : rows.get(rows.size() - 1).next());
     }
 

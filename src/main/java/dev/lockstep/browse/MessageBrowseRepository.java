@@ -211,7 +211,7 @@ public class MessageBrowseRepository extends PipelineRepository {
         Rows<Readers> readers = pipeline.query(READERS + asked.sql(),
             row -> Readers.of(row.getBoolean("queue_mode"), row.getInt("groups")), asked.between(List.of(tenant)));
         run(pipeline);
-        List<Row> rows = found.read(this, Pipeline::ofSearches);
+        List<Row> rows = found.read(this);
         return new MessageList(rows.stream().map(Row::view).toList(), rows.size(), page, readers.first().orElseThrow(), null);
     }
 

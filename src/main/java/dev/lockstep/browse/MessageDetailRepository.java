@@ -81,11 +81,9 @@ public class MessageDetailRepository extends PipelineRepository {
 
     /** Empty if the message does not exist. Without an offset it is the newest message with the transactionId */
     Optional<MessageDetail> detail(UUID tenant, long partitionId, String transactionId, @Nullable Long offset) {
-        Pipeline pipeline = Pipeline.ofSearches();
-        PayloadRows<Row> message = new PayloadRows<>(pipeline, MESSAGE, MessageRowRepository.BYTES,
-            row -> messages.read(row, tenant, WireTime::micros), tenant, transactionId, partitionId, offset);
-        run(pipeline);
-        return message.read(this, Pipeline::ofSearches).stream().findFirst().map(row -> detail(row, partitionId));
+        return PayloadRows.read(this, Pipeline.ofSearches(), MESSAGE, MessageRowRepository.BYTES,
+            row -> messages.read(row, tenant, WireTime::micros), tenant, transactionId, partitionId, offset).stream().findFirst()
+            .map(row -> detail(row, partitionId));
     }
 
     private MessageDetail detail(Row message, long partitionId) {

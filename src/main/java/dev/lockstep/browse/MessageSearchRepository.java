@@ -73,10 +73,7 @@ public class MessageSearchRepository extends PipelineRepository {
     /** The bytes of the largest message that the filter's partitions ever had. */
     long largestMessage(UUID tenant, Filter filter) {
         Conditions asked = filter.conditions();
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<Long> bytes = pipeline.query(LARGEST + asked.sql(), row -> row.getLong("bytes"), asked.between(List.of(tenant)));
-        run(pipeline);
-        return bytes.first().orElse(0L);
+        return search(LARGEST + asked.sql(), row -> row.getLong("bytes"), asked.between(List.of(tenant))).first().orElse(0L);
     }
 
     /** Searches the payloads of a page of messages: those that have the text, and the last one of the page. */
@@ -102,11 +99,9 @@ public class MessageSearchRepository extends PipelineRepository {
 
     /** The messages that a search has found, the newest first. */
     List<MessageView> show(UUID tenant, List<Looked> found) {
-        Pipeline pipeline = Pipeline.ofSearches();
-        PayloadRows<Row> rows = new PayloadRows<>(pipeline, CHOSEN + MessageBrowseRepository.SHOWN, MessageRowRepository.BYTES,
+        return PayloadRows.read(this, Pipeline.ofSearches(), CHOSEN + MessageBrowseRepository.SHOWN, MessageRowRepository.BYTES,
             row -> messages.read(row, tenant, WireTime::millis),
-            SqlArray.bigints(found, Looked::partitionId), SqlArray.bigints(found, Looked::offset), Page.PAYLOAD_BYTES);
-        run(pipeline);
-        return rows.read(this, Pipeline::ofSearches).stream().map(Row::view).toList();
+            SqlArray.bigints(found, Looked::partitionId), SqlArray.bigints(found, Looked::offset), Page.PAYLOAD_BYTES).stream()
+            .map(Row::view).toList();
     }
 }

@@ -135,11 +135,8 @@ public class QueueBrowseRepository extends PipelineRepository {
     private List<QueueSummary> summaries(List<Queue> queues) {
         Map<Long, Queue> byId = queues.stream().collect(Collectors.toMap(Queue::id, Function.identity()));
         SqlArray ids = SqlArray.bigints(queues, Queue::id);
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<QueueSummary> rows = pipeline.query(SUMMARIES, row -> QueueSummary.of(byId.get(row.getLong("id")), row.getLong("partitions"),
-            row.getLong("non_empty"), counts(row), row.getLong("bytes")), ids, ids);
-        run(pipeline);
-        return rows.list();
+        return search(SUMMARIES, row -> QueueSummary.of(byId.get(row.getLong("id")), row.getLong("partitions"),
+            row.getLong("non_empty"), counts(row), row.getLong("bytes")), ids, ids).list();
     }
 
     private static QueueCounts counts(ResultSet row) throws SQLException {
@@ -149,12 +146,10 @@ public class QueueBrowseRepository extends PipelineRepository {
     /** Empty when there is no such queue. The page is that of its partitions. */
     public Optional<QueueDetail> detail(UUID tenant, String name, Page page) {
         return find(tenant, name).map(queue -> {
-            Pipeline pipeline = Pipeline.ofSearches();
-            Rows<PartitionDetail> partitions = pipeline.query(PARTITIONS, row -> new PartitionDetail(row.getString("id"),
+            Rows<PartitionDetail> partitions = search(PARTITIONS, row -> new PartitionDetail(row.getString("id"),
                 row.getString("name"), micros(row, "created_at"), counts(row),
                 new Consumed(row.getLong("consumed"), micros(row, "consumed_at")), micros(row, "last_activity"), micros(row, "oldest"),
                 micros(row, "newest"), row.getLong("bytes")), queue.id(), page.limit(), page.offset());
-            run(pipeline);
             return QueueDetail.of(summaries(List.of(queue)).get(0), partitions.list());
         });
     }
@@ -165,18 +160,13 @@ public class QueueBrowseRepository extends PipelineRepository {
 
     /** A page of the tenant's queues, with nothing but the numbers of their partitions. */
     List<Lane> lanes(UUID tenant, Page page) {
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<Lane> rows = pipeline.query(LANES, row -> new Lane(Columns.uuid(row, "public_id"), row.getString("name"),
-            row.getString("name"), row.getLong("partitions"), micros(row, "created_at")), tenant, page.limit(), page.offset());
-        run(pipeline);
-        return rows.list();
+        return search(LANES, row -> new Lane(Columns.uuid(row, "public_id"), row.getString("name"),
+            row.getString("name"), row.getLong("partitions"), micros(row, "created_at")), tenant, page.limit(), page.offset()).list();
     }
 
     Sizes sizes(Queue queue) {
         Map<String, Long> sizes = new LinkedHashMap<>();
-        Pipeline pipeline = Pipeline.ofSearches();
-        pipeline.query(SIZES, row -> sizes.put(row.getString("name"), row.getLong("bytes")), queue.id(), MAX_SIZES + 1);
-        run(pipeline);
+        search(SIZES, row -> sizes.put(row.getString("name"), row.getLong("bytes")), queue.id(), MAX_SIZES + 1);
         boolean truncated = sizes.size() > MAX_SIZES;
         sizes.keySet().stream().skip(MAX_SIZES).findFirst().ifPresent(sizes::remove);
         return new Sizes(queue.name(), sizes, truncated ? Boolean.TRUE : null);

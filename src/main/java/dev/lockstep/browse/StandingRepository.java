@@ -12,7 +12,6 @@ import dev.lockstep.group.Retries;
 import dev.lockstep.group.SharedCursors;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
-import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
@@ -102,10 +101,8 @@ public class StandingRepository extends PipelineRepository {
 
     /** In the order of the pairs, without messages that do not exist. The caller has checked the tenant. */
     List<Standing> of(List<Pair> pairs) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Row> rows = pipeline.query(STANDINGS, StandingRepository::row, SqlArray.bigints(pairs, Pair::partitionId),
+        Rows<Row> rows = select(STANDINGS, StandingRepository::row, SqlArray.bigints(pairs, Pair::partitionId),
             SqlArray.texts(pairs, Pair::group), SqlArray.bigints(pairs, Pair::offset));
-        run(pipeline);
         Map<FilteredPartition, Set<Long>> excluded = new HashMap<>();
         for (Row row : rows.list()) {
             if (row.filtered() != null) {
@@ -152,9 +149,7 @@ public class StandingRepository extends PipelineRepository {
 
     private Map<Long, List<String>> groups(Set<Long> partitionIds) {
         Map<Long, List<String>> groups = new HashMap<>();
-        Pipeline pipeline = new Pipeline();
-        pipeline.query(GROUPS, row -> groups.put(row.getLong("id"), Columns.texts(row, "groups")), SqlArray.bigints(partitionIds));
-        run(pipeline);
+        select(GROUPS, row -> groups.put(row.getLong("id"), Columns.texts(row, "groups")), SqlArray.bigints(partitionIds));
         return groups;
     }
 

@@ -115,11 +115,9 @@ public class UnsettledRepository extends PipelineRepository {
     }
 
     UnsettledList list(Queue queue, String group, Kind kind, Start start, int limit) {
-        Pipeline pipeline = Pipeline.ofSearches();
         // one more partition, because the first may have nothing left, and another to learn where the next page begins
-        Rows<List<Range>> places = pipeline.query(kind.places, row -> ranges(queue, group, kind, row), queue.id(), start.partitionId(),
+        Rows<List<Range>> places = search(kind.places, row -> ranges(queue, group, kind, row), queue.id(), start.partitionId(),
             group, limit + 2);
-        run(pipeline);
         Walk walk = new Walk(group, kind, limit);
         for (Range range : places.list().stream().flatMap(List::stream).toList()) {
             long at = walk.through(range, range.partitionId() == start.partitionId() ? start.offset() : 0);

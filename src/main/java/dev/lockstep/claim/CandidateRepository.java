@@ -183,10 +183,7 @@ public class CandidateRepository extends PipelineRepository {
      * @param requests of pops of one kind
      */
     public Candidates lockById(UUID tenant, List<PopRequest> requests, List<Long> partitionIds) {
-        Pipeline pipeline = new Pipeline();
-        Supplier<Candidates> candidates = lockById(pipeline, tenant, requests, partitionIds);
-        run(pipeline);
-        return candidates.get();
+        return runAlone(pipeline -> lockById(pipeline, tenant, requests, partitionIds)).get();
     }
 
     /** The same, once the pipeline has run. */
@@ -197,10 +194,7 @@ public class CandidateRepository extends PipelineRepository {
 
     /** Locks and loads one candidate by its name. */
     public Candidates lockByName(UUID tenant, PopRequest request, PopTarget target) {
-        Pipeline pipeline = new Pipeline();
-        Supplier<Candidates> candidates = lockByName(pipeline, tenant, request, target);
-        run(pipeline);
-        return candidates.get();
+        return runAlone(pipeline -> lockByName(pipeline, tenant, request, target)).get();
     }
 
     /** The same, once the pipeline has run. */
@@ -244,9 +238,7 @@ public class CandidateRepository extends PipelineRepository {
             if (isFull) {
                 return candidates(first);
             }
-            Pipeline again = new Pipeline();
-            Rows<Found> full = again.query(statements.full(), reader, values);
-            run(again);
+            Rows<Found> full = select(statements.full(), reader, values);
             return candidates(full);
         };
     }

@@ -11,7 +11,6 @@ import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -42,12 +41,9 @@ public class GiveUpRepository extends PipelineRepository {
         }
         notifier.countDeadLettersAfterCommit(all.size());
         CursorKey cursor = new CursorKey(partition.partitionId(), group);
-        Set<Long> encrypted = new HashSet<>();
+        Set<Long> encrypted = Set.copyOf(select(ENCRYPTED, row -> row.getLong("message_offset"), SqlArray.bigints(all, GivenUp::offset),
+            partition.partitionId()).list());
         Pipeline pipeline = new Pipeline();
-        pipeline.query(ENCRYPTED, row -> encrypted.add(row.getLong("message_offset")), SqlArray.bigints(all, GivenUp::offset),
-            partition.partitionId());
-        run(pipeline);
-        pipeline = new Pipeline();
         add(pipeline, all.stream().filter(one -> !encrypted.contains(one.offset())).map(one -> deadLetter(cursor, one, null)));
         for (GivenUp one : all.stream().filter(any -> encrypted.contains(any.offset())).toList()) {
             Rows<MessageRow> message = messages.read(pipeline, partition, List.of(one.offset()));

@@ -1,7 +1,6 @@
 package dev.lockstep.claim;
 
 import dev.lockstep.group.ExpiryRepository;
-import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
@@ -43,11 +42,8 @@ public class SieveRepository extends PipelineRepository {
         Map<Long, Lost> lost = new HashMap<>();
         Sieve sieve = Objects.requireNonNull(partition.sieve());
         if ((sieve.mayExpire() || sieve.hasGaps()) && !offsets.isEmpty()) {
-            Pipeline pipeline = new Pipeline();
-            pipeline.query(LOST, row -> lost.put(row.getLong("message_offset"),
-                    new Lost(row.getBoolean("is_stored"), row.getInt("attempt"))),
+            select(LOST, row -> lost.put(row.getLong("message_offset"), new Lost(row.getBoolean("is_stored"), row.getInt("attempt"))),
                 partition.partitionId(), group, SqlArray.bigints(offsets));
-            run(pipeline);
         }
         return lost;
     }
@@ -57,9 +53,7 @@ public class SieveRepository extends PipelineRepository {
         if (!Objects.requireNonNull(partition.sieve()).hasGaps()) {
             return partition.next();
         }
-        Pipeline pipeline = new Pipeline();
-        Rows<Long> first = pipeline.query(FIRST_STORED, row -> row.getLong("message_offset"), partition.partitionId(), partition.next());
-        run(pipeline);
+        Rows<Long> first = select(FIRST_STORED, row -> row.getLong("message_offset"), partition.partitionId(), partition.next());
         return Math.min(partition.nextOffset(), first.first().orElse(Long.MAX_VALUE));
     }
 }

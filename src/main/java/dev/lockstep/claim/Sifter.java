@@ -6,7 +6,6 @@ import dev.lockstep.claim.DeliveryRule.Verdict;
 import dev.lockstep.claim.SieveRepository.Lost;
 import dev.lockstep.group.MatchRepository;
 import dev.lockstep.group.MatchRun;
-import dev.lockstep.platform.database.Pipeline;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Instant;
@@ -17,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -64,22 +62,16 @@ public class Sifter {
         PopRequest request = Collections.max(requests, Comparator.comparingInt(PopRequest::batch));
         List<Candidate> unread = toSift(loaded, request).filter(candidate -> !candidate.hasCursor()).toList();
         if (!unread.isEmpty()) {
-            write(pipeline -> PopRepository.createCursors(pipeline, request.group(), unread));
+            sieves.run(pipeline -> PopRepository.createCursors(pipeline, request.group(), unread));
         }
         Candidates locked = unread.isEmpty() ? loaded : reload.get();
         Turn turn = new Turn(request, locked.now());
         toSift(locked, request).filter(Candidate::locked).forEach(turn::sift);
-        write(pipeline -> PopRepository.pass(pipeline, request.group(), turn.passed));
+        sieves.run(pipeline -> PopRepository.pass(pipeline, request.group(), turn.passed));
         Candidates after = turn.passed.isEmpty() ? locked : reload.get();
         Map<Long, Candidate> byId = new HashMap<>(after.byId());
         turn.found.forEach((id, sieve) -> byId.computeIfPresent(id, (same, candidate) -> candidate.with(sieve)));
         return new Sifted(new Candidates(after.now(), byId), !unread.isEmpty() || !turn.passed.isEmpty());
-    }
-
-    private void write(Consumer<Pipeline> statements) {
-        Pipeline pipeline = new Pipeline();
-        statements.accept(pipeline);
-        sieves.run(pipeline);
     }
 
     private static Stream<Candidate> toSift(Candidates all, PopRequest request) {

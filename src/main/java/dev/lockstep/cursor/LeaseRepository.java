@@ -55,9 +55,10 @@ public class LeaseRepository extends PipelineRepository {
         return Stream.of(ends.list(), ofOpen.list(), skipped).flatMap(List::stream).toList();
     }
 
-    private static CursorKey key(ResultSet row) throws SQLException {
+    static CursorKey key(ResultSet row) throws SQLException {
         return new CursorKey(row.getLong("partition_id"), row.getString("consumer_group"));
     }
+
     /**
      * Adds the statements that undo a delivery: what was not settled under the lease comes again, and the attempt does not count.
      *

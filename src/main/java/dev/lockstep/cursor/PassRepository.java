@@ -45,11 +45,9 @@ public class PassRepository extends PipelineRepository {
     }
 
     private void pass(Pipeline pipeline, Map<Long, Long> lastOffsets, Predicate<Behind> moves) {
-        Pipeline locking = new Pipeline();
-        Rows<Behind> locked = locking.query(LOCK_BEHIND, row -> new Behind(new CursorKey(row.getLong("partition_id"),
+        Rows<Behind> locked = select(LOCK_BEHIND, row -> new Behind(new CursorKey(row.getLong("partition_id"),
             row.getString("consumer_group")), row.getLong("committed"), row.getBoolean("is_at_rest"), row.getLong("last")),
             SqlArray.bigints(lastOffsets.keySet()), SqlArray.bigints(lastOffsets.values()));
-        run(locking);
         CursorWriteRepository.move(pipeline, locked.list().stream().filter(moves).map(one -> Move.to(one.cursor(), one.last(), 0))
             .toList());
     }

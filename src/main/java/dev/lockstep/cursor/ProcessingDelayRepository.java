@@ -5,7 +5,6 @@ import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.queue.ProcessingDelayChanged;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -20,11 +19,7 @@ public class ProcessingDelayRepository extends PipelineRepository {
 
     /** The queue is locked before its cursors here, so this may deadlock with the deletion of the queue. The call is repeated then. */
     void redate(@Observes ProcessingDelayChanged changed) {
-        Pipeline finding = new Pipeline();
-        List<CursorKey> cursors = new ArrayList<>();
-        finding.query(SHARED, row -> cursors.add(new CursorKey(row.getLong("partition_id"), row.getString("consumer_group"))),
-            changed.queueId());
-        run(finding);
+        List<CursorKey> cursors = select(SHARED, LeaseRepository::key, changed.queueId()).list();
         if (!cursors.isEmpty()) {
             Pipeline pipeline = new Pipeline();
             CursorLockRepository.lock(pipeline, cursors);

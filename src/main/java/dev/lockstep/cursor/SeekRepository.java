@@ -74,12 +74,9 @@ public class SeekRepository extends PipelineRepository implements GroupCursors {
 
     @Override
     public List<QueuePartition> deleteCursors(UUID tenant, String group, @Nullable String queue) {
-        Pipeline locking = new Pipeline();
-        Rows<QueuePartition> locked = locking.query(LOCK_TO_DELETE, SeekRepository::queuePartition, group, tenant, queue, queue);
-        run(locking);
-        Pipeline writing = new Pipeline();
-        CursorWriteRepository.delete(writing, locked.list().stream().map(one -> new CursorKey(one.partitionId(), group)).toList());
-        run(writing);
+        Rows<QueuePartition> locked = select(LOCK_TO_DELETE, SeekRepository::queuePartition, group, tenant, queue, queue);
+        run(writing -> CursorWriteRepository.delete(writing, locked.list().stream().map(one -> new CursorKey(one.partitionId(), group))
+            .toList()));
         return locked.list();
     }
 

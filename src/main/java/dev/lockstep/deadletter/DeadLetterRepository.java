@@ -197,7 +197,7 @@ public class DeadLetterRepository extends PipelineRepository {
         PayloadRows<DeadLetterView> views = new PayloadRows<>(pipeline, PAGE.formatted(asked.sql()), BYTES, DeadLetterRepository::view,
             asked.between(List.of(tenant), page.limit(), page.offset(), Page.PAYLOAD_BYTES));
         run(pipeline);
-        return new DeadLetterList(views.read(this, Pipeline::ofSearches), total.first().orElse(0L), page);
+        return new DeadLetterList(views.read(this), total.first().orElse(0L), page);
     }
 
     private static DeadLetterView view(ResultSet row) throws SQLException {
@@ -225,22 +225,17 @@ public class DeadLetterRepository extends PipelineRepository {
     public Map<String, Long> countByQueue(UUID tenant, QueueFilter filter, Window window) {
         Conditions asked = filter.conditions();
         Map<String, Long> counts = new HashMap<>();
-        Pipeline pipeline = Pipeline.ofSearches();
-        pipeline.query(COUNT_BY_QUEUE.formatted(asked.sql()), row -> counts.put(row.getString("name"), row.getLong("dead_letters")),
+        search(COUNT_BY_QUEUE.formatted(asked.sql()), row -> counts.put(row.getString("name"), row.getLong("dead_letters")),
             asked.between(List.of(window.from(), window.to(), tenant)));
-        run(pipeline);
         return counts;
     }
 
     /** The newest dead letters without their messages. */
     public List<Failure> newestFailures(UUID tenant, QueueFilter filter, long limit) {
         Conditions asked = filter.conditions();
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<Failure> failures = pipeline.query(withCodes(NEWEST.formatted(asked.sql())), row -> new Failure(reason(row),
+        return search(withCodes(NEWEST.formatted(asked.sql())), row -> new Failure(reason(row),
             row.getString("consumer_group"), row.getLong("retry_count"), Columns.instant(row, "failed_at"), row.getLong("bytes")),
-            asked.between(List.of(tenant), limit));
-        run(pipeline);
-        return failures.list();
+            asked.between(List.of(tenant), limit)).list();
     }
 
     /** Why the filter's dead letters failed. @param sample how many of the newest ones to read; @param limit of the reasons */
@@ -271,22 +266,16 @@ public class DeadLetterRepository extends PipelineRepository {
     /** How many dead letters the filter has. */
     public long count(UUID tenant, Filter filter) {
         Conditions asked = filter.conditions();
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<Long> total = pipeline.query(COUNT + asked.sql(), row -> row.getLong("total"), asked.between(List.of(tenant)));
-        run(pipeline);
-        return total.first().orElse(0L);
+        return search(COUNT + asked.sql(), row -> row.getLong("total"), asked.between(List.of(tenant))).first().orElse(0L);
     }
 
     /** The filter's dead letters that failed first. */
     List<Sized> oldest(UUID tenant, Filter filter, int limit) {
         Conditions asked = filter.conditionsInOrder(tenant);
-        Pipeline pipeline = new Pipeline();
-        Rows<Sized> found = pipeline.query("select d.failed_at, d.id, d.consumer_group, " + BYTES + " as bytes\n" + ASKED + asked.sql()
+        return select("select d.failed_at, d.id, d.consumer_group, " + BYTES + " as bytes\n" + ASKED + asked.sql()
                 + " order by d.failed_at, d.id limit ?",
             row -> new Sized(new Place(Columns.instant(row, "failed_at"), Columns.uuid(row, "id")), row.getString("consumer_group"),
-                row.getLong("bytes")), asked.between(List.of(tenant), limit));
-        run(pipeline);
-        return found.list();
+                row.getLong("bytes")), asked.between(List.of(tenant), limit)).list();
     }
 
     /** Those that still exist, in the order of the ids. */
@@ -302,10 +291,7 @@ public class DeadLetterRepository extends PipelineRepository {
     }
 
     private <T> List<T> read(UUID tenant, List<UUID> ids, RowReader<T> reader) {
-        Pipeline pipeline = new Pipeline();
-        PayloadRows<T> rows = new PayloadRows<>(pipeline, BY_IDS, BYTES, reader, SqlArray.uuids(ids), tenant);
-        run(pipeline);
-        return rows.read(this, Pipeline::new);
+        return PayloadRows.read(this, new Pipeline(), BY_IDS, BYTES, reader, SqlArray.uuids(ids), tenant);
     }
 
     /** The newest dead letter of a message. */
@@ -317,10 +303,7 @@ public class DeadLetterRepository extends PipelineRepository {
 
     /** Whether the group of each dead letter still reads its queue, or the dead letter's partition. */
     boolean areRead(List<UUID> ids) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Boolean> unread = pipeline.query(UNREAD, row -> true, SqlArray.uuids(ids), Ack.QUEUE_MODE);
-        run(pipeline);
-        return unread.count() == 0;
+        return select(UNREAD, row -> true, SqlArray.uuids(ids), Ack.QUEUE_MODE).count() == 0;
     }
 
     boolean exists(UUID id) {
@@ -331,10 +314,7 @@ public class DeadLetterRepository extends PipelineRepository {
     /** Deletes at most so many of the filter's dead letters; returns how many. */
     int deleteSome(UUID tenant, Filter filter, int limit) {
         Conditions asked = filter.conditionsInOrder(tenant);
-        Pipeline pipeline = new Pipeline();
-        Rows<Void> deleted = DeadLetterWriteRepository.deleteSelected(pipeline, OLDEST.formatted(asked.sql()),
-                asked.between(List.of(tenant), limit));
-        run(pipeline);
-        return deleted.count();
+        return runAlone(pipeline -> DeadLetterWriteRepository.deleteSelected(pipeline, OLDEST.formatted(asked.sql()),
+                asked.between(List.of(tenant), limit))).count();
     }
 }

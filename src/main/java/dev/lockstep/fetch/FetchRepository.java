@@ -135,7 +135,7 @@ public class FetchRepository extends PipelineRepository {
         }, SqlArray.texts(reads, Read::queue), SqlArray.texts(reads, Read::partition), SqlArray.bigints(reads, Read::offset),
             SqlArray.bigints(reads, Read::maxBytes), tenant, Math.max(1, MAX_MESSAGES / Math.max(1, reads.size())));
         run(pipeline);
-        rows.read(this, Pipeline::new);
+        rows.read(this);
         return Arrays.asList(results);
     }
 
@@ -149,12 +149,11 @@ public class FetchRepository extends PipelineRepository {
 
     /** Returns one result for each lookup, in order. */
     List<Found> find(UUID tenant, List<Lookup> lookups) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Found> found = pipeline.query(LOOK_UP, row -> new Found(Columns.longOrNull(row, "queue_id"), row.getLong("next_offset"),
+        return select(LOOK_UP, row -> new Found(Columns.longOrNull(row, "queue_id"), row.getLong("next_offset"),
             row.getLong("log_start"), Columns.longOrNull(row, "message_offset"), Columns.instant(row, "created_at")),
-            SqlArray.texts(lookups, Lookup::queue), SqlArray.texts(lookups, Lookup::partition), SqlArray.instants(lookups, Lookup::since), tenant);
-        run(pipeline);
-        return found.list();
+            SqlArray.texts(lookups, Lookup::queue), SqlArray.texts(lookups, Lookup::partition), SqlArray.instants(lookups, Lookup::since),
+            tenant)
+            .list();
     }
 
     /** Lists partitions in the order of their names. Returns one page for each entry, in order. */

@@ -4,10 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.lockstep.filter.WhereParser;
 import dev.lockstep.platform.database.Columns;
-import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.RowReader;
-import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.json.WireTime;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
@@ -133,7 +130,7 @@ public class GroupBrowseRepository extends PipelineRepository {
 
     /** Each group on each queue, sorted by group and queue. */
     List<Group> list(UUID tenant) {
-        return read(LIST, GroupBrowseRepository::group, tenant, MAX_ROWS);
+        return search(LIST, GroupBrowseRepository::group, tenant, MAX_ROWS).list();
     }
 
     private static Group group(ResultSet row) throws SQLException {
@@ -150,7 +147,7 @@ public class GroupBrowseRepository extends PipelineRepository {
     /** The group's partitions by queue, sorted by name; empty if the group has no cursor. */
     Map<String, Detail> detail(UUID tenant, String group) {
         Map<String, Detail> byQueue = new LinkedHashMap<>();
-        for (DetailRow row : read(DETAIL, GroupBrowseRepository::detailRow, tenant, group, group, MAX_ROWS)) {
+        for (DetailRow row : search(DETAIL, GroupBrowseRepository::detailRow, tenant, group, group, MAX_ROWS).list()) {
             byQueue.computeIfAbsent(row.queue(), queue ->
                 new Detail(row.conflation(), KIND, new ArrayList<>(), row.filtered())).partitions()
                 .add(row.partition());
@@ -168,16 +165,9 @@ public class GroupBrowseRepository extends PipelineRepository {
 
     /** The partitions on which groups have left a message unsettled for longer than this, the oldest message first. */
     List<Lagging> lagging(UUID tenant, long minLagSeconds) {
-        return read(LAGGING, row -> new Lagging(row.getString("consumer_group"), row.getString("queue"), row.getString("partition"),
+        return search(LAGGING, row -> new Lagging(row.getString("consumer_group"), row.getString("queue"), row.getString("partition"),
             row.getString("partition_id"), row.getString("lease_id"), KIND, row.getLong("unsettled"), row.getLong("time_lag"),
             WireTime.millis(Columns.instant(row, "oldest")), WireTime.millis(Columns.instant(row, "last_consumed_at"))),
-            tenant, minLagSeconds, MAX_ROWS);
-    }
-
-    private <T> List<T> read(String sql, RowReader<T> reader, Object... values) {
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<T> rows = pipeline.query(sql, reader, values);
-        run(pipeline);
-        return rows.list();
+            tenant, minLagSeconds, MAX_ROWS).list();
     }
 }

@@ -1,7 +1,6 @@
 package dev.lockstep.group;
 
 import dev.lockstep.group.GroupCursors.QueuePartition;
-import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -12,7 +11,6 @@ import dev.lockstep.queue.TenantLimitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
@@ -82,14 +80,6 @@ public class GroupRepository extends PipelineRepository {
         registrations.forEach(entities::remove);
         return entities.createQuery("select q.name from Queue q where q.id in :ids", String.class)
             .setParameter("ids", registrations.stream().map(ConsumerGroup::queueId).toList()).getResultList();
-    }
-
-    /** The time of the database. */
-    Instant now() {
-        Pipeline pipeline = new Pipeline();
-        Rows<Instant> now = pipeline.query("select clock_timestamp() as now", row -> Columns.instant(row, "now"));
-        run(pipeline);
-        return now.list().get(0);
     }
 
     /** Some partitions with messages on which the group is registered and has no cursor. */

@@ -2,7 +2,6 @@ package dev.lockstep.group;
 
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.step.Ack;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -56,10 +55,7 @@ public class GrouplessRepository extends PipelineRepository {
      * @param queue null for all queues of the tenant
      */
     List<String> delete(UUID tenant, @Nullable String queue) {
-        Pipeline pipeline = new Pipeline();
-        Rows<String> queues = pipeline.query(DELETE, row -> row.getString("name"), tenant, queue, queue);
-        run(pipeline);
-        return queues.list();
+        return select(DELETE, row -> row.getString("name"), tenant, queue, queue).list();
     }
 
     public void deleteOfQueue(long queueId) {

@@ -69,9 +69,7 @@ public class MatchCountRepository extends PipelineRepository {
     /** For each queue with filtered groups, the versions of their rows. */
     Map<Long, String> filteredQueues() {
         Map<Long, String> queues = new HashMap<>();
-        Pipeline pipeline = Pipeline.ofSearches();
-        pipeline.query(FILTERED, row -> queues.put(row.getLong("queue_id"), row.getString("versions")));
-        run(pipeline);
+        search(FILTERED, row -> queues.put(row.getLong("queue_id"), row.getString("versions")));
         return queues;
     }
 
@@ -91,10 +89,7 @@ public class MatchCountRepository extends PipelineRepository {
     }
 
     private List<FilteredPartition> outdated(Conditions asked) {
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<FilteredPartition> some = pipeline.query(SOME.formatted(asked.sql()), MatchCountRepository::place, asked.between(List.of()));
-        run(pipeline);
-        return some.list();
+        return search(SOME.formatted(asked.sql()), MatchCountRepository::place, asked.between(List.of())).list();
     }
 
     /** Records the next verdicts, under the lock of the group's registration. */

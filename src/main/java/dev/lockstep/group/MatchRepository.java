@@ -4,7 +4,6 @@ import dev.lockstep.filter.MessageFilter;
 import dev.lockstep.filter.WhereParser;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.database.Columns;
-import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
@@ -168,23 +167,18 @@ public class MatchRepository extends PipelineRepository {
 
         /** Loads the filters that the group has had. Returns until when they read payloads; null if the current one does. */
         private @Nullable Instant loadFilters() {
-            Pipeline pipeline = new Pipeline();
-            pipeline.query(FORMER,
-                row -> former.put(Columns.instant(row, "replaced_at"), WhereParser.ofStored(row.getString("message_filter"))),
+            select(FORMER, row -> former.put(Columns.instant(row, "replaced_at"), WhereParser.ofStored(row.getString("message_filter"))),
                 place.queueId(), place.group());
-            run(pipeline);
             return current.readsPayload() ? null : former.descendingMap().entrySet().stream()
                 .filter(filter -> filter.getValue().readsPayload()).map(Map.Entry::getKey).findFirst().orElse(Instant.EPOCH);
         }
 
         /** The run reaches {@code end}, unless the messages before it fill a page by their number or their bytes. */
         private MatchRun readPage(long end, long most, String sql, @Nullable Object... values) {
-            Pipeline pipeline = new Pipeline();
-            Rows<Judged> rows = pipeline.query(sql, row -> {
+            Rows<Judged> rows = select(sql, row -> {
                 cost += COST_OF_ROW + row.getLong("bytes");
                 return new Judged(row.getLong("message_offset"), matches(row), row.getLong("total") >= PAGE_BYTES || row.getRow() == most);
             }, values);
-            run(pipeline);
             return new MatchRun(rows.list().stream().filter(Judged::matches).map(Judged::offset).toList(),
                 rows.list().stream().filter(Judged::fillsPage).mapToLong(last -> last.offset() + 1).findFirst().orElse(end));
         }

@@ -1,9 +1,7 @@
 package dev.lockstep.group;
 
 import dev.lockstep.append.FullQueues;
-import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashMap;
@@ -65,29 +63,21 @@ public class SlowestReaderRepository extends PipelineRepository implements FullQ
 
     @Override
     public long largestBacklog(long queueId, long bound) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Largest> rows = pipeline.query(LARGEST, row -> new Largest(row.getLong("messages"), row.getBoolean("may_expire")), queueId);
-        run(pipeline);
-        Largest largest = rows.list().get(0);
+        Largest largest = select(LARGEST, row -> new Largest(row.getLong("messages"), row.getBoolean("may_expire")), queueId).list().get(0);
         if (largest.messages() < bound || !largest.mayExpire()) {
             firstLive.remove(queueId);
             return largest.messages();
         }
         Map<Long, Long> first = findFirstLive(queueId);
-        Pipeline counting = new Pipeline();
-        Rows<Long> live = counting.query(LARGEST_LIVE, row -> row.getLong("messages"), queueId, bound, SqlArray.bigints(first.keySet()),
-            SqlArray.bigints(first.values()));
-        run(counting);
-        return live.list().get(0);
+        return select(LARGEST_LIVE, row -> row.getLong("messages"), queueId, bound, SqlArray.bigints(first.keySet()),
+            SqlArray.bigints(first.values())).list().get(0);
     }
 
     private Map<Long, Long> findFirstLive(long queueId) {
         Map<Long, Long> known = firstLive.getOrDefault(queueId, Map.of());
         Map<Long, Long> found = new HashMap<>();
-        Pipeline pipeline = new Pipeline();
-        pipeline.query(FIRST_LIVE, row -> found.put(row.getLong("id"), row.getLong("first")), SqlArray.bigints(known.keySet()),
+        select(FIRST_LIVE, row -> found.put(row.getLong("id"), row.getLong("first")), SqlArray.bigints(known.keySet()),
             SqlArray.bigints(known.values()), queueId);
-        run(pipeline);
         firstLive.put(queueId, found);
         return found;
     }

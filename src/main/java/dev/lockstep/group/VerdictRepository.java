@@ -53,11 +53,9 @@ public class VerdictRepository extends PipelineRepository {
 
     /** What so many rows say from {@code first} on. The run ends at {@code first} if that message has no verdict. */
     MatchRun read(FilteredPartition place, long first, long end, long wanted, int rows) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Recorded> recorded = pipeline.query(READ,
+        Rows<Recorded> recorded = select(READ,
             row -> new Recorded(row.getLong("first_offset"), row.getLong("end_offset"), Columns.longs(row, "matches")),
             first, end, wanted + 1, place.queueId(), place.group(), place.partitionId(), first, rows);
-        run(pipeline);
         List<Long> matches = new ArrayList<>();
         long at = first;
         for (Recorded row : recorded.list()) {
@@ -80,8 +78,6 @@ public class VerdictRepository extends PipelineRepository {
 
     /** Needs the turn. */
     void forgetBefore(FilteredPartition place, long end) {
-        Pipeline pipeline = new Pipeline();
-        pipeline.update(FORGET, place.queueId(), place.group(), place.partitionId(), end);
-        run(pipeline);
+        change(FORGET, place.queueId(), place.group(), place.partitionId(), end);
     }
 }

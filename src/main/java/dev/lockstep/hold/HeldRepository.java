@@ -27,7 +27,6 @@ public class HeldRepository extends PipelineRepository {
         concat_ws('|', current_user, current_setting('search_path'), current_setting('TimeZone'), current_setting('DateStyle'),
             current_setting('IntervalStyle'), current_setting('statement_timeout'), current_setting('lock_timeout'),
             current_setting('default_transaction_read_only'), current_setting('work_mem'), pg_my_temp_schema()) as session""";
-    private static final String RESET_SESSION = "reset role; reset all; discard temp";
 
     /** Makes a COMMIT fail that the handler sends itself. After its own ROLLBACK there is nothing to close. */
     static final String GUARD = "declare lockstep_guard cursor with hold for select lockstep.refuse_commit()";
@@ -99,21 +98,18 @@ public class HeldRepository extends PipelineRepository {
         Map<UUID, Boolean> live = renewCursors(leases.stream().filter(lease -> !lease.isOfOpenMessages()).toList());
         // the lease of a cursor has gone to its messages if the queue has become a work queue
         leases.stream().filter(lease -> lease.isOfOpenMessages() || !live.getOrDefault(lease.token(), true)).forEach(lease -> {
-            Pipeline pipeline = new Pipeline();
-            Rows<Instant> end = OpenMessageWriteRepository.extend(pipeline, null, new LeaseId(lease.token(), List.of(lease.partitionId())),
-                lease.seconds());
-            run(pipeline);
+            Rows<Instant> end = runAlone(pipeline ->
+                OpenMessageWriteRepository.extend(pipeline, null, new LeaseId(lease.token(), List.of(lease.partitionId())),
+                lease.seconds()));
             live.put(lease.token(), end.count() > 0);
         });
         return live;
     }
 
     private Map<UUID, Boolean> renewCursors(List<RunningLease> leases) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Renewal> renewals = pipeline.query(RENEW, row -> new Renewal(Columns.uuid(row, "lease_id"), row.getBoolean("is_live")),
+        Rows<Renewal> renewals = select(RENEW, row -> new Renewal(Columns.uuid(row, "lease_id"), row.getBoolean("is_live")),
             SqlArray.bigints(leases, RunningLease::partitionId), SqlArray.texts(leases, RunningLease::group),
             SqlArray.uuids(leases, RunningLease::token), SqlArray.bigints(leases, RunningLease::seconds));
-        run(pipeline);
         Map<UUID, Boolean> live = new HashMap<>();
         renewals.list().forEach(renewal -> live.put(renewal.token(), renewal.isLive()));
         return live;
@@ -121,8 +117,6 @@ public class HeldRepository extends PipelineRepository {
 
     /** Resets the session's settings and drops its temporary tables, so that the next user of the connection does not meet them. */
     void resetSession() {
-        for (String statement : RESET_SESSION.split("; ")) {
-            run(Pipeline.ofCommand(statement));
-        }
+        List.of("reset role", "reset all", "discard temp").forEach(statement -> run(Pipeline.ofCommand(statement)));
     }
 }

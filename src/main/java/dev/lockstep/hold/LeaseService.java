@@ -4,7 +4,6 @@ import dev.lockstep.claim.CandidateRepository;
 import dev.lockstep.claim.PopRepository;
 import dev.lockstep.cursor.LeaseId;
 import dev.lockstep.hold.HeldMessage.LeasedBatch;
-import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.wake.AfterCommit;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -44,9 +43,7 @@ public class LeaseService {
 
     /** The same. On a work queue, other messages than these keep the lease. */
     public void release(LeasedBatch batch, List<HeldMessage> messages, long delayMillis) {
-        Pipeline pipeline = new Pipeline();
-        messages.get(0).undo(pipeline, messages, delayMillis);
-        held.run(pipeline);
+        held.run(pipeline -> messages.get(0).undo(pipeline, messages, delayMillis));
         afterCommit.fire(List.of(batch.released()));
     }
 
@@ -62,10 +59,9 @@ public class LeaseService {
     @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
     public void createCursors(WorkQueue queue, long partitionId) {
         List<Long> ids = Stream.concat(Stream.of(partitionId), queue.upcoming(partitionId).stream()).distinct().toList();
-        Pipeline pipeline = new Pipeline();
-        PopRepository.createCursors(pipeline, queue.request().group(),
+        held.run(pipeline -> PopRepository.createCursors(pipeline, queue.request().group(),
             partitions.lockById(queue.caller().tenant(), List.of(queue.request()), ids).byId().values().stream()
-                .filter(partition -> partition.registered() && !partition.hasCursor() && partition.nextRead() < partition.nextOffset()).toList());
-        held.run(pipeline);
+                .filter(partition -> partition.registered() && !partition.hasCursor() && partition.nextRead() < partition.nextOffset())
+                .toList()));
     }
 }

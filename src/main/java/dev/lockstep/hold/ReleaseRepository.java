@@ -38,11 +38,9 @@ public class ReleaseRepository extends PipelineRepository {
 
     /** Returns the partitions of the lease that are the tenant's. Others are left alone. Refuses a lease of another group. */
     List<PartitionsReady> release(UUID tenant, String group, LeaseId lease, List<Long> offsets) {
-        Pipeline reading = new Pipeline();
-        Rows<Own> found = reading.query(OWN, row -> new Own(new PartitionsReady(tenant, row.getString("name"), row.getLong("queue_id"),
+        Rows<Own> found = select(OWN, row -> new Own(new PartitionsReady(tenant, row.getString("name"), row.getLong("queue_id"),
             group, List.of(row.getLong("id"))), row.getBoolean("is_of_another")), lease.token(), group,
             SqlArray.bigints(lease.partitionIds()), tenant);
-        run(reading);
         if (found.list().stream().anyMatch(Own::isOfAnother)) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "the lease is another group's; send the consumerGroup of the pop");
         }

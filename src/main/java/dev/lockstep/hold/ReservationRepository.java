@@ -40,9 +40,7 @@ public class ReservationRepository extends PipelineRepository {
 
     void reserve(HeldMessage.Taken held) {
         giveWayToMove();
-        Pipeline pipeline = new Pipeline();
-        pipeline.update(RESERVE, held.cursor().partitionId(), held.cursor().group(), held.token());
-        run(pipeline);
+        change(RESERVE, held.cursor().partitionId(), held.cursor().group(), held.token());
     }
 
     /** Ends the reservation, and returns whether this transaction holds the message again. */

@@ -192,7 +192,7 @@ public class KvRepository extends PipelineRepository {
             : withReads(tenant, reads.stream().map(operations::get).toList(), named, written);
         if (mayBeLarge && CallMemory.isCounting()) {
             PayloadRows<Loaded> counted = new PayloadRows<>(pipeline, sql, "octet_length(value)", KvRepository::loaded, values);
-            return () -> state(counted.read(this, Pipeline::new), reads, versions.get());
+            return () -> state(counted.read(this), reads, versions.get());
         }
         Rows<Loaded> rows = pipeline.query(sql, KvRepository::loaded, values);
         return () -> state(rows.list(), reads, versions.get());
@@ -311,9 +311,6 @@ public class KvRepository extends PipelineRepository {
      * @return how many were removed, at most {@code max}
      */
     int removeExpired(int skipped, int max) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Void> removed = pipeline.update(REMOVE_EXPIRED, skipped, max);
-        run(pipeline);
-        return removed.count();
+        return change(REMOVE_EXPIRED, skipped, max).count();
     }
 }

@@ -1,7 +1,6 @@
 package dev.lockstep.kv;
 
 import dev.lockstep.platform.configuration.Settings;
-import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.step.KeyOperation;
@@ -13,7 +12,6 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Supplier;
 
 /** Applies key operations that are not part of a step. */
 @Stateless
@@ -37,17 +35,12 @@ public class KvService {
             return List.of();
         }
         UUID tenant = caller.tenant();
-        Pipeline load = new Pipeline();
-        Supplier<KvState> loaded = repository.lockAndLoad(load, tenant, operations);
-        repository.run(load);
-        KvState state = loaded.get();
+        KvState state = repository.runAlone(load -> repository.lockAndLoad(load, tenant, operations)).get();
         KvDecision decision = KvDecision.of(operations, state);
         decision.failedPrecondition().ifPresent(failed -> {
             throw new StepRefusedException(ErrorCode.KV_PRECONDITION.wireName(), "a required KV precondition failed", failed);
         });
-        Pipeline write = new Pipeline();
-        repository.write(write, tenant, state, List.of(decision));
-        repository.run(write);
+        repository.run(write -> repository.write(write, tenant, state, List.of(decision)));
         return decision.results(state.versions());
     }
 }

@@ -172,10 +172,7 @@ public class LimitRepository extends PipelineRepository {
      * @return whether there may be more
      */
     boolean deleteUnused(int skipped, int limit) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Void> deleted = pipeline.update(DELETE_UNUSED, skipped, limit);
-        run(pipeline);
-        return deleted.count() == limit;
+        return change(DELETE_UNUSED, skipped, limit).count() == limit;
     }
 
     /** Forgets what the limits of the queue have let through. The next claims count what consumers have. */

@@ -91,9 +91,7 @@ public class BufferedMessageRepository extends PipelineRepository {
         if (!cipher.isActive()) {
             return Set.of();
         }
-        Pipeline pipeline = new Pipeline();
-        Rows<String> encrypting = pipeline.query(ENCRYPTING_QUEUES, row -> row.getString("name"), tenant, SqlArray.texts(queues));
-        run(pipeline);
+        Rows<String> encrypting = select(ENCRYPTING_QUEUES, row -> row.getString("name"), tenant, SqlArray.texts(queues));
         return Set.copyOf(encrypting.list());
     }
 
@@ -113,10 +111,7 @@ public class BufferedMessageRepository extends PipelineRepository {
 
     /** The tenants that have buffered messages. */
     public List<UUID> tenants() {
-        Pipeline pipeline = new Pipeline();
-        Rows<UUID> tenants = pipeline.query(TENANTS, row -> Columns.uuid(row, "tenant"));
-        run(pipeline);
-        return tenants.list();
+        return select(TENANTS, row -> Columns.uuid(row, "tenant")).list();
     }
 
     /**
@@ -129,12 +124,8 @@ public class BufferedMessageRepository extends PipelineRepository {
 
     /** The partitions of a tenant's first messages, without some. */
     public List<PartitionName> firstPartitions(UUID tenant, Collection<PartitionName> skipped) {
-        Pipeline pipeline = new Pipeline();
-        Rows<PartitionName> first = pipeline.query(FIRST_PARTITIONS,
-            row -> new PartitionName(row.getString("queue_name"), row.getString("partition_name")), tenant,
-            SqlArray.texts(skipped, PartitionName::queue), SqlArray.texts(skipped, PartitionName::partition), MAX_MESSAGES);
-        run(pipeline);
-        return first.list();
+        return select(FIRST_PARTITIONS, row -> new PartitionName(row.getString("queue_name"), row.getString("partition_name")), tenant,
+            SqlArray.texts(skipped, PartitionName::queue), SqlArray.texts(skipped, PartitionName::partition), MAX_MESSAGES).list();
     }
 
     /** Adds the statement that reads the first messages of some partitions. */

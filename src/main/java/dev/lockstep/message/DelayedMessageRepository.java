@@ -111,12 +111,9 @@ public class DelayedMessageRepository extends PipelineRepository {
     public List<Due> due(PushState locked) {
         Map<Long, PartitionName> names = new HashMap<>();
         locked.partitions().forEach((name, partition) -> names.put(partition.id(), name));
-        Pipeline pipeline = new Pipeline();
-        Rows<Due> due = pipeline.query(DUE, row -> new Due(row.getLong("partition_id"), Columns.instant(row, "due_at"),
+        return select(DUE, row -> new Due(row.getLong("partition_id"), Columns.instant(row, "due_at"),
             AttributesRepository.waiting(row, Objects.requireNonNull(names.get(row.getLong("partition_id"))))),
-            SqlArray.bigints(names.keySet()), 1 + MAX_MESSAGES / Math.max(1, names.size()), MAX_BYTES);
-        run(pipeline);
-        return due.list();
+            SqlArray.bigints(names.keySet()), 1 + MAX_MESSAGES / Math.max(1, names.size()), MAX_BYTES).list();
     }
 
     public void delete(Pipeline pipeline, List<Due> all) {
@@ -126,11 +123,7 @@ public class DelayedMessageRepository extends PipelineRepository {
 
     /** The partition in which a message of a queue waits. Locks nothing. */
     public Optional<PartitionName> partitionOf(UUID tenant, String queue, UUID messageId) {
-        Pipeline pipeline = new Pipeline();
-        Rows<PartitionName> found = pipeline.query(PARTITION_OF, row -> new PartitionName(queue, row.getString("name")),
-            messageId, tenant, queue);
-        run(pipeline);
-        return found.first();
+        return select(PARTITION_OF, row -> new PartitionName(queue, row.getString("name")), messageId, tenant, queue).first();
     }
 
     /** Ends the delay of a message of a locked partition. False if it is not there. */
@@ -144,10 +137,7 @@ public class DelayedMessageRepository extends PipelineRepository {
     }
 
     private boolean changes(String statement, long partitionId, UUID messageId) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Void> changed = pipeline.update(statement, messageId, partitionId);
-        run(pipeline);
-        return changed.count() > 0;
+        return change(statement, messageId, partitionId).count() > 0;
     }
 
     /** Adds the statement that deletes all delayed messages of locked partitions. */

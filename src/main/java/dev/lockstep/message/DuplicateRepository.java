@@ -105,10 +105,7 @@ public class DuplicateRepository extends PipelineRepository {
             if (amongAll || targets.stream().noneMatch(target -> withOthers.contains(target.queue()))) {
                 return found;
             }
-            Pipeline again = new Pipeline();
-            Map<StoredKey, Original> all = find(again, AMONG_ALL, values);
-            run(again);
-            return all;
+            return runAlone(again -> find(again, AMONG_ALL, values));
         };
     }
 

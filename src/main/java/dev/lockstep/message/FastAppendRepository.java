@@ -68,10 +68,7 @@ public class FastAppendRepository extends PipelineRepository {
                 MessageIds.of(0, 0, random).getLeastSignificantBits(), message.transactionId(), message.payload(),
                 message.storedBytes(message.payload().getBytes(StandardCharsets.UTF_8))));
         return () -> appended.first().map(before -> new PushState(Map.of(message.target(), before), Map.of(), random)).orElseGet(() -> {
-            Pipeline general = new Pipeline();
-            Supplier<PushState> state = load(general, tenant, message);
-            run(general);
-            return state.get();
+            return runAlone(general -> load(general, tenant, message)).get();
         });
     }
 

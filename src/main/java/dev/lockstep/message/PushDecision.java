@@ -123,14 +123,10 @@ public final class PushDecision {
     }
 
     public static PushDecision of(List<NewMessage> messages, PushState state) {
-        return ofCalls(List.of(messages), state);
+        return ofCalls(List.of(messages), state, true);
     }
 
     /** Decides several calls that are stored in one transaction, one after the other. */
-    public static PushDecision ofCalls(List<List<NewMessage>> calls, PushState state) {
-        return ofCalls(calls, state, true);
-    }
-
     public static PushDecision ofCalls(List<List<NewMessage>> calls, PushState state, boolean deduplicates) {
         PushDecision decision = new PushDecision(state);
         for (int call = 0; call < calls.size(); call++) {

@@ -72,9 +72,7 @@ public class RetentionDueRepository extends PipelineRepository {
 
     /** Makes retention check all partitions of the queue that have messages. */
     void checkAll(@Observes RemovalChanged changed) {
-        Pipeline pipeline = new Pipeline();
-        pipeline.update(CHECK_RETENTION, changed.queueId());
-        run(pipeline);
+        change(CHECK_RETENTION, changed.queueId());
     }
 
     /** Adds the statement that makes partitions due. */

@@ -3,10 +3,7 @@ package dev.lockstep.observe;
 import dev.lockstep.message.StoredMessages;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
-import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.RowReader;
-import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.queue.QueueFilter;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -95,33 +92,26 @@ public class LoadRepository extends PipelineRepository {
     /** The live leases of each group on each queue, those with the most messages first. */
     List<Worker> leases(UUID tenant, QueueFilter filter) {
         Conditions asked = filter.conditions();
-        return list(LEASES.formatted(asked.sql()), row -> new Worker(row.getString("queue"), row.getString("consumer_group"),
+        return search(LEASES.formatted(asked.sql()), row -> new Worker(row.getString("queue"), row.getString("consumer_group"),
             row.getLong("leases"), row.getLong("partitions"), row.getLong("messages"), row.getLong("held_seconds"),
             millis(row, "next_expiry"), row.getLong("attempts"), row.getLong("consumed"), millis(row, "consumed_at")),
-            asked.between(List.of(tenant), MAX_WORKERS));
+            asked.between(List.of(tenant), MAX_WORKERS)).list();
     }
 
     /** How many partitions of each queue are written, the queues with the most partitions first. */
     List<PartitionUse> partitionUse(UUID tenant, QueueFilter filter, long limit) {
         Conditions asked = filter.conditions();
-        return list(PARTITION_USE.formatted(asked.sql()), row -> new PartitionUse(row.getString("name"), row.getString("namespace"),
+        return search(PARTITION_USE.formatted(asked.sql()), row -> new PartitionUse(row.getString("name"), row.getString("namespace"),
             row.getString("task"), row.getLong("partitions"), row.getLong("live1h"), row.getLong("live24h"), row.getLong("live7d"),
             row.getLong("created24h"), millis(row, "oldest"), millis(row, "newest"), row.getLong("retained")),
-            asked.between(List.of(tenant), limit));
+            asked.between(List.of(tenant), limit)).list();
     }
 
     /** How many named groups read each queue. Queues without any are absent. */
     Map<String, Long> groupsByQueue(UUID tenant) {
         Map<String, Long> groups = new HashMap<>();
-        list(GROUPS, row -> groups.put(row.getString("name"), row.getLong("groups")), tenant);
+        search(GROUPS, row -> groups.put(row.getString("name"), row.getLong("groups")), tenant);
         return groups;
-    }
-
-    private <T> List<T> list(String sql, RowReader<T> reader, Object... parameters) {
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<T> rows = pipeline.query(sql, reader, parameters);
-        run(pipeline);
-        return rows.list();
     }
 
     private static String millis(ResultSet row, String column) throws SQLException {

@@ -6,7 +6,6 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.RowReader;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.rest.Window;
 import dev.lockstep.queue.QueueFilter;
@@ -163,11 +162,6 @@ public class SampleRepository extends PipelineRepository {
         return true;
     }
 
-    /** The database's clock. */
-    Instant now() {
-        return list("select clock_timestamp() as now", row -> Columns.instant(row, "now")).get(0);
-    }
-
     Window window(QueueFilter filter) {
         return Window.of(filter.from(), filter.to(), now());
     }
@@ -175,15 +169,15 @@ public class SampleRepository extends PipelineRepository {
     /** Buckets in which nothing happened are left out. */
     List<Bucket> series(UUID tenant, QueueFilter filter, Window window) {
         Conditions asked = filter.conditions();
-        return list(SERIES.formatted(asked.sql()), row -> new Bucket(Columns.instant(row, "bucket"), Growth.of(row)),
-            asked.between(List.of(tenant), bounds(window, window.bucketMinutes(), window.from())));
+        return search(SERIES.formatted(asked.sql()), row -> new Bucket(Columns.instant(row, "bucket"), Growth.of(row)),
+            asked.between(List.of(tenant), bounds(window, window.bucketMinutes(), window.from()))).list();
     }
 
     /** The queues with the largest growth, in this order. */
     List<QueueGrowth> byQueue(UUID tenant, QueueFilter filter, Window window, int limit) {
         Conditions asked = filter.conditions();
-        return list(BY_QUEUE.formatted(asked.sql()), row -> new QueueGrowth(row.getString("name"), row.getString("namespace"),
-            row.getString("task"), Growth.of(row)), asked.between(List.of(tenant), bounds(window, window.from(), limit)));
+        return search(BY_QUEUE.formatted(asked.sql()), row -> new QueueGrowth(row.getString("name"), row.getString("namespace"),
+            row.getString("task"), Growth.of(row)), asked.between(List.of(tenant), bounds(window, window.from(), limit))).list();
     }
 
     private static Object[] bounds(Window window, Object... more) {
@@ -191,12 +185,5 @@ public class SampleRepository extends PipelineRepository {
             window.from(), window.from()));
         values.addAll(Arrays.asList(more));
         return values.toArray();
-    }
-
-    private <T> List<T> list(String sql, RowReader<T> reader, Object... parameters) {
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<T> rows = pipeline.query(sql, reader, parameters);
-        run(pipeline);
-        return rows.list();
     }
 }

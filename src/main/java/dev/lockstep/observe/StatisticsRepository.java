@@ -6,7 +6,6 @@ import dev.lockstep.platform.database.Citus;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.RowReader;
 import dev.lockstep.platform.database.Rows;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -298,8 +297,8 @@ public class StatisticsRepository extends PipelineRepository {
 
     Activity activity() {
         boolean away = citus.isDistributed();
-        return read(new Pipeline(), ACTIVITY, row -> new Activity(Columns.instant(row, "now"), row.getLong("backlogs"),
-            row.getLong("timers"), row.getLong("dead_letters"), row.getDouble("oldest_snapshot_seconds")), away, away, away).get(0);
+        return select(ACTIVITY, row -> new Activity(Columns.instant(row, "now"), row.getLong("backlogs"),
+            row.getLong("timers"), row.getLong("dead_letters"), row.getDouble("oldest_snapshot_seconds")), away, away, away).list().get(0);
     }
 
     Backlogs backlogs() {
@@ -314,31 +313,25 @@ public class StatisticsRepository extends PipelineRepository {
 
     /** @param overdueSeconds how late a timer is that counts as overdue */
     List<TimerRow> timers(long overdueSeconds) {
-        return read(new Pipeline(), TIMERS, row -> new TimerRow(Columns.uuid(row, "tenant"), row.getLong("pending"), row.getLong("overdue"),
+        return select(TIMERS, row -> new TimerRow(Columns.uuid(row, "tenant"), row.getLong("pending"), row.getLong("overdue"),
             Columns.instant(row, "next_at"), row.getLong("estimated"), Columns.instant(row, "hours_from"),
-            Columns.longs(row, "hours")), MAX_COUNTED, overdueSeconds, MAX_COUNTED, MAX_COUNTED_OF_HOUR);
+            Columns.longs(row, "hours")), MAX_COUNTED, overdueSeconds, MAX_COUNTED, MAX_COUNTED_OF_HOUR).list();
     }
 
     List<DeadLetterRow> deadLetters() {
-        return read(new Pipeline(), DEAD_LETTERS, row -> new DeadLetterRow(row.getLong("queue_id"), row.getLong("kept"),
+        return select(DEAD_LETTERS, row -> new DeadLetterRow(row.getLong("queue_id"), row.getLong("kept"),
             row.getLong("recent"), Columns.instant(row, "since"), Columns.instant(row, "failed_at"), row.getString("consumer_group"),
-            row.getString("error"), row.getLong("estimated")), MAX_COUNTED, MAX_ERROR, MAX_COUNTED);
+            row.getString("error"), row.getLong("estimated")), MAX_COUNTED, MAX_ERROR, MAX_COUNTED).list();
     }
 
     List<Sample> lastHour() {
-        return read(Pipeline.ofSearches(), HISTORY, row -> new Sample(row.getLong("queue_id"), Columns.instant(row, "sampled_at"),
-            row.getLong("pushed"), row.getLong("settled")));
+        return search(HISTORY, row -> new Sample(row.getLong("queue_id"), Columns.instant(row, "sampled_at"),
+            row.getLong("pushed"), row.getLong("settled"))).list();
     }
 
     /** A sum of counts, or the database's estimate if one of them was cut off. */
     static long total(List<Long> counts, long estimated) {
         long sum = counts.stream().mapToLong(Long::longValue).sum();
         return counts.contains((long) MAX_COUNTED) ? Math.max(sum, estimated) : sum;
-    }
-
-    private <T> List<T> read(Pipeline pipeline, String sql, RowReader<T> reader, Object... values) {
-        Rows<T> rows = pipeline.query(sql, reader, values);
-        run(pipeline);
-        return rows.list();
     }
 }

@@ -104,12 +104,9 @@ public class PauseRepository extends PipelineRepository {
     /** Empty if there is no such queue. */
     Optional<Target> target(UUID tenant, Request pause) {
         String group = pause.consumerGroup();
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<Target> target = pipeline.query(TARGET, row -> new Target(row.getLong("queue_id"), Columns.longOrNull(row, "partition_id"),
+        return search(TARGET, row -> new Target(row.getLong("queue_id"), Columns.longOrNull(row, "partition_id"),
             row.getBoolean("knows_group"), row.getBoolean("is_ahead"), row.getLong("pauses")), group, group, group, pause.end(), pause.end(),
-            pause.partition(), tenant, pause.queue());
-        run(pipeline);
-        return target.first();
+            pause.partition(), tenant, pause.queue()).first();
     }
 
     /** Adds a pause, or changes the one with the same target. Returns its id. */

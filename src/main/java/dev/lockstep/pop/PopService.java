@@ -85,10 +85,7 @@ public class PopService {
      * @return for each call; empty if its messages are too large to share this transaction
      */
     public List<Optional<Delivery>> claim(List<PopCall> calls, Company company) {
-        Pipeline pipeline = new Pipeline();
-        Supplier<List<Optional<Delivery>>> deliveries = claim(pipeline, calls, company);
-        pops.run(pipeline);
-        return deliveries.get();
+        return pops.runAlone(pipeline -> claim(pipeline, calls, company)).get();
     }
 
     /** The same behind the statements of a pipeline. Once that has run, the result claims. */

@@ -77,9 +77,6 @@ public class LifetimeRepository extends PipelineRepository {
     }
 
     private boolean changes(String statement, Object... values) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Void> changed = pipeline.update(statement, values);
-        run(pipeline);
-        return changed.count() > 0;
+        return change(statement, values).count() > 0;
     }
 }

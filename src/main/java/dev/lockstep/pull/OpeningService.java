@@ -8,8 +8,6 @@ import dev.lockstep.group.Registration;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.Names;
-import dev.lockstep.platform.database.Pipeline;
-import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.Caller;
@@ -88,11 +86,9 @@ public class OpeningService {
         if (what.group().isEmpty()) {
             return isNew;
         }
-        Pipeline pipeline = new Pipeline();
-        Rows<Long> registered = registrations.register(pipeline, what.tenant(), List.of(new Registration(what.queue(), what.group(),
-            SubscriptionMode.NEW, null, false)));
-        registrations.run(pipeline);
-        return registered.first().orElseThrow() > 0;
+        return registrations.runAlone(pipeline ->
+            registrations.register(pipeline, what.tenant(), List.of(new Registration(what.queue(), what.group(),
+            SubscriptionMode.NEW, null, false)))).first().orElseThrow() > 0;
     }
 
     /** As {@link Queues#join} says. */

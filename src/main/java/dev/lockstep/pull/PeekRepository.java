@@ -4,9 +4,7 @@ import dev.lockstep.group.SharedCursors;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
-import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.security.PayloadCipher;
 import dev.lockstep.queues.Head;
 import dev.lockstep.queues.Peek;
@@ -84,11 +82,8 @@ public class PeekRepository extends PipelineRepository {
     }
 
     List<Peek.Found> read(UUID tenant, Peek page) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Peek.Found> found = pipeline.query(page.isOfDefault() ? OF_DEFAULT : OF_NAMED, row -> found(tenant, page.queue(), row),
-            page.partition(), page.after(), page.deliverable(), tenant, page.queue(), page.partition());
-        run(pipeline);
-        return found.list();
+        return select(page.isOfDefault() ? OF_DEFAULT : OF_NAMED, row -> found(tenant, page.queue(), row),
+            page.partition(), page.after(), page.deliverable(), tenant, page.queue(), page.partition()).list();
     }
 
     private Peek.Found found(UUID tenant, String queue, ResultSet row) throws SQLException {

@@ -69,14 +69,12 @@ public class PushService {
     }
 
     private Iterator<Result> write(Origin origin, List<PushCall> calls, PushState state) {
-        Pipeline write = new Pipeline();
-        List<Result> results = appends.write(write, origin, calls.get(0).tenant(), calls.stream().map(PushCall::fitting).toList(), state);
-        repository.run(write);
-        return results.iterator();
+        return repository.runAlone(write ->
+            appends.write(write, origin, calls.get(0).tenant(), calls.stream().map(PushCall::fitting).toList(), state)).iterator();
     }
 
     private List<ItemResponse> responses(PushCall call, Iterator<Result> results, PushState state) {
-        notifier.countErrorsAfterCommit(call.messages().size() - call.fitting().size());
+        notifier.countAfterCommit(PushNotifier.Outcome.ERROR, call.messages().size() - call.fitting().size());
         List<ItemResponse> responses = call.responses(results);
         List<String> warnings = state.warnings(call.fitting());
         if (!warnings.isEmpty()) {

@@ -2,7 +2,6 @@ package dev.lockstep.queue;
 
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.step.Push;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -47,10 +46,7 @@ public class QueueRepository extends PipelineRepository {
 
     /** Creates the queue without labels; false if it exists already. */
     boolean create(UUID tenant, String name) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Long> made = limits.insertQueues(pipeline, tenant, CREATE, tenant, name);
-        run(pipeline);
-        return made.first().orElseThrow() == 1;
+        return runAlone(pipeline -> limits.insertQueues(pipeline, tenant, CREATE, tenant, name)).first().orElseThrow() == 1;
     }
 
     /** Adds the statement that creates missing queues. */
@@ -96,12 +92,8 @@ public class QueueRepository extends PipelineRepository {
 
     /** Those of the queues that have a {@code maxBacklog}. */
     public List<BacklogBound> bounds(UUID tenant, List<String> names) {
-        Pipeline pipeline = new Pipeline();
-        Rows<BacklogBound> bounds = pipeline.query(
-            "select id, name, max_backlog from lockstep.queue where tenant = ? and name = any (?) and max_backlog > 0",
+        return select("select id, name, max_backlog from lockstep.queue where tenant = ? and name = any (?) and max_backlog > 0",
             row -> new BacklogBound(row.getLong("id"), row.getString("name"), row.getLong("max_backlog")), tenant,
-            SqlArray.texts(names));
-        run(pipeline);
-        return bounds.list();
+            SqlArray.texts(names)).list();
     }
 }

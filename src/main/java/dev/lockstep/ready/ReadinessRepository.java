@@ -24,9 +24,6 @@ import java.util.UUID;
 public class ReadinessRepository extends PipelineRepository {
     /** @param registered whether the group is registered on the queue, or does not need to be */
     record Queue(long id, String name, long priority, boolean registered, Instant listedAt, boolean conflation, boolean filtered) {
-        Queue(long id, String name, long priority, boolean registered, Instant listedAt) {
-            this(id, name, priority, registered, listedAt, false, false);
-        }
     }
 
     /**
@@ -58,9 +55,6 @@ public class ReadinessRepository extends PipelineRepository {
      * @param shared whether consumers share it message by message
      */
     record Found(long partitionId, Duration readyIn, Duration servedAgo, boolean shared) {
-        Found(long partitionId, Duration readyIn, Duration servedAgo) {
-            this(partitionId, readyIn, servedAgo, false);
-        }
     }
 
     private static final String QUEUES = """
@@ -126,14 +120,12 @@ public class ReadinessRepository extends PipelineRepository {
     /** Reads at most so many partitions of each section. Returns a page for each, null if the queue is gone. */
     List<Page> read(List<Section> sections, int limit) {
         Page[] pages = new Page[sections.size()];
-        Pipeline pipeline = new Pipeline();
-        pipeline.query(PARTITIONS, row -> {
+        select(PARTITIONS, row -> {
             int place = row.getInt("place") - 1;
             pages[place] = page(row, Math.min(limit, sections.get(place).limit()));
             return null;
         }, SqlArray.bigints(sections, Section::queueId), SqlArray.texts(sections, Section::group), SqlArray.texts(sections, Section::from),
             SqlArray.bigints(sections, section -> (long) section.limit()), limit);
-        run(pipeline);
         return Arrays.asList(pages);
     }
 

@@ -42,20 +42,13 @@ public class PartitionCleanupRepository extends PipelineRepository {
      * @param after the id before the first one
      */
     List<Long> find(long after, long days, int limit) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Long> found = pipeline.query(FIND, row -> row.getLong("id"), after, days, limit);
-        run(pipeline);
-        return found.list();
+        return select(FIND, row -> row.getLong("id"), after, days, limit).list();
     }
 
     /** Drops the partitions that are still unused and that nothing locks, and returns their number. */
     int drop(List<Long> partitionIds, long days) {
-        Pipeline locking = new Pipeline();
-        Rows<Long> locked = locking.query(LOCK, row -> row.getLong("id"), SqlArray.bigints(partitionIds));
-        run(locking);
-        Pipeline checking = new Pipeline();
-        Rows<Long> unused = checking.query(CHECK, row -> row.getLong("id"), SqlArray.bigints(locked.list()), days);
-        run(checking);
+        Rows<Long> locked = select(LOCK, row -> row.getLong("id"), SqlArray.bigints(partitionIds));
+        Rows<Long> unused = select(CHECK, row -> row.getLong("id"), SqlArray.bigints(locked.list()), days);
         if (!unused.list().isEmpty()) {
             SqlArray ids = SqlArray.bigints(unused.list());
             Pipeline writing = new Pipeline();

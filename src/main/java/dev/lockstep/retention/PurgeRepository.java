@@ -89,10 +89,7 @@ public class PurgeRepository extends PipelineRepository {
     }
 
     private List<Range> ranges(String sql, Object... values) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Range> ranges = pipeline.query(sql,
-            row -> new Range(row.getLong("partition_id"), row.getLong("first_offset"), row.getLong("end_offset")), values);
-        run(pipeline);
-        return ranges.list();
+        return select(sql,
+            row -> new Range(row.getLong("partition_id"), row.getLong("first_offset"), row.getLong("end_offset")), values).list();
     }
 }

@@ -103,17 +103,12 @@ public class QueueDeletionRepository extends PipelineRepository {
 
     /** Deletes and counts what was pushed in SQL and is not appended yet. Comes before the buffered messages, which it may become. */
     long deleteIncoming(LockedQueue queue) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Void> deleted = IntakeRepository.deleteOfQueue(pipeline, queue.id());
-        run(pipeline);
-        return deleted.count();
+        return runAlone(pipeline -> IntakeRepository.deleteOfQueue(pipeline, queue.id())).count();
     }
 
     /** Deletes what was pushed in maintenance mode and is not stored yet; the queue itself may not exist. */
     void deleteBuffered(UUID tenant, String queue) {
-        Pipeline pipeline = new Pipeline();
-        buffered.deleteOfQueue(pipeline, tenant, queue);
-        run(pipeline);
+        run(pipeline -> buffered.deleteOfQueue(pipeline, tenant, queue));
     }
 
     /**

@@ -72,10 +72,8 @@ public class RemovedMessageRepository extends PipelineRepository {
 
     /** Deletes some ids whose window has ended, and returns whether there may be more. */
     boolean deleteEnded(int skipped, int limit) {
-        Pipeline locking = new Pipeline();
-        Rows<Due> due = locking.query(LOCK_DUE, row -> new Due(row.getLong("partition_id"), row.getLong("message_offset"),
+        Rows<Due> due = select(LOCK_DUE, row -> new Due(row.getLong("partition_id"), row.getLong("message_offset"),
             Columns.instant(row, "ends_at"), row.getBoolean("has_ended")), skipped, limit);
-        run(locking);
         Pipeline writing = new Pipeline();
         List<Due> ended = due.list().stream().filter(Due::hasEnded).toList();
         if (!ended.isEmpty()) {

@@ -106,11 +106,8 @@ public class RetentionRepository extends PipelineRepository {
 
     /** Locks the partitions that have been due the longest, without those that another transaction has locked. */
     List<Due> lockDue(int limit) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Due> due = pipeline.query(LOCK_DUE,
-            row -> new Due(row.getLong("partition_id"), row.getBoolean("is_locked"), row.getBoolean("is_present")), limit);
-        run(pipeline);
-        return due.list();
+        return select(LOCK_DUE,
+            row -> new Due(row.getLong("partition_id"), row.getBoolean("is_locked"), row.getBoolean("is_present")), limit).list();
     }
 
     /** Locks one partition, waiting up to a second for it; false if it is gone. */
@@ -124,10 +121,7 @@ public class RetentionRepository extends PipelineRepository {
 
     /** Reads locked partitions. */
     List<Partition> partitions(List<Long> ids) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Partition> partitions = pipeline.query(PARTITIONS, RetentionRepository::partition, SqlArray.bigints(ids));
-        run(pipeline);
-        return partitions.list();
+        return select(PARTITIONS, RetentionRepository::partition, SqlArray.bigints(ids)).list();
     }
 
     private static Partition partition(ResultSet row) throws SQLException {

@@ -1,8 +1,6 @@
 package dev.lockstep.schedule;
 
-import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.Rows;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,10 +19,7 @@ public class ScheduleReaderRepository extends PipelineRepository {
 
     /** Whether the group of a schedule has ever read where its messages go. */
     boolean hasReader(Schedule schedule) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Long> queue = pipeline.query(READER, row -> row.getLong("id"), schedule.partitionName(), schedule.tenant(),
-            schedule.queueName(), schedule.consumerGroup(), schedule.consumerGroup());
-        run(pipeline);
-        return queue.first().isPresent();
+        return select(READER, row -> row.getLong("id"), schedule.partitionName(), schedule.tenant(),
+            schedule.queueName(), schedule.consumerGroup(), schedule.consumerGroup()).first().isPresent();
     }
 }

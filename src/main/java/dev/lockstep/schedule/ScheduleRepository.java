@@ -76,10 +76,7 @@ public class ScheduleRepository extends PipelineRepository {
 
     /** The schedules that are due first, without those of tenants that have left this cell. Does not lock them. */
     List<Planned> first(int limit) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Planned> first = first(pipeline, limit);
-        run(pipeline);
-        return first.list();
+        return runAlone(pipeline -> first(pipeline, limit)).list();
     }
 
     /** Adds the statement that reads the same. */
@@ -89,19 +86,10 @@ public class ScheduleRepository extends PipelineRepository {
             Columns.instant(row, "now")), SqlArray.uuids(tenants.listed(), tenant -> tenant), tenants.areExcluded(), limit);
     }
 
-    /** The database's time. */
-    Instant now() {
-        return now(new Pipeline());
-    }
-
-    /** The same, and limits the wait for each lock from here on. */
+    /** Reads the database's time, and limits the wait for each lock from here on. */
     Instant nowWithin(Duration lockWait) {
         Pipeline pipeline = new Pipeline();
         pipeline.waitAtMost(lockWait);
-        return now(pipeline);
-    }
-
-    private Instant now(Pipeline pipeline) {
         Rows<Instant> now = pipeline.query("select clock_timestamp() as now", row -> Columns.instant(row, "now"));
         run(pipeline);
         return now.first().orElseThrow();
@@ -120,11 +108,9 @@ public class ScheduleRepository extends PipelineRepository {
         if (schedules.isEmpty()) {
             return Set.of();
         }
-        Pipeline pipeline = new Pipeline();
-        Rows<String> names = pipeline.query(UNSETTLED, row -> row.getString("name"), SqlArray.texts(schedules, Schedule::name),
+        Rows<String> names = select(UNSETTLED, row -> row.getString("name"), SqlArray.texts(schedules, Schedule::name),
             SqlArray.texts(schedules, Schedule::queueName), SqlArray.texts(schedules, Schedule::partitionName),
             SqlArray.texts(schedules, Schedule::consumerGroup), SqlArray.texts(schedules, Schedule::lastTransactionId), tenant, tenant);
-        run(pipeline);
         return Set.copyOf(names.list());
     }
 

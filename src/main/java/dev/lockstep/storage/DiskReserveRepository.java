@@ -103,9 +103,6 @@ public class DiskReserveRepository extends PipelineRepository {
     }
 
     private long number(String sql) {
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<Long> number = pipeline.query(sql, row -> row.getLong(1));
-        run(pipeline);
-        return number.list().get(0);
+        return search(sql, row -> row.getLong(1)).list().get(0);
     }
 }

@@ -3,7 +3,6 @@ package dev.lockstep.storage;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.RowReader;
 import dev.lockstep.platform.database.Rows;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Comparator;
@@ -92,19 +91,19 @@ public class StorageRepository extends PipelineRepository {
     }
 
     Measurement measure() {
-        List<Relation> relations = list(TABLES, row -> new Relation(row.getString("relname"), row.getString("address"),
-            row.getLong("files"), row.getLong("heap"), row.getString("row_bytes")));
+        List<Relation> relations = search(TABLES, row -> new Relation(row.getString("relname"), row.getString("address"),
+            row.getLong("files"), row.getLong("heap"), row.getString("row_bytes"))).list();
         List<TableUsage> tables = relations.stream().map(table -> new TableUsage(table.name(), used(table), table.files()))
             .sorted(Comparator.comparingLong(TableUsage::usedBytes).reversed()).toList();
         long used = tables.stream().mapToLong(TableUsage::usedBytes).sum();
         return new Measurement(used, tables.stream().mapToLong(TableUsage::fileBytes).sum(),
-            list(GROWTH, row -> row.getLong("per_day"), used).stream().findFirst().orElse(null), tables,
+            search(GROWTH, row -> row.getLong("per_day"), used).list().stream().findFirst().orElse(null), tables,
             queues(relations.stream().filter(table -> table.name().equals("message")).findFirst().orElseThrow()));
     }
 
     private long used(Relation table) {
         return table.files() < SMALLEST_SAMPLED ? table.files()
-            : list("select " + table.sample(), row -> table.scaled(row.getLong("bytes")), 100 * table.share()).get(0);
+            : search("select " + table.sample(), row -> table.scaled(row.getLong("bytes")), 100 * table.share()).list().get(0);
     }
 
     /** A table without pages is empty, or on another machine, where all of it would be read. */
@@ -112,9 +111,9 @@ public class StorageRepository extends PipelineRepository {
         if (messages.heap() == 0) {
             return Map.of();
         }
-        return list(QUEUES.formatted(messages.sample()), row -> Map.entry(Columns.uuid(row, "tenant"),
+        return search(QUEUES.formatted(messages.sample()), row -> Map.entry(Columns.uuid(row, "tenant"),
                 new QueueUsage(row.getString("name"), messages.scaled(row.getLong("bytes")), row.getBoolean("keeps_settled"))),
-            100 * messages.share()).stream()
+            100 * messages.share()).list().stream()
             .collect(Collectors.groupingBy(Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
     }
 
@@ -125,12 +124,5 @@ public class StorageRepository extends PipelineRepository {
         Rows<Void> recorded = pipeline.update(RECORD, usedBytes);
         run(pipeline);
         return recorded.count() > 0;
-    }
-
-    private <T> List<T> list(String sql, RowReader<T> reader, Object... values) {
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<T> rows = pipeline.query(sql, reader, values);
-        run(pipeline);
-        return rows.list();
     }
 }

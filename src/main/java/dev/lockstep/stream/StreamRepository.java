@@ -101,11 +101,8 @@ public class StreamRepository extends PipelineRepository {
 
     /** Stores a query and returns its id; empty if the tenant has one of this name. */
     Optional<UUID> add(UUID tenant, Registration query) {
-        Pipeline pipeline = new Pipeline();
-        Rows<UUID> added = pipeline.query(ADD_QUERY, row -> Columns.uuid(row, "id"), tenant, query.name(), query.sourceQueue(), query.sinkQueue(),
-            query.configHash());
-        run(pipeline);
-        return added.first();
+        return select(ADD_QUERY, row -> Columns.uuid(row, "id"), tenant, query.name(), query.sourceQueue(), query.sinkQueue(),
+            query.configHash()).first();
     }
 
     /** Locks a query, so that two registrations do not change it at once. */
@@ -116,16 +113,12 @@ public class StreamRepository extends PipelineRepository {
     }
 
     void setQueues(UUID id, Registration query) {
-        Pipeline pipeline = new Pipeline();
-        pipeline.update(SET_QUEUES, query.sourceQueue(), query.sinkQueue(), id);
-        run(pipeline);
+        change(SET_QUEUES, query.sourceQueue(), query.sinkQueue(), id);
     }
 
     /** Deletes a query with its state. */
     void delete(UUID id) {
-        Pipeline pipeline = new Pipeline();
-        pipeline.update(DELETE_QUERY, id);
-        run(pipeline);
+        change(DELETE_QUERY, id);
     }
 
     /** Adds the statements that lock a shard. They return no row if the tenant has no such query. */
@@ -167,9 +160,7 @@ public class StreamRepository extends PipelineRepository {
      * @return empty if the tenant has no such query or partition
      */
     Optional<List<StateRow>> read(UUID tenant, StateRead read) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Long> shard = pipeline.query(FIND_SHARD, row -> row.getLong("id"), read.partitionId(), read.queryId(), tenant);
-        run(pipeline);
+        Rows<Long> shard = select(FIND_SHARD, row -> row.getLong("id"), read.partitionId(), read.queryId(), tenant);
         if (shard.count() == 0) {
             return Optional.empty();
         }
@@ -185,7 +176,7 @@ public class StreamRepository extends PipelineRepository {
         PayloadRows<StateRow> rows = new PayloadRows<>(reading, READ, "octet_length(key) + octet_length(value)",
             row -> new StateRow(row.getString("key"), row.getString("value"), Columns.instant(row, "updated_at")), wanted);
         run(reading);
-        return Optional.of(rows.read(this, Pipeline::new));
+        return Optional.of(rows.read(this));
     }
 
     /** Adds the statement that deletes the state of dropped partitions. */

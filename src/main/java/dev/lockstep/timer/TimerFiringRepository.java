@@ -127,10 +127,7 @@ public class TimerFiringRepository extends PipelineRepository {
 
     /** Searches timers that are due. See {@link #search(Pipeline, Instant, int)}. */
     Found search(Instant from, int limit) {
-        Pipeline pipeline = new Pipeline();
-        Supplier<Found> found = search(pipeline, from, limit);
-        run(pipeline);
-        return found.get();
+        return runAlone(pipeline -> search(pipeline, from, limit)).get();
     }
 
     /**
@@ -202,11 +199,7 @@ public class TimerFiringRepository extends PipelineRepository {
 
     /** Counts a failure of a timer and fires it later. Returns 0 if it is not due any more. */
     int countFailure(DueTimer timer, String error, long millis) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Void> counted = pipeline.update(COUNT_FAILURE, error, millis, timer.tenant(), timer.key().queue(), timer.key().timerKey(),
-            timer.messageId());
-        run(pipeline);
-        return counted.count();
+        return change(COUNT_FAILURE, error, millis, timer.tenant(), timer.key().queue(), timer.key().timerKey(), timer.messageId()).count();
     }
 
     private static TimerKey key(ResultSet row) throws SQLException {

@@ -50,9 +50,7 @@ public class TimerFiringService {
             return false;
         }
         PushState state = appends.lock(Origin.TIMER, failed.tenant(), List.of(locked.get(0).message()));
-        Pipeline writing = new Pipeline();
-        timers.deadLetter(writing, locked.get(0), state.partitions().get(failed.destination()), error);
-        timers.run(writing);
+        timers.run(writing -> timers.deadLetter(writing, locked.get(0), state.partitions().get(failed.destination()), error));
         return true;
     }
 }

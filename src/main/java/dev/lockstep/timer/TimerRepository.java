@@ -3,6 +3,7 @@ package dev.lockstep.timer;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.message.MessageIds;
 import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -25,7 +26,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -123,8 +123,10 @@ public class TimerRepository extends PipelineRepository {
     }
 
     /** Adds the statement that locks the existing timers of a call, if other locks come between this and {@link #lockAndLoad}. */
-    public void lock(Pipeline pipeline, UUID tenant, List<? extends Timer> timers) {
-        pipeline.query(LOCK, row -> null, SqlArray.texts(timers, Timer::queue), SqlArray.texts(timers, Timer::timerKey), tenant);
+    public void lock(Pipeline pipeline, UUID tenant, List<Timer> timers) {
+        if (!timers.isEmpty()) {
+            pipeline.query(LOCK, row -> null, SqlArray.texts(timers, Timer::queue), SqlArray.texts(timers, Timer::timerKey), tenant);
+        }
     }
 
     /** Adds the statements that lock and load the existing timers of a call. The state is there once the pipeline has run. */
@@ -172,15 +174,10 @@ public class TimerRepository extends PipelineRepository {
 
     /** Replaces the timers that another transaction has created since the load, and returns them. */
     private List<Scheduled> replaceUnseen(Caller caller, List<Scheduled> all) {
-        Pipeline load = new Pipeline();
-        Supplier<TimerState> loaded = lockAndLoad(load, caller.tenant(), all.stream().map(Scheduled::timer).toList());
-        run(load);
-        TimerState state = loaded.get();
+        TimerState state = runAlone(load -> lockAndLoad(load, caller.tenant(), all.stream().map(Scheduled::timer).toList())).get();
         List<Scheduled> unseen = all.stream()
             .filter(one -> !state.stored().get(TimerKey.of(one.timer())).messageId().equals(one.messageId())).toList();
-        Pipeline write = new Pipeline();
-        schedule(write, caller, unseen, state);
-        run(write);
+        run(write -> schedule(write, caller, unseen, state));
         return unseen;
     }
 
@@ -235,11 +232,9 @@ public class TimerRepository extends PipelineRepository {
 
     /** Changes when a timer fires. */
     TimerSet move(UUID tenant, TimerKey key, Duration delay) {
-        Pipeline pipeline = new Pipeline();
-        Rows<TimerSet> moved = pipeline.query(MOVE, row -> new TimerSet(key.queue(), key.timerKey(), TimerStatus.RESCHEDULED,
+        Rows<TimerSet> moved = select(MOVE, row -> new TimerSet(key.queue(), key.timerKey(), TimerStatus.RESCHEDULED,
             row.getString("transaction_id"), Columns.uuid(row, "message_id"), Columns.instant(row, "deliver_at")), micros(delay), tenant,
             key.queue(), key.timerKey());
-        run(pipeline);
         moved.first().ifPresent(any -> firing.notifyAfterCommit(delay));
         return moved.first().orElseGet(() -> new TimerSet(key.queue(), key.timerKey(), TimerStatus.ABSENT, null, null, null));
     }
@@ -248,33 +243,17 @@ public class TimerRepository extends PipelineRepository {
     Upcoming upcoming(UUID tenant, TimerFilter filter, int limit) {
         record Row(Place place, TimerRow timer) {
         }
-        StringBuilder conditions = new StringBuilder();
-        List<Object> values = new ArrayList<>(List.of(tenant));
-        if (filter.queue() != null) {
-            conditions.append(" and t.queue_name = ?");
-            values.add(filter.queue());
-        }
-        if (filter.from() != null) {
-            conditions.append(" and t.due_at >= ?");
-            values.add(filter.from());
-        }
-        if (filter.to() != null) {
-            conditions.append(" and t.due_at < ?");
-            values.add(filter.to());
-        }
+        Conditions asked = new Conditions().and("t.queue_name = ?", filter.queue()).and("t.due_at >= ?", filter.from())
+            .and("t.due_at < ?", filter.to());
         if (filter.after() != null) {
-            conditions.append(" and t.due_at >= ? and (t.due_at, t.queue_name, t.timer_key) > (?, ?, ?)");
-            values.addAll(List.of(filter.after().dueAt(), filter.after().dueAt(), filter.after().key().queue(), filter.after().key().timerKey()));
+            asked.and("t.due_at >= ? and (t.due_at, t.queue_name, t.timer_key) > (?, ?, ?)", filter.after().dueAt(), filter.after().dueAt(),
+                filter.after().key().queue(), filter.after().key().timerKey());
         }
-        values.add(limit + 1);
-        Pipeline pipeline = Pipeline.ofSearches();
-        List<Row> rows = new ArrayList<>();
-        pipeline.query(UPCOMING.formatted(conditions), row -> rows.add(new Row(new Place(Columns.instant(row, "due_at"), key(row)),
+        List<Row> rows = search(UPCOMING.formatted(asked.sql()), row -> new Row(new Place(Columns.instant(row, "due_at"), key(row)),
             new TimerRow(row.getString("queue_name"), row.getString("timer_key"), row.getString("partition_name"),
                 Columns.instant(row, "deliver_at"), row.getString("transaction_id"), Columns.uuid(row, "message_id"), row.getBoolean("encrypted"),
                 row.getString("producer_sub"), row.getInt("attempts"), row.getString("last_error"), Columns.instant(row, "created_at"),
-                Columns.instant(row, "updated_at")))), values.toArray());
-        run(pipeline);
+                Columns.instant(row, "updated_at"))), asked.between(List.of(tenant), limit + 1)).list();
         List<TimerRow> timers = rows.stream().limit(limit).map(Row::timer).toList();
         return new Upcoming(timers, rows.size() > limit ? rows.get(limit - 1).place().text() : null);
     }

@@ -1,6 +1,5 @@
 package dev.lockstep.timer;
 
-import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.Caller;
@@ -13,7 +12,6 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Supplier;
 
 /** Schedules and cancels timers that are not part of a step. */
 // the container uses the name java:module/TimerService itself
@@ -41,10 +39,7 @@ public class TimerService {
         if (timers.isEmpty()) {
             return List.of();
         }
-        Pipeline lock = new Pipeline();
-        Supplier<TimerState> loaded = repository.lockAndLoad(lock, caller.tenant(), timers);
-        repository.run(lock);
-        TimerState state = loaded.get();
+        TimerState state = repository.runAlone(lock -> repository.lockAndLoad(lock, caller.tenant(), timers)).get();
         TimerParser.encryptedTwice(timers, state.encryptingQueues()).ifPresent(index -> {
             throw new Refusal(ErrorCode.TIMERS_ENCRYPTED_CONFLICT,
                 "QTIMER op " + index + ": the queue encrypts what it stores, so encrypted must not be claimed");
@@ -52,9 +47,6 @@ public class TimerService {
         if (timers.stream().anyMatch(Timer.Schedule.class::isInstance)) {
             storage.requireRoom();
         }
-        Pipeline write = new Pipeline();
-        Supplier<List<TimerSet>> results = repository.write(write, caller, timers, state);
-        repository.run(write);
-        return results.get();
+        return repository.runAlone(write -> repository.write(write, caller, timers, state)).get();
     }
 }

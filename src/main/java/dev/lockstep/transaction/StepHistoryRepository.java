@@ -100,9 +100,7 @@ public class StepHistoryRepository extends PipelineRepository {
     /** Records a refused step, with the parts that it would have had. */
     void addRefused(StepCall call, StepRefusedException why) {
         List<String> transactionIds = call.messages().stream().map(NewMessage::transactionId).toList();
-        Pipeline pipeline = new Pipeline();
-        add(pipeline, call.caller(), List.of(RecordedPart.of(call, transactionIds, writes(call.step()))), why);
-        run(pipeline);
+        run(pipeline -> add(pipeline, call.caller(), List.of(RecordedPart.of(call, transactionIds, writes(call.step()))), why));
     }
 
     private static List<Write> writes(Step step) {
@@ -122,9 +120,7 @@ public class StepHistoryRepository extends PipelineRepository {
 
     /** The same of the steps that settled, pushed or scheduled a message, or were refused it. */
     public Page ofMessage(UUID tenant, long partitionId, String transactionId, long id, int limit) {
-        Pipeline naming = Pipeline.ofSearches();
-        Rows<Located> partition = partitions(naming, tenant, List.of(partitionId), List.of());
-        run(naming);
+        Rows<Located> partition = partitions(tenant, List.of(partitionId), List.of());
         long byId = RecordedPart.link(Long.toString(partitionId), transactionId);
         List<Long> links = partition.first().map(Located::name)
             .map(name -> List.of(byId, RecordedPart.link(name.queue(), name.partition(), transactionId))).orElse(List.of(byId));
@@ -132,9 +128,7 @@ public class StepHistoryRepository extends PipelineRepository {
     }
 
     private Page page(int limit, String found, Object... values) {
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<Sized> rows = pipeline.query(SIZES.formatted(found), row -> new Sized(row.getLong("id"), row.getLong("before")), values);
-        run(pipeline);
+        Rows<Sized> rows = search(SIZES.formatted(found), row -> new Sized(row.getLong("id"), row.getLong("before")), values);
         List<Long> ids = rows.list().stream().limit(limit).filter(step -> step.before() < PAGE_BYTES).map(Sized::id).toList();
         takeMemoryFor("select octet_length(parts) from lockstep.recorded_step where id = any (?)", SqlArray.bigints(ids));
         return ids.isEmpty() ? Page.EMPTY : new Page(
@@ -142,8 +136,8 @@ public class StepHistoryRepository extends PipelineRepository {
                 .setParameter("ids", ids).getResultList(), ids.size() < rows.list().size() ? ids.get(ids.size() - 1) : null);
     }
 
-    private static Rows<Located> partitions(Pipeline pipeline, UUID tenant, List<Long> ids, List<PartitionName> names) {
-        return pipeline.query(PARTITIONS,
+    private Rows<Located> partitions(UUID tenant, List<Long> ids, List<PartitionName> names) {
+        return search(PARTITIONS,
             row -> new Located(row.getString("id"), new PartitionName(row.getString("queue"), row.getString("partition"))), tenant,
             SqlArray.bigints(ids), SqlArray.texts(names, PartitionName::queue), SqlArray.texts(names, PartitionName::partition), tenant);
     }
@@ -153,12 +147,10 @@ public class StepHistoryRepository extends PipelineRepository {
         Map<RecordedStep, List<RecordedPart>> all = new LinkedHashMap<>();
         steps.forEach(step -> all.put(step, RecordedPart.read(step.parts())));
         List<RecordedPart> parts = all.values().stream().flatMap(List::stream).toList();
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<Located> partitions = partitions(pipeline, tenant,
+        Rows<Located> partitions = partitions(tenant,
             parts.stream().filter(part -> part.partitionId() != null).map(part -> Long.valueOf(part.partitionId())).distinct().toList(),
             parts.stream().filter(part -> part.partition() != null).map(part -> new PartitionName(part.queue(), part.partition())).distinct()
                 .toList());
-        run(pipeline);
         Map<String, PartitionName> names = new HashMap<>();
         Map<PartitionName, String> ids = new HashMap<>();
         partitions.list().forEach(found -> {

@@ -32,6 +32,7 @@ import dev.lockstep.timer.TimerState;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,44 +73,21 @@ public class StepRepository extends PipelineRepository {
     record Target(Long queueId, Long partitionId) {
     }
 
-    /** The state of steps, loaded under their locks. What no step of the call needs is null. */
-    static final class State {
-        private final KvState keys;
-        private final TimerState timers;
-        private final AckState cursors;
-        private final List<Target> targets;
-        private final Supplier<PushState> partitions;
-        private PushState pushes;
-
-        State(KvState keys, TimerState timers, AckState cursors, List<Target> targets, Supplier<PushState> partitions) {
-            this.keys = keys;
-            this.timers = timers;
-            this.cursors = cursors;
-            this.targets = targets;
-            this.partitions = partitions;
-        }
-
-        KvState keys() {
-            return keys;
-        }
-
-        TimerState timers() {
-            return timers;
-        }
-
-        AckState cursors() {
-            return cursors;
-        }
-
-        /** One for each position, in order. */
-        List<Target> targets() {
-            return targets;
+    /**
+     * The state of steps, loaded under their locks. What no step of the call needs is null.
+     *
+     * @param targets one for each position, in order
+     */
+    record State(KvState keys, TimerState timers, AckState cursors, List<Target> targets, Supplier<PushState> partitions) {
+        State {
+            Supplier<PushState> load = partitions;
+            Map<Object, PushState> once = new HashMap<>(1);
+            partitions = () -> once.computeIfAbsent(load, any -> load.get());
         }
 
         /** The first call creates missing partitions, which takes one more round trip. */
         PushState pushes() {
-            pushes = pushes == null ? partitions.get() : pushes;
-            return pushes;
+            return partitions.get();
         }
 
         /** Whether all cursors and partitions of the step exist and are locked. */
@@ -137,7 +115,7 @@ public class StepRepository extends PipelineRepository {
         }
         Supplier<AckState> held = lockCursors(pipeline, tenant, call.acks(), positions);
         Supplier<KvState> keys = keys(pipeline, tenant, call.step().keys());
-        lockTimers(pipeline, tenant, call.step().timers());
+        timers.lock(pipeline, tenant, call.step().timers());
         Rows<Target> targets = positions.isEmpty() ? Rows.none() : resolve(pipeline, tenant, positions);
         Supplier<PushState> partitions = call.messages().isEmpty() ? null
             : appends.lock(pipeline, call.origin(), tenant, call.messages(), Locking.WAIT);
@@ -161,7 +139,7 @@ public class StepRepository extends PipelineRepository {
             pipeline.waitAMoment();
         }
         Supplier<KvState> keys = keys(pipeline, tenant, allKeys);
-        lockTimers(pipeline, tenant, allTimers);
+        timers.lock(pipeline, tenant, allTimers);
         Supplier<AckState> held = acks.isEmpty() ? () -> null : cursors.lockFreeAndLoad(pipeline, acks);
         Supplier<PushState> partitions = pushed.isEmpty() ? null : appends.lock(pipeline, Origin.STEP, tenant, pushed, Locking.SKIP);
         Supplier<TimerState> due = loadTimers(pipeline, tenant, allTimers);
@@ -175,12 +153,6 @@ public class StepRepository extends PipelineRepository {
 
     private Supplier<KvState> keys(Pipeline pipeline, UUID tenant, List<KeyOperation> operations) {
         return operations.isEmpty() ? () -> null : kv.lockAndLoad(pipeline, tenant, operations);
-    }
-
-    private void lockTimers(Pipeline pipeline, UUID tenant, List<Timer> wanted) {
-        if (!wanted.isEmpty()) {
-            timers.lock(pipeline, tenant, wanted);
-        }
     }
 
     /** Comes last, so that a step sees the timers of another whose partition it has waited for. */

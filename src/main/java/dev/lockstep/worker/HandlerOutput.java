@@ -93,10 +93,6 @@ public final class HandlerOutput {
         return List.copyOf(pushes);
     }
 
-    synchronized List<Timer> timers() {
-        return List.copyOf(timers.values());
-    }
-
     /** Whether it has parts whose effect the next call of the handler must see, and whose preconditions it must not change. */
     synchronized boolean endsTransaction() {
         return isLast || !keys.isEmpty() || !positions.isEmpty();

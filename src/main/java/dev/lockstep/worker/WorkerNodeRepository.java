@@ -1,11 +1,8 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.Rows;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.time.Instant;
 import java.util.List;
 
 /** Writes what this node's handlers do, and reads it of all nodes. */
@@ -29,21 +26,12 @@ public class WorkerNodeRepository extends PipelineRepository {
     }
 
     void remove(String node) {
-        Pipeline pipeline = new Pipeline();
-        pipeline.update("delete from lockstep.worker_node where node = ?", node);
-        run(pipeline);
+        change("delete from lockstep.worker_node where node = ?", node);
     }
 
     /** All nodes but one. */
     List<WorkerNode> others(String node) {
         return entities.createQuery("select n from WorkerNode n where n.node <> :node order by n.node", WorkerNode.class)
             .setParameter("node", node).getResultList();
-    }
-
-    Instant now() {
-        Pipeline pipeline = new Pipeline();
-        Rows<Instant> now = pipeline.query("select clock_timestamp() as now", row -> Columns.instant(row, "now"));
-        run(pipeline);
-        return now.first().orElseThrow();
     }
 }

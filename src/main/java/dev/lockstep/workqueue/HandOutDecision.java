@@ -237,10 +237,6 @@ final class HandOutDecision {
         return Optional.ofNullable(next.peekFirst()).map(Item::dueAt);
     }
 
-    State state() {
-        return state;
-    }
-
     long committed() {
         return committed;
     }

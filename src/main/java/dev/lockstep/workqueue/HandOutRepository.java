@@ -60,10 +60,7 @@ public class HandOutRepository extends PipelineRepository {
 
     /** Over gaps, offsets do not tell how many messages with a priority the cursor passes. */
     private long countAhead(CursorKey cursor, HandOutDecision.State read, long committed) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Long> passed = pipeline.query(COUNT_PRIORITIES, row -> row.getLong("messages"), cursor.partitionId(), read.committed(),
-            committed);
-        run(pipeline);
+        Rows<Long> passed = select(COUNT_PRIORITIES, row -> row.getLong("messages"), cursor.partitionId(), read.committed(), committed);
         long opened = read.items().stream().filter(item -> item.source() == Source.RANKED).count();
         return Math.max(0, read.ahead() + opened - passed.list().get(0));
     }

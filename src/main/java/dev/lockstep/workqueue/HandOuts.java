@@ -84,9 +84,7 @@ public class HandOuts {
             return serve(pops, cursor, locked.get(), decide.apply(locked.get().state()), together);
         }
         if (locked.isPresent()) {
-            Pipeline pipeline = new Pipeline();
-            OpenMessageWriteRepository.unshare(pipeline, cursor);
-            messages.run(pipeline);
+            messages.run(pipeline -> OpenMessageWriteRepository.unshare(pipeline, cursor));
         }
         pops.forEach(pop -> pop.lookAgain(Duration.ZERO));
         return pops.stream().map(Delivery::nothing).toList();

@@ -207,10 +207,8 @@ public class SharedCursorRepository extends PipelineRepository {
     private Locked withFirstOpen(CursorKey cursor, Locked locked) {
         Instant now = locked.state().now();
         List<Item> items = new ArrayList<>(locked.state().items());
-        Pipeline pipeline = new Pipeline();
-        pipeline.query(FIRST_OPEN, row -> items.add(row.getBoolean("is_leased") ? item(row).leasedAt(now) : item(row)), now,
+        select(FIRST_OPEN, row -> items.add(row.getBoolean("is_leased") ? item(row).leasedAt(now) : item(row)), now,
             locked.logStart(), cursor.partitionId(), cursor.group());
-        run(pipeline);
         return locked.with(locked.state().hasAllNext(), items);
     }
 
@@ -220,10 +218,8 @@ public class SharedCursorRepository extends PipelineRepository {
         List<Item> items = new ArrayList<>(state.items().stream().filter(item -> item.source() == Source.OPEN).toList());
         long last = matches.end() - 1;
         if (!matches.offsets().isEmpty()) {
-            Pipeline pipeline = new Pipeline();
-            pipeline.query(READ_MATCHES, row -> items.add(item(row)), state.now(), last, cursor.partitionId(), cursor.group(),
+            select(READ_MATCHES, row -> items.add(item(row)), state.now(), last, cursor.partitionId(), cursor.group(),
                 partition.queueId(), SqlArray.bigints(matches.offsets()));
-            run(pipeline);
         }
         if (last > Math.max(state.committed(), offsets(items, Source.NEXT).getMax())) {
             // takes the cursor to the end of what was judged
@@ -235,10 +231,7 @@ public class SharedCursorRepository extends PipelineRepository {
     /** Those of the messages that are open and due. The cursor is locked. */
     List<Item> due(CursorKey cursor, List<Long> offsets, Instant now) {
         List<Item> items = new ArrayList<>();
-        Pipeline pipeline = new Pipeline();
-        pipeline.query(CHOSEN_DUE, row -> items.add(item(row)), now, cursor.partitionId(), cursor.group(),
-            SqlArray.bigints(Set.copyOf(offsets)));
-        run(pipeline);
+        select(CHOSEN_DUE, row -> items.add(item(row)), now, cursor.partitionId(), cursor.group(), SqlArray.bigints(Set.copyOf(offsets)));
         return items;
     }
 

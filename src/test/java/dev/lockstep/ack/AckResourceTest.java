@@ -124,7 +124,7 @@ class AckResourceTest {
 
     @Test
     void reportsNoDlqForADroppedMessage() {
-        Acked dropping = new Acked().partition(7, TENANT, new RetryPolicy(0, false), 0, 10).cursor(7, leased(LEASE, 2, 5));
+        Acked dropping = new Acked().partition(7, TENANT, new RetryPolicy(0, false, null), 0, 10).cursor(7, leased(LEASE, 2, 5));
         assertEquals(new ItemResponse(0, "m3", true, null, true, false, false),
             only(dropping.decide(ack(7, "m3", LEASE, Ack.Status.FAILED))));
     }
@@ -213,7 +213,7 @@ class AckResourceTest {
 
     @Test
     void acceptsARepeatedFailureOfADroppedMessage() {
-        Acked dropping = new Acked().partition(7, TENANT, new RetryPolicy(0, false), 0, 10).cursor(7, leased(LEASE, 2, 5));
+        Acked dropping = new Acked().partition(7, TENANT, new RetryPolicy(0, false, null), 0, 10).cursor(7, leased(LEASE, 2, 5));
         Acked settled = after(dropping, ack(7, "m5", LEASE, Ack.Status.FAILED));
         assertEquals(new ItemResponse(0, "m5", true, null, true, false, false),
             only(settled.decide(ack(7, "m5", LEASE, Ack.Status.FAILED))));

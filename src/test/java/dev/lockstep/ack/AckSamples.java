@@ -46,7 +46,7 @@ final class AckSamples {
         }
 
         Acked partition(long id, UUID tenant, RetryPolicy policy, long logStart, long nextOffset) {
-            partitions.put(id, new AckedPartition(id, 1, tenant, "q", logStart, nextOffset, policy));
+            partitions.put(id, new AckedPartition(id, 1, tenant, "q", logStart, nextOffset, policy, true));
             for (long offset = logStart; offset < nextOffset; offset++) {
                 message(id, "m" + offset, offset);
             }
@@ -98,7 +98,7 @@ final class AckSamples {
             for (Ack ack : acks) {
                 found.put(MessageKey.of(ack), offsets.getOrDefault(new Name(ack.partitionId(), ack.transactionId()), List.of()).stream()
                     .map(offset -> new FoundMessage(offset, dead.contains(MessageKey.of(ack)), replayed.contains(offset),
-                        payloads.get(new Name(ack.partitionId(), ack.transactionId())))).toList());
+                        payloads.get(new Name(ack.partitionId(), ack.transactionId())), null)).toList());
             }
             CursorChanges changes = new CursorChanges(cursors);
             return new Decided(AckDecision.of(TENANT, acks, new AckState(NOW, cursors, partitions, found), changes), changes);

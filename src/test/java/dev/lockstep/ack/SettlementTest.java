@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SettlementTest {
     private static final LeaseId LEASE = LeaseId.of(List.of(7L));
     private static final Released EARLIER = new Released(UUID.randomUUID(), 0, 0);
-    private static final RetryPolicy DROPPING = new RetryPolicy(3, false);
+    private static final RetryPolicy DROPPING = new RetryPolicy(3, false, null);
 
     private static Settlement settle(CursorState cursor, String acks, RetryPolicy policy) {
         return Settlement.of(cursor, statuses(acks), policy);
@@ -59,14 +59,14 @@ class SettlementTest {
     @ParameterizedTest
     @CsvSource({"4c", "0c 4c", "0c 1c 2c 3c 4c", "1c 4c"})
     void completingTheLastMessageReleasesTheLeaseAndResetsTheRetries(String acks) {
-        row(acks, new RetryPolicy(3, true), 2, 4, "whole", 0, null);
+        row(acks, new RetryPolicy(3, true, null), 2, 4, "whole", 0, null);
         row(acks, DROPPING, 3, 4, "whole", 0, null);
     }
 
     @ParameterizedTest
     @CsvSource({"0c,0", "2c,2", "0c 2c,2", "0c 1c 2c,2", "3c,3"})
     void completingAMessageSettlesThoseBelowAndKeepsTheLease(String acks, long committed) {
-        row(acks, new RetryPolicy(3, true), 2, committed, "kept", 2, null);
+        row(acks, new RetryPolicy(3, true, null), 2, committed, "kept", 2, null);
     }
 
     // -- failed with budget left ------------------------------------------------------------------------------
@@ -74,20 +74,20 @@ class SettlementTest {
     @ParameterizedTest
     @CsvSource({"0f,-1", "1f,-1", "4f,-1", "0c 1f,0", "0c 1f 2c,0", "1c 3f 4c,1", "0c 1c 2c 3c 4f,3", "2f 4c,-1"})
     void aFailureReleasesTheMessagesFromItsOffset(String acks, long committed) {
-        row(acks, new RetryPolicy(3, true), 0, committed, "back", 1, null);
+        row(acks, new RetryPolicy(3, true, null), 0, committed, "back", 1, null);
         row(acks, DROPPING, 2, committed, "back", 3, null);
     }
 
     @ParameterizedTest
     @CsvSource({"0f 1f", "0f 1f 2f 3f 4f", "1f 4f"})
     void aCallUsesOneRetry(String acks) {
-        row(acks, new RetryPolicy(3, true), 1, -1, "back", 2, null);
+        row(acks, new RetryPolicy(3, true, null), 1, -1, "back", 2, null);
     }
 
     @ParameterizedTest
     @CsvSource({"1f 2d", "1f 2d 4c", "0f 1r"})
     void messagesAboveAFailureAreDeliveredAgain(String acks) {
-        row(acks, new RetryPolicy(3, true), 0, -1, "back", 1, null);
+        row(acks, new RetryPolicy(3, true, null), 0, -1, "back", 1, null);
     }
 
     // -- failed, no budget left ---------------------------------------------------------------------------------
@@ -100,9 +100,9 @@ class SettlementTest {
         "1f 2r,1,back,1", "1f 2r 3c,1,back,1", "1f 3r 4c,2,back,1", "0f 2f 4c,4,whole,0 2", "0f 1c 3f,1,back,0"})
     void aFailureAfterTheLastRetryIsDeadLetteredAndSettlesTheNamedMessagesAbove(String acks, long committed, String lease,
     String deadLettered) {
-        row(acks, new RetryPolicy(3, true), 3, committed, lease, 0, deadLettered);
-        row(acks, new RetryPolicy(2, true), 3, committed, lease, 0, deadLettered);
-        row(acks, new RetryPolicy(0, true), 0, committed, lease, 0, deadLettered);
+        row(acks, new RetryPolicy(3, true, null), 3, committed, lease, 0, deadLettered);
+        row(acks, new RetryPolicy(2, true, null), 3, committed, lease, 0, deadLettered);
+        row(acks, new RetryPolicy(0, true, null), 0, committed, lease, 0, deadLettered);
     }
 
     @ParameterizedTest
@@ -110,7 +110,7 @@ class SettlementTest {
         "0f 1r,0,back,"})
     void aFailureAfterTheLastRetryIsDroppedWithoutDeadLetters(String acks, long committed, String lease, String deadLettered) {
         row(acks, DROPPING, 3, committed, lease, 0, deadLettered);
-        row(acks, new RetryPolicy(0, false), 0, committed, lease, 0, deadLettered);
+        row(acks, new RetryPolicy(0, false, null), 0, committed, lease, 0, deadLettered);
     }
 
     // -- retry ---------------------------------------------------------------------------------------------------
@@ -118,9 +118,9 @@ class SettlementTest {
     @ParameterizedTest
     @CsvSource({"0r,-1", "3r,-1", "0c 1r 2c,0", "2c 3r,2", "0c 1r 2f,0", "1r 2d,-1", "0r 1r 2r 3r 4r,-1", "4r,-1", "3c 4r,3"})
     void aRetryReleasesTheMessagesFromItsOffsetAndUsesNoRetry(String acks, long committed) {
-        row(acks, new RetryPolicy(3, true), 2, committed, "back", 2, null);
-        row(acks, new RetryPolicy(3, true), 3, committed, "back", 3, null);
-        row(acks, new RetryPolicy(0, false), 0, committed, "back", 0, null);
+        row(acks, new RetryPolicy(3, true, null), 2, committed, "back", 2, null);
+        row(acks, new RetryPolicy(3, true, null), 3, committed, "back", 3, null);
+        row(acks, new RetryPolicy(0, false, null), 0, committed, "back", 0, null);
     }
 
     // -- dlq -----------------------------------------------------------------------------------------------------
@@ -131,14 +131,14 @@ class SettlementTest {
         "0d 1d 2d 3d 4d,4,whole,0,0 1 2 3 4", "0d 2d,0,back,0,0", "0d 1f,0,back,2,0", "0d 1c 2f 3c,1,back,2,0", "0d 2f 3c,1,back,2,0",
         "0d 1f 2d,0,back,2,0", "0d 1r,0,back,0,0", "0d 3r 4c,2,back,0,0", "1d 3f,1,back,0,1"})
     void aDlqIsDeadLetteredAndSettlesTheNamedMessagesAbove(String acks, long committed, String lease, long usedAfter, String deadLettered) {
-        row(acks, new RetryPolicy(3, true), 2, committed, lease, usedAfter, deadLettered);
+        row(acks, new RetryPolicy(3, true, null), 2, committed, lease, usedAfter, deadLettered);
         row(acks, DROPPING, 2, committed, lease, usedAfter, deadLettered);
     }
 
     @ParameterizedTest
     @CsvSource({"0d 1f,1,back,0 1", "0d 2f 3c,3,back,0 2", "0d 1f 2f 3f 4f,4,whole,0 1 2 3 4", "0d 1f 2r,1,back,0 1"})
     void failuresAboveADlqAreDeadLetteredAfterTheLastRetry(String acks, long committed, String lease, String deadLettered) {
-        row(acks, new RetryPolicy(3, true), 3, committed, lease, 0, deadLettered);
+        row(acks, new RetryPolicy(3, true, null), 3, committed, lease, 0, deadLettered);
     }
 
     @Test
@@ -161,7 +161,7 @@ class SettlementTest {
     @Test
     void aSettledMessageIsNotCountedTwice() {
         CursorState part = settle(leased(LEASE, -1, 4), "1c", DeliverySamples.POLICY).cursor();
-        Settlement failed = settle(part, "3f", new RetryPolicy(0, true));
+        Settlement failed = settle(part, "3f", new RetryPolicy(0, true, null));
         assertEquals(List.of(new Failed(3, 0)), failed.failed());
         assertEquals(3, failed.cursor().committed());
     }
@@ -183,7 +183,7 @@ class SettlementTest {
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 2, 3, 10})
     void aFailingBatchIsDeliveredOnceMoreThanTheRetryLimit(long retryLimit) {
-        RetryPolicy policy = new RetryPolicy(retryLimit, true);
+        RetryPolicy policy = new RetryPolicy(retryLimit, true, null);
         CursorState cursor = cursor(-1);
         List<Failed> deadLettered = List.of();
         int deliveries = 0;
@@ -206,11 +206,11 @@ class SettlementTest {
     void onlyFailuresUseRetries() {
         CursorState cursor = cursor(-1);
         for (String ack : "0f 0r 0r 0f 0r".split(" ")) {
-            Settlement settlement = settle(claimed(cursor, LEASE, 0, NOW), ack, new RetryPolicy(2, true));
+            Settlement settlement = settle(claimed(cursor, LEASE, 0, NOW), ack, new RetryPolicy(2, true, null));
             assertEquals(List.of(), settlement.failed());
             cursor = settlement.cursor();
         }
-        Settlement last = settle(claimed(cursor, LEASE, 0, NOW), "0f", new RetryPolicy(2, true));
+        Settlement last = settle(claimed(cursor, LEASE, 0, NOW), "0f", new RetryPolicy(2, true, null));
         assertEquals(List.of(new Failed(0, 2)), last.failed());
     }
 
@@ -220,7 +220,7 @@ class SettlementTest {
     @CsvSource({"3c,3", "0c 3c,3", "1f,-1", "0r,-1", "2d,-1", "0c 1f 2c,0", "1c 2d,1", "0d 4c,-1"})
     void withoutALeaseOnlyCompletedAcksMoveTheCursor(String acks, long committed) {
         CursorState before = new CursorState(-1, null, EARLIER, 2, 0L, 3, "kept", 100);
-        for (RetryPolicy policy : new RetryPolicy[] {new RetryPolicy(0, true), new RetryPolicy(3, true), DROPPING}) {
+        for (RetryPolicy policy : new RetryPolicy[] {new RetryPolicy(0, true, null), new RetryPolicy(3, true, null), DROPPING}) {
             Settlement after = settle(before, acks, policy);
             assertEquals(new CursorState(committed, null, EARLIER, committed < 0 ? 2 : 0, 0L, 3, "kept", 101 + committed), after.cursor());
             assertEquals(List.of(), after.failed());

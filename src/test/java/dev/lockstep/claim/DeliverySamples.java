@@ -20,7 +20,7 @@ public final class DeliverySamples {
     public static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
     public static final UUID TENANT = UUID.fromString("00000000-0000-0000-0000-000000000001");
     public static final UUID OTHER_TENANT = UUID.fromString("00000000-0000-0000-0000-000000000002");
-    public static final RetryPolicy POLICY = new RetryPolicy(3, true);
+    public static final RetryPolicy POLICY = new RetryPolicy(3, true, null);
     public static final String G = "g";
 
     private DeliverySamples() {

@@ -140,7 +140,7 @@ class PushDecisionTest {
     @Test
     void eachCallHasOneInstantLaterThanThatOfTheCallBefore() {
         PushDecision decision = PushDecision.ofCalls(List.of(List.of(message("a", "1"), message("a", "2")), List.of(message("b", "1")),
-            List.of(message("a", "3"), message("b", "2"), message("a", "4"))), empty().build());
+            List.of(message("a", "3"), message("b", "2"), message("a", "4"))), empty().build(), true);
         assertEquals(List.of(NOW, NOW, NOW, NOW + 1, NOW + 1, NOW + 1), decision.appends().stream().map(Append::createdAt).toList());
         assertEquals(List.of(NOW + 1, NOW + 1), decision.tails().stream().map(Tail::lastCreatedAt).toList());
     }
@@ -149,7 +149,7 @@ class PushDecisionTest {
     void idsSortAsTheOffsets() {
         List<List<NewMessage>> calls = IntStream.range(0, 2000)
             .mapToObj(call -> Stream.generate(() -> message("a", null)).limit(1 + call % 3).toList()).toList();
-        List<Append> appends = PushDecision.ofCalls(calls, empty().build()).appends();
+        List<Append> appends = PushDecision.ofCalls(calls, empty().build(), true).appends();
         assertSorted(appends);
         assertEquals(appends, appends.stream().sorted(Comparator.comparing(append -> append.messageId().toString())).toList());
     }

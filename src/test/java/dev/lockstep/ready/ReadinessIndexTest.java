@@ -49,7 +49,7 @@ class ReadinessIndexTest {
     private ReadinessIndex index = index(PopTarget.queue("q"));
 
     private static ReadinessIndex index(PopTarget target) {
-        return listed(new ReadinessIndex(TENANT, target, G, NOTHING_PAUSED), new Queue(QUEUE, "q", 0, true, NOW));
+        return listed(new ReadinessIndex(TENANT, target, G, NOTHING_PAUSED), new Queue(QUEUE, "q", 0, true, NOW, false, false));
     }
 
     private static ReadinessIndex listed(ReadinessIndex index, Queue... queues) {
@@ -90,10 +90,10 @@ class ReadinessIndexTest {
         Set<Long> paused = new HashSet<>(Set.of(2L));
         index = listed(new ReadinessIndex(TENANT, PopTarget.queue("q"), G,
             (queueId, partitionId, group) -> queueId == QUEUE && group.equals(G) && paused.contains(partitionId)),
-            new Queue(QUEUE, "q", 0, true, NOW));
+            new Queue(QUEUE, "q", 0, true, NOW, false, false));
 
         index.add(event(QUEUE, null, 1L, 2L));
-        index.add(QUEUE, page(new Found(2, NOW_READY, null)));
+        index.add(QUEUE, page(new Found(2, NOW_READY, null, false)));
         assertEquals(1, index.ready());
         assertEquals(List.of(1L), takeAll());
 
@@ -112,7 +112,7 @@ class ReadinessIndexTest {
     void pausesAPartitionThatAWorkerHoldsOnceItIsReleased() {
         Set<Long> paused = new HashSet<>();
         index = listed(new ReadinessIndex(TENANT, PopTarget.queue("q"), G, (queueId, partitionId, group) -> paused.contains(partitionId)),
-            new Queue(QUEUE, "q", 0, true, NOW));
+            new Queue(QUEUE, "q", 0, true, NOW, false, false));
         index.add(event(QUEUE, null, 1L));
         assertEquals(Optional.of(1L), index.hold());
 
@@ -222,7 +222,7 @@ class ReadinessIndexTest {
     void aPauseCoversWhatALimitHoldsBack() {
         Set<Long> paused = new HashSet<>();
         index = listed(new ReadinessIndex(TENANT, PopTarget.queue("q"), G, (queueId, partitionId, group) -> paused.contains(partitionId)),
-            new Queue(QUEUE, "q", 0, true, NOW));
+            new Queue(QUEUE, "q", 0, true, NOW, false, false));
         reachTheLimit("queue", false);
         paused.add(2L);
         index.reconsider();
@@ -258,14 +258,14 @@ class ReadinessIndexTest {
         index.refill().next(1).forEach(section -> index.refill().read(section, page()));
         index.refill().end(0, null);
         ready(2, 1);
-        index.add(QUEUE, page(new Found(3, NOW_READY, null)));
+        index.add(QUEUE, page(new Found(3, NOW_READY, null, false)));
         assertEquals(List.of(3L, 1L, 2L), takeAll(), "no event has reported partition 3, so it may have waited for long");
     }
 
     @Test
     void ordersWhatARefillFindsByItsLastDelivery() {
-        index.add(QUEUE, page(new Found(1, NOW_READY, Duration.ofSeconds(1)), new Found(2, NOW_READY, Duration.ofSeconds(9)),
-            new Found(3, NOW_READY, null)));
+        index.add(QUEUE, page(new Found(1, NOW_READY, Duration.ofSeconds(1), false), new Found(2, NOW_READY, Duration.ofSeconds(9), false),
+            new Found(3, NOW_READY, null, false)));
         assertEquals(List.of(3L, 2L, 1L), takeAll());
     }
 
@@ -287,8 +287,8 @@ class ReadinessIndexTest {
 
     @Test
     void takesQueuesOfHigherPriorityFirstAndTurnsAmongEquals() {
-        index = listed(new ReadinessIndex(TENANT, PopTarget.discovery("ns", ""), G, NOTHING_PAUSED), new Queue(1, "a", 0, true, NOW),
-            new Queue(2, "b", 5, true, NOW), new Queue(3, "c", 5, true, NOW));
+        index = listed(new ReadinessIndex(TENANT, PopTarget.discovery("ns", ""), G, NOTHING_PAUSED), new Queue(1, "a", 0, true, NOW, false, false),
+            new Queue(2, "b", 5, true, NOW, false, false), new Queue(3, "c", 5, true, NOW, false, false));
         serve(20);
         index.add(event(1, null, 10L));
         index.add(event(2, null, 20L));
@@ -360,7 +360,7 @@ class ReadinessIndexTest {
         ready(1);
         index.addLater(2, SOON);
         index.addLater(3, LONG);
-        index.add(QUEUE, page(new Found(1, LONG, null), new Found(2, LONG, null), new Found(3, SOON, null)));
+        index.add(QUEUE, page(new Found(1, LONG, null, false), new Found(2, LONG, null, false), new Found(3, SOON, null, false)));
         assertEquals(List.of(1L), index.take(1));
         await().until(() -> index.ready() == 2);
         assertEquals(List.of(2L, 3L), takeAll());
@@ -369,13 +369,13 @@ class ReadinessIndexTest {
     @Test
     void findsByARefillWhatNoEventHasReported() {
         ready(1);
-        index.add(QUEUE, page(new Found(2, NOW_READY, null)));
+        index.add(QUEUE, page(new Found(2, NOW_READY, null, false)));
         assertEquals(List.of(1L, 2L), takeAll());
     }
 
     @Test
     void dropsWhatWasServedLastIfThereIsTooMuch() {
-        index = listed(new ReadinessIndex(TENANT, PopTarget.queue("q"), G, NOTHING_PAUSED, 8), new Queue(QUEUE, "q", 0, true, NOW));
+        index = listed(new ReadinessIndex(TENANT, PopTarget.queue("q"), G, NOTHING_PAUSED, 8), new Queue(QUEUE, "q", 0, true, NOW, false, false));
         for (int pass = 0; pass < 2; pass++) {
             index.refill().begin();
             index.refill().next(1).forEach(section -> index.refill().read(section, page()));
@@ -383,7 +383,7 @@ class ReadinessIndexTest {
         }
         assertFalse(index.refill().isNeeded(true));
         for (long id = 1; id <= 20; id++) {
-            index.add(QUEUE, page(new Found(id, NOW_READY, Duration.ofSeconds(id))));
+            index.add(QUEUE, page(new Found(id, NOW_READY, Duration.ofSeconds(id), false)));
         }
         List<Long> taken = takeAll();
         assertTrue(taken.size() <= 8 && taken.get(0) == 20, () -> "taken: " + taken);
@@ -392,7 +392,7 @@ class ReadinessIndexTest {
 
     @Test
     void dropsWhatIsReadyLaterBeforeWhatIsReadyNow() {
-        index = listed(new ReadinessIndex(TENANT, PopTarget.queue("q"), G, NOTHING_PAUSED, 8), new Queue(QUEUE, "q", 0, true, NOW));
+        index = listed(new ReadinessIndex(TENANT, PopTarget.queue("q"), G, NOTHING_PAUSED, 8), new Queue(QUEUE, "q", 0, true, NOW, false, false));
         ready(100, 101);
         LongStream.range(0, 40).forEach(id -> index.addLater(id, LONG));
         ready(102, 103);
@@ -430,7 +430,7 @@ class ReadinessIndexTest {
         index = index(PopTarget.discovery("ns", ""));
         assertFalse(index.add(event(QUEUE + 1, null, 6L)));
         assertTrue(index.refill().isNeeded(false));
-        listed(index, new Queue(QUEUE, "q", 0, true, NOW));
+        listed(index, new Queue(QUEUE, "q", 0, true, NOW, false, false));
         index.add(event(QUEUE + 1, null, 7L));
         assertFalse(index.refill().isNeeded(false), "the queue is of another namespace");
         assertEquals(List.of(), takeAll());
@@ -441,7 +441,7 @@ class ReadinessIndexTest {
         index = index(PopTarget.partition("q", "p"));
         index.add(event(QUEUE, null, 4L));
         assertEquals(List.of(4L), takeAll(), "the partition is not known yet");
-        index.add(QUEUE, page(new Found(5, NOW_READY, null)));
+        index.add(QUEUE, page(new Found(5, NOW_READY, null, false)));
         index.add(event(QUEUE, null, 4L, 5L, 6L));
         assertEquals(List.of(5L), takeAll());
         index.add(event(QUEUE + 1, null, 9L));

@@ -22,8 +22,8 @@ import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
 class RefillTest {
-    private static final Queue A = new Queue(1, "a", 3, true, NOW);
-    private static final Queue B = new Queue(2, "b", 0, true, NOW);
+    private static final Queue A = new Queue(1, "a", 3, true, NOW, false, false);
+    private static final Queue B = new Queue(2, "b", 0, true, NOW, false, false);
     private static final long HOUR = Duration.ofHours(1).toNanos();
 
     private Refill refill = new Refill(PopTarget.queue("a"), G);

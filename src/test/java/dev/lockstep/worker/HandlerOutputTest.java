@@ -37,7 +37,7 @@ class HandlerOutputTest {
     void keepsTheLastOfTwoTimersWithOneName() {
         output.add(Timer.schedule("q", "k", Duration.ofMillis(1), "first", 1));
         output.add(Timer.schedule("q", "k", Duration.ofMillis(1), "second", 1));
-        assertEquals(List.of("second"), output.timers().stream().map(Timer::transactionId).toList());
+        assertEquals(List.of("second"), output.step().timers().stream().map(Timer::transactionId).toList());
         assertThrows(IllegalArgumentException.class, () -> output.add(Timer.schedule("q", "", Duration.ofMillis(1), "t", 1)));
     }
 }

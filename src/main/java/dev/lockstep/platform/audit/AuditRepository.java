@@ -1,8 +1,6 @@
 package dev.lockstep.platform.audit;
 
-import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.security.Caller;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -21,9 +19,7 @@ public class AuditRepository extends PipelineRepository {
             order by id offset ? limit ? for update skip locked))""";
 
     void add(Caller caller, String address, String action, String subject, int status, String detail) {
-        Pipeline pipeline = new Pipeline();
-        pipeline.update(ADD, caller.tenant(), caller.producerSub(), address, action, subject, status, detail);
-        run(pipeline);
+        change(ADD, caller.tenant(), caller.producerSub(), address, action, subject, status, detail);
     }
 
     /** The newest entries of a tenant. @param before only those with a lower id */
@@ -39,9 +35,6 @@ public class AuditRepository extends PipelineRepository {
      * @return whether there may be more
      */
     boolean deleteOld(long days, int skipped, int limit) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Void> deleted = pipeline.update(DELETE_OLD, days, skipped, limit);
-        run(pipeline);
-        return deleted.count() == limit;
+        return change(DELETE_OLD, days, skipped, limit).count() == limit;
     }
 }

@@ -4,7 +4,6 @@ import dev.lockstep.platform.json.CallMemory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +26,7 @@ public final class PayloadRows<T> {
         left join all_rows r on t.all_bytes <= ?
         order by r.row_place""";
 
+    private final Pipeline first;
     private final String sql;
     private final RowReader<T> reader;
     private final @Nullable Object[] values;
@@ -40,10 +40,19 @@ public final class PayloadRows<T> {
      * @param bytes SQL for the size of one of its rows
      */
     public PayloadRows(Pipeline pipeline, String query, String bytes, RowReader<T> reader, @Nullable Object... values) {
+        this.first = pipeline;
         this.sql = GUARDED.formatted(query, bytes);
         this.reader = reader;
         this.values = Arrays.copyOf(values, values.length + 1);
         addTo(pipeline);
+    }
+
+    /** Runs the query behind the statements of the pipeline, and returns its rows. */
+    public static <T> List<T> read(PipelineRepository repository, Pipeline pipeline, String query, String bytes, RowReader<T> reader,
+                                   @Nullable Object... values) {
+        PayloadRows<T> rows = new PayloadRows<>(pipeline, query, bytes, reader, values);
+        repository.run(pipeline);
+        return rows.read(repository);
     }
 
     private void addTo(Pipeline pipeline) {
@@ -57,14 +66,13 @@ public final class PayloadRows<T> {
     /**
      * The rows, once the pipeline has run.
      *
-     * @param pipelines makes one like the first
      * @throws dev.lockstep.platform.error.Refusal {@code overloaded} or {@code too_large} if there is no memory for them
      */
-    public List<T> read(PipelineRepository repository, Supplier<Pipeline> pipelines) {
+    public List<T> read(PipelineRepository repository) {
         while (needed > taken + CallMemory.UNCOUNTED) {
             CallMemory.takeForStored(needed - taken);
             taken = needed;
-            Pipeline again = pipelines.get();
+            Pipeline again = first.another();
             addTo(again);
             repository.run(again);
         }

@@ -146,11 +146,16 @@ public final class Pipeline {
     }
 
     private Pipeline framed(Planner.Frame frame) {
-        Pipeline framed = new Pipeline(planning);
+        Pipeline framed = another();
         frame.before().ifPresent(framed::command);
         results.forEach(framed::add);
         frame.after().ifPresent(framed::command);
         return framed;
+    }
+
+    /** An empty one that is planned in the same way. */
+    Pipeline another() {
+        return new Pipeline(planning);
     }
 
     boolean returnsRows() {

@@ -10,6 +10,9 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.hibernate.Session;
 
 /** A base class for repositories. All statements of a transaction use one entity manager and one connection. */
@@ -48,6 +51,44 @@ public abstract class PipelineRepository {
             }
             send(pipeline);
         }
+    }
+
+    /** Runs a pipeline of the statements that are added. */
+    public void run(Consumer<Pipeline> statements) {
+        Pipeline pipeline = new Pipeline();
+        statements.accept(pipeline);
+        run(pipeline);
+    }
+
+    /** The same, and returns what the function returns, such as their rows. */
+    public <T> T runAlone(Function<Pipeline, T> statements) {
+        Pipeline pipeline = new Pipeline();
+        T result = statements.apply(pipeline);
+        run(pipeline);
+        return result;
+    }
+
+    /** Runs one query whose plan is kept. */
+    protected <T> Rows<T> select(String sql, RowReader<T> reader, Object... values) {
+        return runAlone(pipeline -> pipeline.query(sql, reader, values));
+    }
+
+    /** Runs one statement that returns no rows, and whose plan is kept. */
+    protected Rows<Void> change(String sql, Object... values) {
+        return runAlone(pipeline -> pipeline.update(sql, values));
+    }
+
+    /** Runs one query that PostgreSQL plans for its values ({@link Pipeline#ofSearches}). */
+    protected <T> Rows<T> search(String sql, RowReader<T> reader, Object... values) {
+        Pipeline pipeline = Pipeline.ofSearches();
+        Rows<T> rows = pipeline.query(sql, reader, values);
+        run(pipeline);
+        return rows;
+    }
+
+    /** The database's clock. */
+    public Instant now() {
+        return select("select clock_timestamp() as now", row -> Columns.instant(row, "now")).list().get(0);
     }
 
     private void send(Pipeline pipeline) {
@@ -91,9 +132,6 @@ public abstract class PipelineRepository {
 
     /** Takes the {@link CallMemory} for entities that are read next. The query returns the bytes of each. */
     protected void takeMemoryFor(String sizes, Object... values) {
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<Long> bytes = pipeline.query(sizes, row -> row.getLong(1), values);
-        run(pipeline);
-        CallMemory.takeForStored(bytes.list().stream().mapToLong(Long::longValue).sum());
+        CallMemory.takeForStored(search(sizes, row -> row.getLong(1), values).list().stream().mapToLong(Long::longValue).sum());
     }
 }

@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 
@@ -47,10 +46,6 @@ public record SqlArray(String type, Object[] elements) {
 
     public static <T> SqlArray booleans(Collection<T> rows, Function<T, Boolean> column) {
         return new SqlArray("boolean", values(rows, column, new Boolean[rows.size()]));
-    }
-
-    public static SqlArray instants(Collection<Instant> values) {
-        return instants(values, Function.identity());
     }
 
     public static <T> SqlArray instants(Collection<T> rows, Function<T, Instant> column) {
@@ -110,15 +105,5 @@ public record SqlArray(String type, Object[] elements) {
                 }
             }
         }
-    }
-
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof SqlArray that && type.equals(that.type) && Arrays.equals(elements, that.elements);
-    }
-
-    @Override
-    public int hashCode() {
-        return Objects.hash(type, Arrays.hashCode(elements));
     }
 }

@@ -3,7 +3,6 @@ package dev.lockstep.platform.idempotency;
 import dev.lockstep.platform.database.DatabaseException;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Collection;
@@ -80,10 +79,8 @@ public class KeptResponseRepository extends PipelineRepository {
     /** Keeps responses, as JSON texts, to calls of one tenant. */
     void keep(Map<IdempotencyKey, String> responses, long seconds) {
         List<Row> rows = rows(responses.keySet());
-        Pipeline pipeline = new Pipeline();
-        pipeline.update(KEEP, rows.get(0).key().tenant(), seconds, SqlArray.texts(rows, Row::spelling),
+        change(KEEP, rows.get(0).key().tenant(), seconds, SqlArray.texts(rows, Row::spelling),
             SqlArray.uuids(rows, row -> row.key().fingerprint()), SqlArray.texts(rows, row -> responses.get(row.key())));
-        run(pipeline);
     }
 
     /**
@@ -93,9 +90,6 @@ public class KeptResponseRepository extends PipelineRepository {
      * @return whether there may be more
      */
     boolean deleteExpired(int skipped, int limit) {
-        Pipeline pipeline = new Pipeline();
-        Rows<Void> deleted = pipeline.update(DELETE_EXPIRED, skipped, limit);
-        run(pipeline);
-        return deleted.count() == limit;
+        return change(DELETE_EXPIRED, skipped, limit).count() == limit;
     }
 }

@@ -16,12 +16,4 @@ public class SystemSwitch {
     private boolean isOn;
     @Column(name = "changed_at")
     private Instant changedAt;
-
-    String name() {
-        return name;
-    }
-
-    boolean isOn() {
-        return isOn;
-    }
 }

@@ -1,7 +1,6 @@
 package dev.lockstep.platform.wake;
 
 import dev.lockstep.platform.database.DatabaseException;
-import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Schema;
 import dev.lockstep.platform.database.SqlArray;
@@ -28,9 +27,7 @@ public class NotificationRepository extends PipelineRepository {
 
     /** Sends the texts to all listening nodes when the current transaction commits. */
     void send(List<String> texts) {
-        Pipeline pipeline = new Pipeline();
-        pipeline.query("select pg_notify(?, text) from unnest(?) as text", row -> null, schema.name(), SqlArray.texts(texts));
-        run(pipeline);
+        select("select pg_notify(?, text) from unnest(?) as text", row -> null, schema.name(), SqlArray.texts(texts));
     }
 
     /** Takes a connection out of the pool and listens on it until it is closed. */
