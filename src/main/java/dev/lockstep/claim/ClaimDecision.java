@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -288,9 +289,9 @@ public final class ClaimDecision {
             }
             return;
         }
-        Instant claimableAt = claimableAt(candidate, start);
-        if (waits(candidate, claimableAt, now)) {
-            later.add(new Later(candidate.partitionId(), Duration.between(now, claimableAt)));
+        Optional<Duration> wait = candidate.rule().waitFor(claimableAt(candidate, start), now);
+        if (wait.isPresent()) {
+            later.add(new Later(candidate.partitionId(), wait.get()));
         } else if (isFull() || claims.size() >= request.partitions()) {
             untouched.add(candidate.partitionId());
         } else if (candidate.sieve() == null) {
@@ -311,9 +312,9 @@ public final class ClaimDecision {
         if (dueAt == null) {
             return;
         }
-        Instant at = latest(dueAt, candidate.quietAt());
-        if (waits(candidate, at, now)) {
-            later.add(new Later(candidate.partitionId(), Duration.between(now, at)));
+        Optional<Duration> wait = candidate.rule().waitFor(latest(dueAt, candidate.quietAt()), now);
+        if (wait.isPresent()) {
+            later.add(new Later(candidate.partitionId(), wait.get()));
         } else if (isFull() || !claims.isEmpty()) {
             untouched.add(candidate.partitionId());
         } else {
@@ -321,10 +322,6 @@ public final class ClaimDecision {
             long one = candidate.largestMessage() + BYTES_OF_GENERATED_ID + Candidate.BYTES_PER_MESSAGE;
             bytes = Math.max(one, Math.min(one * budget, MAX_BATCHED_BYTES));
         }
-    }
-
-    private static boolean waits(Candidate candidate, Instant dueAt, Instant now) {
-        return candidate.rule().judge(new Facts(true, false, dueAt, null), now) == Verdict.WAIT;
     }
 
     private static Instant claimableAt(Candidate candidate, long start) {

@@ -2,7 +2,9 @@ package dev.lockstep.claim;
 
 import dev.lockstep.cursor.LeaseId;
 import dev.lockstep.limit.Limits;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -61,10 +63,19 @@ public record DeliveryRule(long leaseTime, long maxDeliveries, boolean keepsDead
         if (expiries != null && expiries >= maxDeliveries) {
             return Verdict.EXHAUSTED;
         }
-        if (message.dueAt() != null && message.dueAt().isAfter(now)) {
+        if (waitFor(message.dueAt(), now).isPresent()) {
             return Verdict.WAIT;
         }
         return expiries == null ? Verdict.DELIVER : Verdict.DELIVER_ALONE;
+    }
+
+    /**
+     * How long a message or a whole partition still has to wait; empty if it need not. Pops look again after that time.
+     *
+     * @param dueAt as in {@link Facts}
+     */
+    Optional<Duration> waitFor(@Nullable Instant dueAt, Instant now) {
+        return dueAt != null && dueAt.isAfter(now) ? Optional.of(Duration.between(now, dueAt)) : Optional.empty();
     }
 
     /** The most messages of a partition under one lease, if a pop asks for so many and the first has this verdict. */

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.claim.DeliveryRule.Facts;
 import dev.lockstep.claim.DeliveryRule.Verdict;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +30,14 @@ class DeliveryRuleTest {
     void judgesAMessage(long maxDeliveries, boolean isWanted, boolean isExpired, Long dueInNanos, Integer expiries, Verdict verdict) {
         Facts message = new Facts(isWanted, isExpired, dueInNanos == null ? null : NOW.plusNanos(dueInNanos), expiries);
         assertEquals(verdict, DeliverySamples.rule(60, maxDeliveries, null).judge(message, NOW));
+    }
+
+    @Test
+    void saysHowLongAMessageWaits() {
+        DeliveryRule rule = DeliverySamples.rule(60, 0, null);
+        assertEquals(Optional.of(Duration.ofSeconds(3)), rule.waitFor(NOW.plusSeconds(3), NOW));
+        assertEquals(Optional.empty(), rule.waitFor(NOW, NOW));
+        assertEquals(Optional.empty(), rule.waitFor(null, NOW));
     }
 
     @Test
