@@ -37,11 +37,17 @@ class Benchmark {
     private List<Result> measure(String head) throws Exception {
         List<Result> results = new ArrayList<>();
         String checkout = System.getProperty("bench.baseline", "");
+        if (!checkout.isEmpty() && scenarios.stream().allMatch(JobScenario.class::isInstance)) {
+            return measureJobsBeside(Path.of(checkout, "target"));
+        }
         try (ServerProcess server = ServerProcess.named("bench").asInProduction().withOwnPostgres().start();
                 Baseline baseline = checkout.isEmpty() ? null : new Baseline(options, Path.of(checkout))) {
             Bench bench = new Bench(options, server.httpPort(), server.database(), server.pid(), server.postgres().pid());
             assertDurable(bench);
-            bench.makeLimit();
+            // its tables would keep the vacuum busy on this side alone
+            if (baseline == null || !scenarios.stream().allMatch(one -> one instanceof ClosedLoop || one instanceof JobScenario)) {
+                bench.makeLimit();
+            }
             if (!scenarios.stream().allMatch(one -> one instanceof JobScenario || one instanceof MdbScenario)) {
                 for (Bench build : baseline == null ? List.of(bench) : List.of(bench, baseline.bench())) {
                     build.fillSource(options.sized(500, 2000));
@@ -54,6 +60,20 @@ class Benchmark {
                 System.out.printf("%s (%.0f s)%n", Report.line(results.get(results.size() - 1)), (System.nanoTime() - start) / 1e9);
                 // keep the results so far, even if the next scenario fails
                 Report.write(FOLDER, head, results);
+            }
+        } finally {
+            JobScenario.end();
+        }
+        return results;
+    }
+
+    /** Jobs have servers of their own, so no others are started. */
+    private List<Result> measureJobsBeside(Path target) throws Exception {
+        List<Result> results = new ArrayList<>();
+        try {
+            for (Scenario scenario : scenarios) {
+                results.add(((JobScenario) scenario).measureBeside(target, options));
+                System.out.println(Report.line(results.get(results.size() - 1)));
             }
         } finally {
             JobScenario.end();

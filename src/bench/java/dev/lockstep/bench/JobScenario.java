@@ -70,9 +70,13 @@ record JobScenario(String name, Side product, String against, Side other) implem
     }
 
     private static Bench serverOf(Path target, BenchOptions options) {
-        ServerProcess server = SERVERS.computeIfAbsent(target, any -> ServerProcess.builtIn(target, "bench-jobs-" + SERVERS.size())
-            .asInProduction().withOwnPostgres().with("LOCKSTEP_POOL_MAX", "100")
-            .running(LockstepArchive.fileWith(target.resolve("lockstep.war"), JobHandlers.class.getPackageName())).start());
+        ServerProcess server = SERVERS.get(target);
+        if (server == null) {
+            server = ServerProcess.builtIn(target, "bench-jobs-" + SERVERS.size()).asInProduction().withOwnPostgres();
+            SERVERS.put(target, server);
+            server.with("LOCKSTEP_POOL_MAX", "120")
+                .running(LockstepArchive.fileWith(target.resolve("lockstep.war"), JobHandlers.class.getPackageName())).start();
+        }
         return new Bench(options, server.httpPort(), server.database(), server.pid(), server.postgres().pid());
     }
 
