@@ -27,8 +27,7 @@ import org.jspecify.annotations.NullMarked;
 @ApplicationScoped
 public class GateJob implements PeriodicJob, Polled {
     private static final long MAX_PAYLOAD_BYTES = 1024 * 1024;
-    private static final Duration LEAST_PAUSE = Duration.ofMillis(500);
-    /** Counting a queue of very many partitions takes long. The pause is so many times as long. */
+    /** Counting a queue of very many partitions takes long. The pause until the next count is so many times as long. */
     private static final int PAUSES_IN_USE = 5;
     private static final int PAUSES_UNUSED = 100;
 
@@ -46,7 +45,9 @@ public class GateJob implements PeriodicJob, Polled {
     private Transactions transactions;
 
     private volatile Gates gates = new Gates(List.of(), List.of());
-    private Duration pause = LEAST_PAUSE;
+    private Map<Long, String> fullQueues = Map.of();
+    private long countedAt = System.nanoTime();
+    private long countNanos;
     private boolean hasSetLimits;
 
     @Override
@@ -56,7 +57,7 @@ public class GateJob implements PeriodicJob, Polled {
 
     @Override
     public Duration pause() {
-        return pause;
+        return Duration.ofMillis(500);
     }
 
     @Override
@@ -76,22 +77,26 @@ public class GateJob implements PeriodicJob, Polled {
             });
         }
         Gates known = gates;
-        long start = System.nanoTime();
-        Map<Long, String> closed = new HashMap<>();
-        storage.refusal().ifPresent(why -> closed.put(GateRepository.STORAGE, why));
-        for (BacklogBound bound : known.bounds()) {
-            if (!run.continues()) {
-                return;
-            }
-            transactions.call(() -> full.refusal(bound)).ifPresent(refusal -> closed.put(bound.queueId(), refusal.getMessage()));
+        if (System.nanoTime() - countedAt >= countNanos * (intake.isUsed() ? PAUSES_IN_USE : PAUSES_UNUSED)) {
+            count(known.bounds(), run);
         }
-        Duration share = Duration.ofNanos(System.nanoTime() - start).multipliedBy(intake.isUsed() ? PAUSES_IN_USE : PAUSES_UNUSED);
-        pause = share.compareTo(LEAST_PAUSE) > 0 ? share : LEAST_PAUSE;
-        if (!closed.keySet().equals(Set.copyOf(known.refused()))) {
+        Map<Long, String> closed = new HashMap<>(fullQueues);
+        storage.refusal().ifPresent(why -> closed.put(GateRepository.STORAGE, why));
+        if (run.continues() && !closed.keySet().equals(Set.copyOf(known.refused()))) {
             transactions.call(() -> {
                 repository.change(closed, known.refused().stream().filter(id -> !closed.containsKey(id)).toList());
                 return true;
             });
         }
+    }
+
+    private void count(List<BacklogBound> bounds, Run run) {
+        long start = System.nanoTime();
+        Map<Long, String> found = new HashMap<>();
+        bounds.stream().takeWhile(any -> run.continues()).forEach(bound ->
+            transactions.call(() -> full.refusal(bound)).ifPresent(refusal -> found.put(bound.queueId(), refusal.getMessage())));
+        fullQueues = found;
+        countedAt = System.nanoTime();
+        countNanos = countedAt - start;
     }
 }
