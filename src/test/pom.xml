@@ -11,6 +11,8 @@
   <properties>
     <test.forks>3</test.forks>
     <test.tier>default</test.tier>
+    <version.wildfly.oldest>35.0.1.Final</version.wildfly.oldest>
+    <version.wildfly.refused>31.0.1.Final</version.wildfly.refused>
     <test.wildfly.phase>none</test.wildfly.phase>
     <test.unit.phase>test</test.unit.phase>
     <test.includes>**/*IT.java</test.includes>
@@ -41,6 +43,7 @@
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-jms</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-wildfly</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.smallrye</groupId><artifactId>jandex</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-testkit</artifactId><scope>test</scope></dependency>
     <!-- the server and the archive -->
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep</artifactId><version>${revision}</version><type>pom</type><scope>test</scope></dependency>
@@ -134,11 +137,13 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- a WildFly as users have it, for OwnWildFlyIT -->
+            <!-- WildFly as users have it: the newest and the oldest that are supported, and one that the installer refuses -->
             <id>wildfly</id><phase>${test.wildfly.phase}</phase><goals><goal>unpack</goal></goals>
             <configuration>
               <artifactItems>
                 <artifactItem><groupId>org.wildfly</groupId><artifactId>wildfly-dist</artifactId><version>${version.wildfly}</version><type>zip</type></artifactItem>
+                <artifactItem><groupId>org.wildfly</groupId><artifactId>wildfly-dist</artifactId><version>${version.wildfly.oldest}</version><type>zip</type></artifactItem>
+                <artifactItem><groupId>org.wildfly</groupId><artifactId>wildfly-dist</artifactId><version>${version.wildfly.refused}</version><type>zip</type></artifactItem>
               </artifactItems>
               <outputDirectory>${output.directory}</outputDirectory>
               <markersDirectory>${output.directory}/unpacked</markersDirectory>
@@ -173,6 +178,8 @@
             <test.tier>${test.tier}</test.tier>
             <test.server.home>${server.directory}</test.server.home>
             <test.wildfly.home>${output.directory}/wildfly-${version.wildfly}</test.wildfly.home>
+            <test.wildfly.oldest>${output.directory}/wildfly-${version.wildfly.oldest}</test.wildfly.oldest>
+            <test.wildfly.refused>${output.directory}/wildfly-${version.wildfly.refused}</test.wildfly.refused>
             <test.server.base>${output.directory}/it-${surefire.forkNumber}/server</test.server.base>
             <test.management.port>${surefire.forkNumber}${test.ports}2</test.management.port>
             <test.http.port>${surefire.forkNumber}${test.ports}1</test.http.port>

@@ -5,9 +5,11 @@
     <resource-root path="services"/>
   </resources>
   <dependencies>
+    <module name="java.management"/>
     <module name="java.xml"/>
     <module name="jakarta.jms.api"/>
     <module name="org.jboss.as.controller"/>
+    <module name="org.jboss.as.controller-client"/>
     <module name="org.jboss.as.ee"/>
     <module name="org.jboss.as.naming"/>
     <module name="org.jboss.as.server"/>

@@ -6,13 +6,13 @@
   </parent>
   <artifactId>lockstep-wildfly</artifactId>
   <name>Lockstep extension of WildFly</name>
-  <description>Makes Lockstep the default provider of Jakarta Messaging</description>
+  <description>Makes Lockstep the default provider of Jakarta Messaging, and installs it</description>
 
   <properties>
     <version.wildfly.core>31.0.3.Final</version.wildfly.core>
   </properties>
 
-  <!-- the server brings them: see ../module/module.xml -->
+  <!-- the server brings them: see ../module/module.xml and ../installer/module.xml -->
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>jakarta.jms</groupId><artifactId>jakarta.jms-api</artifactId><scope>provided</scope></dependency>
@@ -52,6 +52,11 @@
       <groupId>org.jboss.modules</groupId><artifactId>jboss-modules</artifactId><version>2.1.6.Final</version><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency>
+      <groupId>org.wildfly.core</groupId><artifactId>wildfly-cli</artifactId><version>${version.wildfly.core}</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>io.smallrye</groupId><artifactId>jandex</artifactId><scope>provided</scope></dependency>
   </dependencies>
 
   <build>

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  */
 @FullTier(Cost.STARTS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class StockWildFlyIT {
+class StockWildFlyIT implements LeavingArtemis {
     private static StockWildFly wildFly;
 
     @BeforeAll
@@ -30,6 +30,11 @@ class StockWildFlyIT {
     @AfterAll
     static void stop() {
         wildFly.close();
+    }
+
+    @Override
+    public StockWildFly wildFly() {
+        return wildFly;
     }
 
     @Test

@@ -118,8 +118,17 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Installs Lockstep into the running server with the script of the distribution. */
     public void install(String jms) {
-        Programs.assertSucceeds("env", "JAVA_OPTS=" + ShortRun.LINE, Distribution.unpacked().resolve("bin/install-into-wildfly"), home,
-            jms, "--controller=localhost:" + managementPort);
+        installer(jms).assertEnded(0);
+    }
+
+    /** Runs that script, whatever comes of it. */
+    public Installation installer(String... options) {
+        return Installation.run(home, managementPort, options);
+    }
+
+    /** The folder of WildFly. */
+    public Path home() {
+        return home;
     }
 
     /** Uses the distribution's configuration with Artemis, and a heap for it. */

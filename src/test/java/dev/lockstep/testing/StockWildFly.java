@@ -30,6 +30,10 @@ public final class StockWildFly implements AutoCloseable {
         return server;
     }
 
+    public int applicationsPort() {
+        return applicationsPort;
+    }
+
     /** A client for the port of the applications. */
     public Http applications() {
         return Http.to(applicationsPort);

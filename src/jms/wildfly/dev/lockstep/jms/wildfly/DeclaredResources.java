@@ -5,7 +5,6 @@ import static dev.lockstep.jms.wildfly.MessagingInternals.field;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jboss.as.ee.component.Attachments;
@@ -63,7 +62,7 @@ final class DeclaredResources implements DeploymentUnitProcessor {
 
     /** The sizes of its pool do not matter, because a connection holds nothing. */
     private static InjectionSource factory(String jndiName, Object definition) {
-        Set<Object> options = new TreeSet<>(((Map<?, ?>) field(definition, "properties")).keySet());
+        Set<String> options = DefinitionOptions.unsupported(((Map<?, ?>) field(definition, "properties")).keySet(), true);
         Stream.of("password", "clientId").filter(name -> !field(definition, name).equals("")).forEach(options::add);
         if (field(definition, "interfaceName").toString().contains(".XA")) {
             options.add("XA");
@@ -109,10 +108,10 @@ final class DeclaredResources implements DeploymentUnitProcessor {
         }
     }
 
-    /** Every destination is durable. */
     private static void requireNoOptions(String destination, Set<?> options) {
-        if (!Set.of("durable").containsAll(options)) {
-            throw new IllegalArgumentException("the destination " + destination + " has " + options + ", which Lockstep does not support");
+        Set<String> refused = DefinitionOptions.unsupported(options, false);
+        if (!refused.isEmpty()) {
+            throw new IllegalArgumentException("the destination " + destination + " has " + refused + ", which Lockstep does not support");
         }
     }
 }

@@ -15,6 +15,7 @@ import org.jboss.as.controller.operations.common.GenericSubsystemDescribeHandler
 import org.jboss.as.controller.operations.common.Util;
 import org.jboss.as.controller.parsing.ExtensionParsingContext;
 import org.jboss.as.controller.parsing.ParseUtils;
+import org.jboss.as.controller.registry.ManagementResourceRegistration;
 import org.jboss.as.server.AbstractDeploymentChainStep;
 import org.jboss.as.server.DeploymentProcessorTarget;
 import org.jboss.as.server.deployment.Phase;
@@ -39,11 +40,16 @@ public class LockstepExtension implements Extension {
 
     @Override
     public void initialize(ExtensionContext context) {
-        MessagingInternals.requireKnownServer();
+        MessagingInternals.requireFields();
+        if (!WildFlyVersion.current().isSupported()) {
+            System.getLogger(LockstepExtension.class.getName()).log(System.Logger.Level.WARNING,
+                "This is " + WildFlyVersion.current() + ", and Lockstep is tested with " + WildFlyVersion.SUPPORTED);
+        }
         SubsystemRegistration subsystem = context.registerSubsystem(NAME, ModelVersion.create(1));
-        subsystem.registerSubsystemModel(new SimpleResourceDefinition(PATH, NonResolvingResourceDescriptionResolver.INSTANCE,
-            new Addition(), ReloadRequiredRemoveStepHandler.INSTANCE))
-            .registerOperationHandler(GenericSubsystemDescribeHandler.DEFINITION, GenericSubsystemDescribeHandler.INSTANCE);
+        ManagementResourceRegistration model = subsystem.registerSubsystemModel(new SimpleResourceDefinition(PATH,
+            NonResolvingResourceDescriptionResolver.INSTANCE, new Addition(), ReloadRequiredRemoveStepHandler.INSTANCE));
+        model.registerOperationHandler(GenericSubsystemDescribeHandler.DEFINITION, GenericSubsystemDescribeHandler.INSTANCE);
+        model.registerReadOnlyAttribute(Faults.DEFINITION, new Faults());
         subsystem.registerXMLElementWriter((writer, marshalling) -> marshalling.startSubsystemElement(NAMESPACE, true));
     }
 

@@ -37,7 +37,10 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A WildFly as it is distributed, with an application at its root path. It gets Lockstep as install.md says, then becomes Lockstep's own. */
+/**
+ * The oldest supported WildFly as it is distributed, with an application at its root path. It gets Lockstep as install.md says, then becomes
+ * Lockstep's own.
+ */
 @FullTier(Cost.STARTS)
 class OwnWildFlyIT {
     private static final String DEFAULT_DATABASE = "jdbc:h2:mem:test";
@@ -46,7 +49,8 @@ class OwnWildFlyIT {
 
     private final int applicationsPort = FreePorts.next();
     private final Http applications = Http.to(applicationsPort);
-    private final ServerProcess server = ServerProcess.distributed("own-wildfly", applicationsPort);
+    private final ServerProcess server =
+        ServerProcess.distributed(Path.of(System.getProperty("test.wildfly.oldest")), "own-wildfly", applicationsPort);
 
     @AfterEach
     void stop() {
@@ -60,7 +64,7 @@ class OwnWildFlyIT {
         // the one element that was empty gets the adapter
         List<String> before = server.configuration().stream().filter(line -> !line.contains("domain:resource-adapters")).toList();
 
-        server.install("--jms");
+        server.installer("--jms").assertEnded(0, "WildFly 35 is supported", "All 3 deployments run");
         server.administer(ADDITIVE, script("jms.cli"),
             "deploy " + file(BesideArchive.withHandlers()), "deploy " + application("later.war"));
         assertEquals(before, kept(before, server.configuration()));
@@ -68,7 +72,8 @@ class OwnWildFlyIT {
         new Broker(server.http()).push("beside", "p", "t", "done");
         await().until(() -> server.database().texts("select home from message").equals(List.of("beside true")));
 
-        server.administer("undeploy beside.war", script("jms-default.cli"), "deploy " + file(MessageDrivenShop.archive()));
+        server.installer("--jms=default").assertEnded(0, "All 5 deployments run");
+        server.administer("undeploy beside.war", "deploy " + file(MessageDrivenShop.archive()));
         Path lost = file(ShrinkWrap.create(WebArchive.class, "lost.war").addClasses(LostBean.class, GarbledBean.class, RemoteBean.class,
             PatientBean.class, DeadLetterBean.class));
         new MessageDrivenShop(new Broker(server.http()), applications, server.database()).check(server::kill9, () -> {

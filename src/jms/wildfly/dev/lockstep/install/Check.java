@@ -1,0 +1,44 @@
+package dev.lockstep.install;
+
+import dev.lockstep.jms.wildfly.WildFlyVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** All that is to be said before a change. */
+@NullMarked
+final class Check {
+    private Check() {
+    }
+
+    static Finding of(WildFlyVersion version) {
+        if (version.isTooOld()) {
+            return Finding.stop("This is " + version + ", and Lockstep needs " + WildFlyVersion.SUPPORTED + ".", "Upgrade WildFly first.");
+        }
+        return version.isSupported() ? Finding.note(version + " is supported.")
+            : Finding.warning("This is " + version + ", and Lockstep is tested with " + WildFlyVersion.SUPPORTED + ".",
+                "Try it on a copy of the server first.");
+    }
+
+    static List<Finding> of(Survey survey, Arguments arguments, WayBack wayBack) {
+        List<Finding> findings = new ArrayList<>();
+        DataSourceCheck dataSources = new DataSourceCheck(survey, arguments.dataSources());
+        if (arguments.goal() == Arguments.Goal.BACK) {
+            findings.addAll(wayBack.check(survey));
+            findings.addAll(dataSources.beforeGoingBack(wayBack.changes(survey).stream()
+                .map(change -> survey.model().at(Model.steps(change.get("address"))).name()).collect(Collectors.toSet())));
+            findings.addAll(ApplicationCheck.beforeGoingBack(survey));
+            findings.addAll(BrokerCheck.beforeGoingBack(survey));
+            return findings;
+        }
+        findings.add(Finding.note("Lockstep keeps its data in " + DataSourceCheck.database(survey.settings().databaseUrl()) + "."));
+        if (arguments.goal() == Arguments.Goal.SWITCH) {
+            findings.addAll(dataSources.beforeSwitch());
+            Switch change = new Switch(survey, arguments.dataSources());
+            findings.addAll(ApplicationCheck.beforeSwitch(survey, change, arguments.allowedClasses()));
+            findings.addAll(BrokerCheck.beforeSwitch(survey, change));
+        }
+        return findings;
+    }
+}

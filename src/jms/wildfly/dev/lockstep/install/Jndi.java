@@ -1,0 +1,26 @@
+package dev.lockstep.install;
+
+import org.jspecify.annotations.NullMarked;
+
+/** JNDI names, which WildFly takes in several spellings. */
+@NullMarked
+final class Jndi {
+    static final String FACTORY = "java:/jms/lockstep";
+    static final String LOCAL_FACTORY = "java:/jms/lockstep-local";
+    static final String DATA_SOURCE = "java:/jdbc/lockstep";
+    static final String DEFAULT_DATA_SOURCE = "java:comp/DefaultDataSource";
+
+    private Jndi() {
+    }
+
+    /** The one spelling of a name. */
+    static String full(String name) {
+        String path = name.strip().replaceFirst("^(java:)?/?", "");
+        return (path.matches("(jboss|global|app|module|comp)/.*") ? "java:" : "java:/") + path;
+    }
+
+    /** Whether remote clients can look it up. */
+    static boolean isExported(String name) {
+        return full(name).startsWith("java:jboss/exported/");
+    }
+}

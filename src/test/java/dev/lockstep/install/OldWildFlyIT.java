@@ -1,0 +1,27 @@
+package dev.lockstep.install;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.lockstep.testing.Folders;
+import dev.lockstep.testing.FreePorts;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
+import dev.lockstep.testing.Installation;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** A WildFly as it is distributed, of a version that Lockstep does not run on. */
+@FullTier(Cost.VOLUME)
+class OldWildFlyIT {
+    /** The server need not run: the installer does not get as far as connecting to it. */
+    @Test
+    void isRefusedBeforeAnyChange() {
+        Path home = Folders.linkedWildFly(Path.of(System.getProperty("test.wildfly.refused")), "old-wildfly");
+
+        Installation.run(home, FreePorts.next(), "--force")
+            .assertEnded(1, "This is WildFly 31, and Lockstep needs WildFly 35 to 39", "Nothing was changed");
+
+        assertFalse(Files.exists(home.resolve("modules/dev")));
+    }
+}
