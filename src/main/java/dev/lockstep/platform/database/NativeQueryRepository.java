@@ -8,10 +8,10 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.hibernate.jpa.HibernateHints;
-import org.hibernate.query.TypedParameterValue;
-import org.hibernate.type.StandardBasicTypes;
+import org.hibernate.query.CommonQueryContract;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +42,13 @@ public class NativeQueryRepository extends PipelineRepository {
             .setHint(HibernateHints.HINT_NATIVE_SPACES, "none");
         List<Object> values = statements.parameters();
         for (int i = 0; i < values.size(); i++) {
-            query.setParameter(i + 1, !(values.get(i) instanceof SqlArray array) ? scalar(values.get(i), "text")
-                : form.elements().get(i) ? scalar(array.elements()[0], array.type()) : array.elements());
+            if (!(values.get(i) instanceof SqlArray array)) {
+                setScalar(query, i + 1, values.get(i), "text");
+            } else if (form.elements().get(i)) {
+                setScalar(query, i + 1, array.elements()[0], array.type());
+            } else {
+                query.setParameter(i + 1, array.elements());
+            }
         }
         if (statements.returnsRows()) {
             query.getResultList();
@@ -53,15 +58,17 @@ public class NativeQueryRepository extends PipelineRepository {
     }
 
     /** A null gets the type of other values: with another type, the statement would be prepared again. */
-    private static Object scalar(@Nullable Object value, String type) {
+    private static void setScalar(Query query, int position, @Nullable Object value, String type) {
         if (value != null) {
-            return value instanceof Instant ? value.toString() : value;
+            query.setParameter(position, value instanceof Instant ? value.toString() : value);
+            return;
         }
-        return switch (type) {
-            case "bigint" -> new TypedParameterValue<>(StandardBasicTypes.LONG, null);
-            case "boolean" -> new TypedParameterValue<>(StandardBasicTypes.BOOLEAN, null);
-            case "uuid" -> new TypedParameterValue<>(StandardBasicTypes.UUID, null);
-            default -> new TypedParameterValue<>(StandardBasicTypes.STRING, null);
+        Class<?> ofNull = switch (type) {
+            case "bigint" -> Long.class;
+            case "boolean" -> Boolean.class;
+            case "uuid" -> UUID.class;
+            default -> String.class;
         };
+        query.unwrap(CommonQueryContract.class).setParameter(position, null, ofNull);
     }
 }
