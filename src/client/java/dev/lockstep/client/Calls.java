@@ -46,6 +46,11 @@ final class Calls {
         return new Calls(http, servers.stream().map(URI::create).toList(), otherToken, timeout, patience);
     }
 
+    /** For each server, calls that go to it alone, wait so long and are not repeated. */
+    List<Calls> toEach(Duration limit) {
+        return servers.stream().map(server -> new Calls(http, List.of(URI.create(server)), token, limit, Duration.ZERO)).toList();
+    }
+
     String server() {
         return String.join(" or ", servers);
     }

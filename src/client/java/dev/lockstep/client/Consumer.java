@@ -3,12 +3,11 @@ package dev.lockstep.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.client.StepHandler.Delivery;
 import dev.lockstep.step.Step;
-import dev.lockstep.worker.spi.Message;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -18,14 +17,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Takes the messages of a queue and gives them to a handler. The ack of a message, and what its handler returns, are one transaction, which
- * also takes the next message. So a message needs one call.
+ * Takes the messages of a queue and gives them to a handler. The ack of a message is one transaction with the step that a
+ * {@link StepHandler} returns, or with the SQL of a {@link TransactionalHandler}.
  *
  * <p>Failures are logged under the name of this class: those of handlers and of the server as warnings.
  */
@@ -35,15 +33,21 @@ public final class Consumer implements RemoteLockstep.Consuming {
     private static final int OK = 200;
     private static final int NOTHING = 204;
 
+    /** Settles a message, and returns the server's response; missing if there is none. */
+    interface Handler {
+        JsonNode handle(Settlement settlement, Lease lease, String receipt);
+    }
+
     private final Calls calls;
     private final Subscription subscription;
-    private final StepHandler handler;
+    private final Handler handler;
     private final ExecutorService threads;
     private final ScheduledExecutorService renewals;
     private final Set<CompletableFuture<?>> waiting = ConcurrentHashMap.newKeySet();
     private final CountDownLatch closing = new CountDownLatch(1);
+    private volatile Exception failure;
 
-    Consumer(Calls calls, Subscription subscription, StepHandler handler) {
+    Consumer(Calls calls, Subscription subscription, Handler handler) {
         this.calls = calls;
         this.subscription = subscription;
         this.handler = handler;
@@ -80,6 +84,11 @@ public final class Consumer implements RemoteLockstep.Consuming {
         }
     }
 
+    @Override
+    public Optional<Exception> failure() {
+        return Optional.ofNullable(failure);
+    }
+
     boolean isClosing() {
         return closing.getCount() == 0;
     }
@@ -89,11 +98,17 @@ public final class Consumer implements RemoteLockstep.Consuming {
         int failures = 0;
         while (!isClosing() || next != null) {
             try {
-                next = next == null ? pop() : handle(next);
-                failures = 0;
+                boolean pops = next == null;
+                // after a failed pop the next one does not wait, so that the failure is soon known to be over
+                next = pops ? pop(failure instanceof IOException ? Duration.ZERO : WAIT) : handle(next);
+                if (!pops || next == null || failure instanceof IOException) {
+                    failures = 0;
+                    failure = null;
+                }
             } catch (RuntimeException | IOException e) {
                 // a message that is not settled is delivered again when its lease ends
                 next = null;
+                failure = e;
                 failures++;
                 LOG.log(failures == 1 ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG, "Queue " + subscription.queue() + ": " + e, e);
                 awaitClosing(Math.min(5000, 100L << Math.min(failures, 6)));
@@ -110,8 +125,8 @@ public final class Consumer implements RemoteLockstep.Consuming {
     }
 
     /** Waits for a message. Returns null if there is none. */
-    private JsonNode pop() throws IOException {
-        CompletableFuture<HttpResponse<String>> pop = calls.get(subscription.popPath(1, WAIT), WAIT);
+    private JsonNode pop(Duration wait) throws IOException {
+        CompletableFuture<HttpResponse<String>> pop = calls.get(subscription.popPath(1, wait), wait);
         waiting.add(pop);
         try {
             if (isClosing()) {
@@ -145,35 +160,18 @@ public final class Consumer implements RemoteLockstep.Consuming {
         return subscription.delayAfter(attempt);
     }
 
-    /** Handles a message, commits the step, and returns the next message; null if there is none. */
+    /** Handles a message, and returns the next one if the call that settled it has brought one; otherwise null. */
     private JsonNode handle(JsonNode popped) {
         ReceivedMessage received = StepJson.received(popped);
-        Message message = received.message();
-        Delivery delivery = new Delivery(received.attempt(), received.ack());
-        long third = Math.max(1, TimeUnit.SECONDS.toMillis(subscription.leaseSeconds()) / 3);
-        ScheduledFuture<?> renewal = renewals.scheduleWithFixedDelay(() -> renew(delivery.ack().leaseId()), third, third, TimeUnit.MILLISECONDS);
-        try {
-            Handling.Host host = new Handling.Host(this::submission, this::isClosing, this::awaitClosing, this::delayAfter);
-            return first(new Handling(host, message, delivery).run(handler).path("pop"));
-        } finally {
-            renewal.cancel(false);
+        Settlement.Host host = new Settlement.Host(this::submission, this::isClosing, this::awaitClosing, this::delayAfter);
+        try (Lease lease = new Lease(calls, received.ack().leaseId(), subscription.leaseSeconds(), renewals)) {
+            return first(handler.handle(new Settlement(host, received), lease, popped.path("receipt").textValue()).path("pop"));
         }
     }
 
-    private void renew(String leaseId) {
-        try {
-            calls.post("/api/v1/lease/" + Calls.encoded(leaseId) + "/extend", "{\"seconds\":" + subscription.leaseSeconds() + "}", null);
-        } catch (IOException | RuntimeException e) {
-            // an exception would end the renewals
-            LOG.log(System.Logger.Level.DEBUG, "a lease was not renewed; the next renewal may be in time", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /** The step, with the pop of the next message unless this consumer is closing. */
-    Submission submission(Step step) {
-        return new Submission(calls, step, isClosing() ? null : next(), calls.newKey());
+    /** The step, with the pop of the next message if that is wanted and this consumer is not closing. */
+    Submission submission(Step step, boolean takesNext) {
+        return new Submission(calls, step, takesNext && !isClosing() ? next() : null, calls.newKey());
     }
 
     private ObjectNode next() {

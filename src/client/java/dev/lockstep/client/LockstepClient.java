@@ -14,6 +14,8 @@ import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.step.StepResult;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +41,7 @@ public final class LockstepClient implements RemoteLockstep {
 
     private final Calls calls;
     private final RepeatableCalls repeatable;
+    private final SqlFunctions sql;
 
     /** Collects the settings of a client. */
     public static final class Builder {
@@ -47,6 +50,7 @@ public final class LockstepClient implements RemoteLockstep {
         private Duration timeout = Duration.ofSeconds(60);
         private Duration connectTimeout;
         private HttpClient http;
+        private SqlFunctions sql = SqlFunctions.STANDARD;
 
         private Builder(List<URI> servers) {
             this.servers = servers;
@@ -76,6 +80,16 @@ public final class LockstepClient implements RemoteLockstep {
             return this;
         }
 
+        /**
+         * Where pushes and acks in the application's transaction find Lockstep, instead of in the schema {@code lockstep}.
+         *
+         * @throws IllegalArgumentException if the server's setting {@code lockstep.schema} could not have this value
+         */
+        public Builder schema(String name) {
+            sql = new SqlFunctions(name);
+            return this;
+        }
+
         private static Duration positive(Duration limit) {
             if (limit.isNegative() || limit.isZero()) {
                 throw new IllegalArgumentException("a timeout is more than zero, not " + limit);
@@ -85,7 +99,7 @@ public final class LockstepClient implements RemoteLockstep {
 
         /** @throws IllegalStateException if it has both an HTTP client and a connect timeout */
         public LockstepClient build() {
-            return new LockstepClient(calls());
+            return new LockstepClient(calls(), sql);
         }
 
         private Calls calls() {
@@ -118,11 +132,12 @@ public final class LockstepClient implements RemoteLockstep {
      * @param token asked before each call, so it may return a new token at any time; null for none
      */
     public LockstepClient(URI server, Supplier<String> token) {
-        this(builder(server).token(token).calls());
+        this(builder(server).token(token).calls(), SqlFunctions.STANDARD);
     }
 
-    private LockstepClient(Calls calls) {
+    private LockstepClient(Calls calls, SqlFunctions sql) {
         this.calls = calls;
+        this.sql = sql;
         this.repeatable = new RepeatableCalls(calls);
     }
 
@@ -136,7 +151,7 @@ public final class LockstepClient implements RemoteLockstep {
         if (patience.isNegative()) {
             throw new IllegalArgumentException("the patience is zero or more, not " + patience);
         }
-        return new LockstepClient(calls.with(patience));
+        return new LockstepClient(calls.with(patience), sql);
     }
 
     /**
@@ -175,7 +190,36 @@ public final class LockstepClient implements RemoteLockstep {
      */
     @Override
     public Consumer consume(Subscription subscription, StepHandler handler) {
-        return new Consumer(calls, subscription, Objects.requireNonNull(handler));
+        Objects.requireNonNull(handler);
+        return new Consumer(calls, subscription, (settlement, lease, receipt) -> new Handling(settlement).run(handler));
+    }
+
+    @Override
+    public Consuming consume(Subscription subscription, Transactor transactions, TransactionalHandler handler) {
+        sql.requireIn(transactions);
+        return new Consumer(calls, subscription, new TransactionalHandling(sql, transactions, Objects.requireNonNull(handler)));
+    }
+
+    @Override
+    public void push(Connection connection, Push message) throws SQLException {
+        sql.push(connection, message);
+    }
+
+    /**
+     * Returns the version of the first of its servers that is healthy. Each is asked once, and has 3 seconds to answer.
+     *
+     * @throws CallFailedException if all are unhealthy or away
+     */
+    public String checkHealth() {
+        CallFailedException failure = null;
+        for (Calls server : calls.toEach(Duration.ofSeconds(3))) {
+            try {
+                return new RepeatableCalls(server).get("/health").path("version").asText();
+            } catch (CallFailedException e) {
+                failure = e;
+            }
+        }
+        throw failure;
     }
 
     @Override
@@ -199,7 +243,7 @@ public final class LockstepClient implements RemoteLockstep {
 
     /** A new client for the same server that sends another token. */
     public LockstepClient token(Supplier<String> token) {
-        return new LockstepClient(calls.with(Objects.requireNonNull(token)));
+        return new LockstepClient(calls.with(Objects.requireNonNull(token)), sql);
     }
 
     @Override

@@ -7,17 +7,20 @@ import dev.lockstep.step.Lockstep;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepResult;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * All that a {@code LockstepClient} does. Let a service depend on this, so that its tests can replace the client. Methods other than
- * {@code apply} and {@code consume} throw a {@link CallFailedException}.
+ * {@code apply}, {@code push} and {@code consume} throw a {@link CallFailedException}.
  */
 @NullMarked
 public interface RemoteLockstep extends Lockstep {
@@ -26,6 +29,14 @@ public interface RemoteLockstep extends Lockstep {
         /** Takes no more messages, and waits until the handlers have ended. */
         @Override
         void close();
+
+        /**
+         * What keeps it from working at the moment, such as a refused token or a wrong database. It goes on trying. The failure of a
+         * handler is not one of these.
+         */
+        default Optional<Exception> failure() {
+            return Optional.empty();
+        }
     }
 
     /** Applies a step once for this {@code Idempotency-Key}. */
@@ -33,6 +44,32 @@ public interface RemoteLockstep extends Lockstep {
 
     /** Starts to handle the messages of a queue. */
     Consuming consume(Subscription subscription, StepHandler handler);
+
+    /**
+     * Starts to handle the messages of a queue, each in a transaction of the application that also acks it.
+     *
+     * @param database Lockstep's database. Each message that is being handled takes one of its connections
+     * @throws IllegalArgumentException if the database has no Lockstep, or its user may not ack
+     */
+    default Consuming consume(Subscription subscription, DataSource database, TransactionalHandler handler) {
+        return consume(subscription, Transactor.of(database), handler);
+    }
+
+    /** The same with the transactions of a framework. */
+    default Consuming consume(Subscription subscription, Transactor transactions, TransactionalHandler handler) {
+        throw new UnsupportedOperationException("consume");
+    }
+
+    /**
+     * Pushes a message in the open transaction of a connection to Lockstep's database. The message exists if and when that commits. The
+     * server is not called. The queue must exist, and a duplicate is dropped without notice.
+     *
+     * @throws SQLException if the connection is in autocommit mode, or the database refuses the push. The latter aborts the transaction
+     * @throws IllegalArgumentException if the message has a trace id, which SQL cannot carry
+     */
+    default void push(Connection connection, Push message) throws SQLException {
+        throw new UnsupportedOperationException("push");
+    }
 
     /**
      * Leases messages of up to 64 partitions. Ack them in a step before the subscription's lease ends; nothing renews it. The concurrency

@@ -1,0 +1,48 @@
+package dev.lockstep.client;
+
+import dev.lockstep.worker.spi.DeadLettered;
+import java.sql.SQLException;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Tells what the failure of a transaction means, however a framework has wrapped it. */
+@NullMarked
+final class Failures {
+    private static final int MAX_CAUSES = 20;
+
+    private Failures() {
+    }
+
+    static Stream<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
+    }
+
+    static boolean isLeaseLost(Throwable failure) {
+        return hasState(failure, "LK002");
+    }
+
+    /** A queue or the storage has no room for a push. */
+    static boolean isFull(Throwable failure) {
+        return hasState(failure, "LK003");
+    }
+
+    /** A deadlock, or a conflict above READ COMMITTED. */
+    static boolean isConflict(Throwable failure) {
+        return hasState(failure, "40001|40P01");
+    }
+
+    /** If this was the answer to a commit, nobody knows what became of it. */
+    static boolean isDisconnect(Throwable failure) {
+        return hasState(failure, "08...|57P0[123]");
+    }
+
+    /** Another attempt would fail too. */
+    static boolean isFinal(Throwable failure) {
+        return causes(failure).anyMatch(cause -> cause.getClass().isAnnotationPresent(DeadLettered.class));
+    }
+
+    private static boolean hasState(Throwable failure, String states) {
+        return causes(failure).anyMatch(cause -> cause instanceof SQLException sql && Objects.toString(sql.getSQLState()).matches(states));
+    }
+}

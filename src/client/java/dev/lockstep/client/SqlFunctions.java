@@ -1,0 +1,144 @@
+package dev.lockstep.client;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.step.Push;
+import dev.lockstep.step.Step;
+import dev.lockstep.step.StepBody;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Calls Lockstep's functions {@code push} and {@code ack} in the application's transaction. */
+@NullMarked
+final class SqlFunctions {
+    static final SqlFunctions STANDARD = new SqlFunctions("lockstep");
+
+    /**
+     * A commit runs the query of a cursor {@code with hold}, and this one fails. So nobody can commit while the cursor is open, by JDBC or
+     * by SQL. A rollback drops it, and then it cannot be closed. It needs no privilege, and does not outlive the transaction.
+     */
+    private static final String GUARD = """
+        declare lockstep_guard no scroll cursor with hold for
+        select pg_catalog.concat('a handler must not commit: its consumer does that')::int""";
+
+    /** The database will answer the same again until somebody changes it. */
+    private static final class SetUpException extends SQLException {
+        private static final long serialVersionUID = 1;
+
+        SetUpException(String reason, @Nullable String state, @Nullable Throwable cause) {
+            super(reason, state, cause);
+        }
+    }
+
+    private final String schema;
+    private final String push;
+    private final String ack;
+
+    SqlFunctions(String schema) {
+        if (!schema.matches("[a-z_][a-z0-9_]{0,62}")) {
+            throw new IllegalArgumentException("a schema has 1 to 63 of a-z, 0-9 and _, and begins with no digit, unlike " + schema);
+        }
+        this.schema = schema;
+        this.push = "select \"" + schema + "\".push(?::text, ?::json, ?::text, ?::text, ?::jsonb)";
+        this.ack = "select \"" + schema + "\".ack(?::text); " + GUARD;
+    }
+
+    void push(Connection connection, Push message) throws SQLException {
+        if (message.traceId() != null) {
+            throw new IllegalArgumentException("a push in SQL cannot have a trace id; put it into a header");
+        }
+        ObjectNode options = ((ObjectNode) StepBody.of(new Step().push(message)).at("/operations/0"))
+            .remove(List.of("type", "queue", "payload", "partition", "transactionId"));
+        call(connection, push, message.queue(), message.payload().text(), message.partition(), message.transactionId(),
+            options.isEmpty() ? null : options.toString());
+    }
+
+    /** Acks a message. From here on the transaction cannot commit until {@link #allowCommit}. */
+    void ack(Connection connection, String receipt) throws SQLException {
+        call(connection, ack, receipt);
+    }
+
+    /** Fails unless the transaction of {@link #ack} is still open, and able to commit. */
+    void allowCommit(Connection connection) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement("close lockstep_guard")) {
+            statement.execute();
+        } catch (SQLException e) {
+            throw switch (Objects.toString(e.getSQLState())) {
+                case "34000" -> new SQLException("the handler has ended its transaction, which only its consumer may do", "2D000", e);
+                // the driver would answer a commit with success, and roll back
+                case "25P02" -> new SQLException("the handler went on after a failed statement had aborted its transaction", "25P02", e);
+                default -> e;
+            };
+        }
+    }
+
+    /** Throws if the database says that acks cannot work. One that is away may come back, so that is left to the first message. */
+    void requireIn(Transactor transactions) {
+        try {
+            transactions.transact(this::requireIn);
+        } catch (SetUpException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        } catch (Exception e) {
+            if (Failures.causes(e).noneMatch(SQLException.class::isInstance)) {
+                throw e instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(e);
+            }
+            Settlement.LOG.log(System.Logger.Level.WARNING, "The database of a consumer cannot be checked now: " + e, e);
+        }
+    }
+
+    private void requireIn(Connection connection) throws SQLException {
+        requireTransaction(connection);
+        try (PreparedStatement statement = connection.prepareStatement("select pg_catalog.has_function_privilege(?::text, 'execute')")) {
+            statement.setString(1, "\"" + schema + "\".ack(text)");
+            try (ResultSet row = statement.executeQuery()) {
+                if (!row.next() || !row.getBoolean(1)) {
+                    throw new SQLException("permission denied for function ack", "42501");
+                }
+            }
+        } catch (SQLException e) {
+            throw explained(connection, e);
+        }
+    }
+
+    private void call(Connection connection, String sql, @Nullable String... arguments) throws SQLException {
+        requireTransaction(connection);
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < arguments.length; i++) {
+                statement.setString(i + 1, arguments[i]);
+            }
+            statement.execute();
+        } catch (SQLException e) {
+            throw explained(connection, e);
+        }
+    }
+
+    private static void requireTransaction(Connection connection) throws SQLException {
+        if (connection.getAutoCommit()) {
+            throw new SetUpException("the connection is in autocommit mode, so the message would not commit together with your rows",
+                "25P01", null);
+        }
+    }
+
+    private SQLException explained(Connection connection, SQLException failure) {
+        String state = Objects.toString(failure.getSQLState());
+        if (state.equals("3F000") || state.equals("42883") || isOtherProduct(connection)) {
+            return new SetUpException("this is not Lockstep's database: it has no functions push and ack in the schema " + schema
+                + ". Connect to the database of a current Lockstep, and name its schema", failure.getSQLState(), failure);
+        }
+        return !state.equals("42501") ? failure : new SetUpException("the database user needs usage on the schema " + schema
+            + " and execute on its functions push and ack: " + failure.getMessage(), state, failure);
+    }
+
+    private static boolean isOtherProduct(Connection connection) {
+        try {
+            return !connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
+        } catch (SQLException broken) {
+            return false;
+        }
+    }
+}

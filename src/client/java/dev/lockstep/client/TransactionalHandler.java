@@ -1,0 +1,30 @@
+package dev.lockstep.client;
+
+import dev.lockstep.worker.spi.HandlerResult;
+import dev.lockstep.worker.spi.Message;
+import java.sql.Connection;
+import org.jspecify.annotations.NullMarked;
+
+/** Handles each message of a {@link Consumer} in the transaction that acks it. */
+@NullMarked
+@FunctionalInterface
+public interface TransactionalHandler {
+    /**
+     * The transaction of one message.
+     *
+     * @param connection for the handler's SQL and pushes. Only the consumer may commit or roll back
+     * @param attempt how often the message has been delivered, starting at 1
+     */
+    record Transaction(Connection connection, int attempt) {
+    }
+
+    /**
+     * Handles one message.
+     *
+     * @return {@code completed()} to commit. After {@code retry}, {@code deadLetter} or {@code abandon} the transaction is rolled back.
+     *     {@code archived()} is only for handlers in the server, and counts as a failure
+     * @throws Exception to roll back, and to have the message delivered again. It becomes a dead letter after the queue's last retry, or at
+     *     once if the class of the exception or of a cause is annotated with {@code @DeadLettered}
+     */
+    HandlerResult onMessage(Message message, Transaction transaction) throws Exception;
+}

@@ -1,0 +1,116 @@
+package dev.lockstep.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.step.Json;
+import dev.lockstep.step.Push;
+import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.TestQueue;
+import dev.lockstep.worker.spi.Message;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.awaitility.Awaitility;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+@ArquillianTest
+@RunAsClient
+class ConnectionPushIT {
+    private final LockstepClient client = new LockstepClient(Gateway.SERVER);
+    private TestQueue queue;
+    private Connection connection;
+
+    @Deployment(testable = false)
+    static WebArchive war() {
+        return LockstepArchive.with();
+    }
+
+    @BeforeEach
+    void begin() throws SQLException {
+        queue = new TestQueue("ordered", false);
+        connection = TestDatabase.ofTestServer().open();
+        connection.setAutoCommit(false);
+    }
+
+    @AfterEach
+    void end() throws SQLException {
+        connection.close();
+    }
+
+    @Test
+    void onlyWhatIsCommittedArrivesAndAsItWasPushed() throws SQLException {
+        client.push(connection, Push.to(queue.name(), "undone").partition("o'; --"));
+        connection.rollback();
+        Json payload = new Json("{\"b\": 1.10, \"a\": \"?'\\u0000 ü\"}");
+        client.push(connection, Push.to(queue.name(), payload).partition("o'; --").transactionId("t-1").header("region", "north"));
+        connection.commit();
+
+        List<ReceivedMessage> popped = client.pop(Subscription.to(queue.name(), "g"), 10, Duration.ofSeconds(30));
+        assertEquals(1, popped.size());
+        Message message = popped.get(0).message();
+        assertEquals(List.of(payload.compact(), "o'; --", "t-1", Map.of("region", "north")),
+            List.of(new Json(message.payload()).compact(), message.partition(), message.transactionId(), message.headers()));
+    }
+
+    @Test
+    void carriesPriorityDelayAndTimeToLive() throws SQLException {
+        client.push(connection, Push.to(queue.name(), "usual").ttl(Duration.ofHours(1)));
+        client.push(connection, Push.to(queue.name(), "urgent").priority(9));
+        client.push(connection, Push.to(queue.name(), "later").delay(Duration.ofHours(1)));
+        connection.commit();
+
+        Awaitility.await().until(() -> client.delayed(queue.name(), 10, null).messages().size() == 1);
+        assertEquals("urgent", queue.one().get("data").asText());
+        queue.age(Duration.ofHours(2));
+        Awaitility.await().until(() -> queue.pop().stream().noneMatch(message -> message.get("data").asText().equals("usual"))
+            && queue.deadLetters().size() == 1);
+    }
+
+    @Test
+    void refusesAConnectionInAutocommit() throws SQLException {
+        connection.setAutoCommit(true);
+        assertRefused("25P01", "autocommit", client, Push.to(queue.name(), 1));
+        assertEquals(0, queue.depth("g"));
+    }
+
+    @Test
+    void refusesADatabaseWithoutLockstep() throws SQLException {
+        for (Map.Entry<String, String> schema : Map.of("nowhere", "3F000", "public", "42883").entrySet()) {
+            assertRefused(schema.getValue(), "not Lockstep's database", LockstepClient.builder(Gateway.SERVER).schema(schema.getKey())
+                .build().patience(Duration.ZERO).token(() -> null), Push.to(queue.name(), 1));
+            connection.rollback();
+        }
+    }
+
+    @Test
+    void passesOnWhatTheDatabaseRefuses() {
+        assertRefused("42704", "no-such-queue", client, Push.to("no-such-queue", 1));
+    }
+
+    @Test
+    void refusesWhatSqlCannotCarry() {
+        assertThrows(IllegalArgumentException.class, () -> client.push(connection, Push.to(queue.name(), 1).traceId(UUID.randomUUID())));
+        LockstepClient.builder(Gateway.SERVER).schema("a".repeat(63));
+        for (String schema : List.of("a".repeat(64), "", "1a", "a\".b")) {
+            assertThrows(IllegalArgumentException.class, () -> LockstepClient.builder(Gateway.SERVER).schema(schema));
+        }
+    }
+
+    private void assertRefused(String state, String text, LockstepClient pusher, Push message) {
+        SQLException refusal = assertThrows(SQLException.class, () -> pusher.push(connection, message));
+        assertEquals(state, refusal.getSQLState());
+        assertTrue(refusal.getMessage().contains(text), refusal.getMessage());
+    }
+}
