@@ -45,6 +45,7 @@
     <version.payara>6.2025.10</version.payara>
     <version.artemis>2.44.0</version.artemis>
     <version.junit>5.14.1</version.junit>
+    <version.spring-boot>3.5.16</version.spring-boot>
     <version.jackson>2.20.1</version.jackson>
     <version.micrometer>1.15.5</version.micrometer>
     <version.opentelemetry>1.48.0</version.opentelemetry>
@@ -56,6 +57,7 @@
       <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-api</artifactId><version>${revision}</version></dependency>
       <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-client</artifactId><version>${revision}</version></dependency>
       <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-jms</artifactId><version>${revision}</version></dependency>
+      <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-spring-boot-starter</artifactId><version>${revision}</version></dependency>
       <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-testkit</artifactId><version>${revision}</version></dependency>
       <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-wildfly</artifactId><version>${revision}</version></dependency>
       <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-launcher</artifactId><version>${revision}</version></dependency>

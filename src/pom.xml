@@ -11,6 +11,7 @@
     <module>api</module>
     <module>client</module>
     <module>jms</module>
+    <module>spring</module>
     <module>testkit</module>
   </modules>
 

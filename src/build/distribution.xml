@@ -74,5 +74,13 @@
       <source>${output.directory}/lockstep-jms.jar</source>
       <destName>libraries/dev/lockstep/lockstep-jms/${project.version}/lockstep-jms-${project.version}.jar</destName>
     </file>
+    <file>
+      <source>${top.directory}/src/spring/${module.target}/flat.pom</source>
+      <destName>libraries/dev/lockstep/lockstep-spring-boot-starter/${project.version}/lockstep-spring-boot-starter-${project.version}.pom</destName>
+    </file>
+    <file>
+      <source>${output.directory}/lockstep-spring-boot-starter.jar</source>
+      <destName>libraries/dev/lockstep/lockstep-spring-boot-starter/${project.version}/lockstep-spring-boot-starter-${project.version}.jar</destName>
+    </file>
   </files>
 </assembly>

@@ -21,6 +21,10 @@
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-jms</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-wildfly</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-testkit</artifactId><scope>provided</scope></dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId><artifactId>lockstep-spring-boot-starter</artifactId><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>provided</scope></dependency>
   </dependencies>
 
@@ -57,7 +61,7 @@
           <execution>
             <id>libraries</id><phase>prepare-package</phase><goals><goal>copy-dependencies</goal></goals>
             <configuration>
-              <includeArtifactIds>lockstep-api,lockstep-client,lockstep-jms,lockstep-testkit,lockstep-wildfly</includeArtifactIds>
+              <includeArtifactIds>lockstep-api,lockstep-client,lockstep-jms,lockstep-spring-boot-starter,lockstep-testkit,lockstep-wildfly</includeArtifactIds>
               <stripVersion>true</stripVersion>
               <overWriteReleases>true</overWriteReleases>
               <overWriteSnapshots>true</overWriteSnapshots>

@@ -24,7 +24,7 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <flatten.skip>true</flatten.skip>
-    <version.spring>6.2.12</version.spring>
+    <version.spring>6.2.19</version.spring>
     <version.camel>4.14.2</version.camel>
   </properties>
 
@@ -50,6 +50,25 @@
 
     <dependency><groupId>org.springframework</groupId><artifactId>spring-jms</artifactId><version>${version.spring}</version><scope>test</scope></dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>${version.spring}</version><scope>test</scope></dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId><artifactId>lockstep-spring-boot-starter</artifactId><scope>test</scope>
+      <!-- without the logging of Spring Boot, which would replace that of the libraries below -->
+      <exclusions><exclusion><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter</artifactId></exclusion><exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-autoconfigure</artifactId><version>${version.spring-boot}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-actuator</artifactId><version>${version.spring-boot}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-orm</artifactId><version>${version.spring}</version><scope>test</scope></dependency>
+    <dependency>
+      <groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><scope>test</scope>
+      <!-- Swagger and Arquillian need other versions -->
+      <exclusions>
+        <exclusion><groupId>jakarta.xml.bind</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.glassfish.jaxb</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.jboss.logging</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <!-- Spring Boot builds its ObjectMapper with a class of it -->
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-web</artifactId><version>${version.spring}</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.jboss.arquillian.junit5</groupId><artifactId>arquillian-junit5-container</artifactId><version>1.10.2.Final</version><scope>test</scope></dependency>
     <dependency><groupId>org.jboss.arquillian.protocol</groupId><artifactId>arquillian-protocol-servlet-jakarta</artifactId><version>10.0.0.Final</version><scope>test</scope></dependency>

@@ -1,0 +1,50 @@
+package dev.lockstep.spring;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Calls a method of a bean for each message of a queue, in a transaction that also acks the message. Any exception rolls it back.
+ * <pre>
+ * &#64;LockstepListener(queue = "orders", group = "payments")
+ * public void pay(OrderPlaced order) { … }
+ * </pre>
+ * The method may take the payload, as any type that the {@link PayloadConverter} reads, a {@link dev.lockstep.worker.spi.Message} and a
+ * {@link dev.lockstep.client.TransactionalHandler.Transaction}. It returns nothing or a {@link dev.lockstep.worker.spi.HandlerResult}.
+ * A {@code @Transactional} on it may choose the isolation level, the timeout and the transaction manager.
+ *
+ * <p>Each text may hold placeholders. An empty setting stands for its property {@code lockstep.listener.*}.
+ */
+@NullMarked
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+public @interface LockstepListener {
+    /** The queue. It is created if it does not exist. */
+    String queue();
+
+    /** Each group gets all messages of the queue. Without one, the listener shares them with all consumers that name no group. */
+    String group() default "";
+
+    /** Whether a new group leaves out the messages that are already there. */
+    boolean fromNow() default false;
+
+    /** The filter of the group, such as {@code headers.region = 'north'}. */
+    String where() default "";
+
+    /** Messages at once: of a work queue, or each of another partition. */
+    String concurrency() default "";
+
+    /** Seconds until the messages of a crashed application are delivered again. */
+    String leaseSeconds() default "";
+
+    /** The wait after the first failure of a message, such as {@code 500ms}. It doubles with each further one. */
+    String retryDelay() default "";
+
+    /** The longest wait after a failure, such as {@code 10m}. */
+    String maxRetryDelay() default "";
+}

@@ -1,0 +1,133 @@
+package dev.lockstep.spring;
+
+import dev.lockstep.client.LockstepClient;
+import dev.lockstep.client.RemoteLockstep.Consuming;
+import dev.lockstep.spring.ListenerDiscovery.Listener;
+import dev.lockstep.worker.spi.QueueDefinition;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+
+/**
+ * Declares the application's queues before its web server starts, and runs its {@link LockstepListener} methods. Inject it to start and
+ * stop them yourself.
+ */
+@NullMarked
+public final class LockstepListeners implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
+    /** For the rest of the application, and for a second transaction of a listener. */
+    private static final int SPARE_CONNECTIONS = 2;
+
+    private final LockstepClient client;
+    private final ListenerDiscovery discovery;
+    private final DataSourcePoolMetadataProvider pools;
+    private final DeclaredQueues queues;
+    private final Map<Listener, Consuming> consumers = new ConcurrentHashMap<>();
+    private final ExecutorService closing = Executors.newCachedThreadPool(work -> {
+        Thread thread = new Thread(work, "lockstep-stop");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private List<Listener> listeners = List.of();
+    private volatile boolean isRunning;
+
+    LockstepListeners(LockstepClient client, ListenerDiscovery discovery, DataSourcePoolMetadataProvider pools) {
+        this.client = client;
+        this.discovery = discovery;
+        this.pools = pools;
+        this.queues = new DeclaredQueues(client);
+    }
+
+    @Override
+    public synchronized void afterSingletonsInstantiated() {
+        listeners = discovery.listeners();
+        listeners.forEach(listener -> queues.add(listener.subscription().queue(), List.of()));
+        discovery.beanClasses().values().stream()
+            .flatMap(type -> AnnotatedElementUtils.findMergedRepeatableAnnotations(type, QueueDefinition.class).stream())
+            .forEach(queue -> queues.add(discovery.text(queue.name()), List.of(queue.options()).stream().map(discovery::text).toList()));
+        queues.declare();
+    }
+
+    @Override
+    public boolean isAutoStartup() {
+        return discovery.defaults().autoStartup();
+    }
+
+    /** Throws if the pool is too small for the listeners, or if the database is not Lockstep's. */
+    @Override
+    public synchronized void start() {
+        if (isRunning) {
+            return;
+        }
+        requireConnections();
+        isRunning = true;
+        try {
+            listeners.forEach(one -> consumers.put(one, client.consume(one.subscription(), one.transactions(), one.handler())));
+        } catch (RuntimeException e) {
+            stop();
+            throw e;
+        }
+    }
+
+    private void requireConnections() {
+        int atOnce = listeners.stream().mapToInt(listener -> listener.subscription().concurrency()).sum();
+        DataSourcePoolMetadata pool = pools.getDataSourcePoolMetadata(discovery.template().database());
+        Integer size = pool == null ? null : pool.getMax();
+        if (atOnce > 0 && size != null && size > 0 && size < atOnce + SPARE_CONNECTIONS) {
+            throw new IllegalStateException("the pool has " + size + " connections, but needs " + (atOnce + SPARE_CONNECTIONS) + ": "
+                + atOnce + " for listeners, and " + SPARE_CONNECTIONS + " for everything else. Raise"
+                + " spring.datasource.hikari.maximum-pool-size, or lower the concurrency");
+        }
+    }
+
+    /** Takes no more messages, and waits until the listeners have returned. A listener must not call it. */
+    @Override
+    public void stop() {
+        closeAll().join();
+    }
+
+    @Override
+    public void stop(Runnable whenStopped) {
+        CompletableFuture<?> unused = closeAll().whenComplete((nothing, failure) -> whenStopped.run());
+    }
+
+    private synchronized CompletableFuture<Void> closeAll() {
+        CompletableFuture<?>[] closed = consumers.values().stream().map(consumer -> CompletableFuture.runAsync(consumer::close, closing))
+            .toArray(CompletableFuture<?>[]::new);
+        consumers.clear();
+        isRunning = false;
+        return CompletableFuture.allOf(closed);
+    }
+
+    @Override
+    public boolean isRunning() {
+        return isRunning;
+    }
+
+    /** Interrupts the listeners that have not returned in the time that Spring gives a stop, and lets them roll back. */
+    @Override
+    public void destroy() throws InterruptedException {
+        queues.close();
+        closing.shutdownNow();
+        closing.awaitTermination(1, TimeUnit.SECONDS);
+    }
+
+    /** What does not work at the moment, and why. */
+    Map<String, Exception> failures() {
+        Map<String, Exception> all = new LinkedHashMap<>();
+        queues.failure().ifPresent(failure -> all.put("queues", failure));
+        consumers.forEach((listener, consumer) -> consumer.failure().ifPresent(failure -> all.put(listener.name(), failure)));
+        return all;
+    }
+}

@@ -1,0 +1,42 @@
+package dev.lockstep.spring;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * The properties {@code lockstep.*}.
+ *
+ * @param url Address of the server, or of several nodes of one database.
+ * @param token Token for a server that requires one. Listeners and declared queues need the level read-write.
+ * @param schema Database schema of Lockstep, as in the server's setting of the same name.
+ * @param listener Settings of all listeners.
+ */
+@NullMarked
+@ConfigurationProperties("lockstep")
+public record LockstepProperties(@DefaultValue("http://localhost:6632") List<URI> url, @Nullable String token,
+                                 @DefaultValue("lockstep") String schema, @DefaultValue Listener listener) {
+    /**
+     * What a listener has unless its annotation says otherwise.
+     *
+     * @param autoStartup Whether listeners start with the application.
+     * @param concurrency Messages that a listener handles at once, 1 to 1000. Each takes a connection of the pool.
+     * @param leaseSeconds Seconds until the messages of a crashed application are delivered again, 1 to 86400.
+     * @param retryDelay Wait after the first failure of a message. It doubles with each further one.
+     * @param maxRetryDelay Longest wait after a failure.
+     */
+    public record Listener(@DefaultValue("true") boolean autoStartup, @DefaultValue("1") int concurrency,
+                           @DefaultValue("60") int leaseSeconds, @DefaultValue("1s") Duration retryDelay,
+                           @DefaultValue("1m") Duration maxRetryDelay) {
+    }
+
+    /** Without the token. */
+    @Override
+    public String toString() {
+        return "LockstepProperties[url=" + url + ", schema=" + schema + ", listener=" + listener + "]";
+    }
+}

@@ -1,0 +1,76 @@
+package dev.lockstep.spring;
+
+import dev.lockstep.client.Transactor;
+import java.sql.Connection;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** The transactions of a listener. They are Spring's, so repositories, templates and {@code @Transactional} methods join them. */
+@NullMarked
+record SpringTransactor(PlatformTransactionManager manager, TransactionDefinition definition, LockstepTemplate template)
+    implements Transactor {
+    private static final Log LOG = LogFactory.getLog(SpringTransactor.class);
+
+    private static final class Outcome implements TransactionSynchronization {
+        private boolean isCommitted;
+
+        @Override
+        public void afterCompletion(int status) {
+            isCommitted = status == STATUS_COMMITTED;
+        }
+    }
+
+    @Override
+    public void transact(Work work) throws Exception {
+        TransactionStatus status = manager.getTransaction(definition);
+        Outcome outcome = new Outcome();
+        try {
+            run(work, outcome);
+        } catch (Throwable failure) {
+            rollBack(status, failure);
+            throw failure;
+        }
+        try {
+            manager.commit(status);
+        } catch (RuntimeException e) {
+            if (!outcome.isCommitted) {
+                throw e;
+            }
+            LOG.warn("An action after the commit of " + definition.getName() + " failed. The message is done all the same", e);
+        }
+        if (!outcome.isCommitted) {
+            throw new UnexpectedRollbackException("the transaction was marked as rollback-only");
+        }
+    }
+
+    private void run(Work work, Outcome outcome) throws Exception {
+        if (!template.isInTransaction()) {
+            throw new IllegalTransactionStateException("the transaction manager of " + definition.getName() + " does not manage the data"
+                + " source of the LockstepTemplate. Name one that does, with @Transactional(transactionManager = …)");
+        }
+        TransactionSynchronizationManager.registerSynchronization(outcome);
+        Connection connection = DataSourceUtils.getConnection(template.database());
+        try {
+            work.run(connection);
+        } finally {
+            DataSourceUtils.releaseConnection(connection, template.database());
+        }
+    }
+
+    private void rollBack(TransactionStatus status, Throwable failure) {
+        try {
+            manager.rollback(status);
+        } catch (RuntimeException e) {
+            failure.addSuppressed(e);
+        }
+    }
+}
