@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Jobs for one of Lockstep's transactional handlers. A pause of the queue stops them. */
-final class HandlerJobs implements Jobs {
+class HandlerJobs implements Jobs {
     private static final int PER_CALL = 1000;
 
     private final Bench bench;
@@ -62,7 +62,7 @@ final class HandlerJobs implements Jobs {
     }
 
     @Override
-    public void stop() {
+    public final void stop() {
         pause = http.post("/api/v1/pauses", Map.of("queue", queue)).json().get("id").asText();
     }
 

@@ -36,6 +36,7 @@ record JobScenario(String name, Side product, String against, Side other) implem
             new JobScenario("jobs-step", bench -> new HandlerJobs(bench, "jobs_step", 100), "one push", ordered),
             new JobScenario("jobs-16", bench -> new HandlerJobs(bench, "jobs_shared", 0), SCHEDULER, peer("SchedulerJobs", 0)),
             new JobScenario("jobs-20ms", bench -> new HandlerJobs(bench, "jobs_slow", 0), SCHEDULER, peer("SchedulerJobs", 20)),
+            new JobScenario("jobs-spring", SpringJobs::new, SCHEDULER, peer("SchedulerJobs", 0)),
             new JobScenario("jobs-partitions", bench -> new HandlerJobs(bench, "jobs_scattered", Long.MAX_VALUE), "100 partitions",
                 ordered),
             new JobScenario("jobs-backlog", bench -> new HandlerJobs(bench, "jobs_backlog", 0).behind(1_000_000, 100_000), "small queue",
@@ -58,8 +59,13 @@ record JobScenario(String name, Side product, String against, Side other) implem
     @Override
     public Result measure(Bench ofHttp) throws Exception {
         Bench bench = serverOf(Path.of(System.getProperty("test.war")).getParent(), ofHttp.options());
-        JobTurns own = warm(bench, product.open(bench));
-        return against.equals(NO_SNAPSHOT) ? underSnapshot(bench, own) : byTurns(own, bench, other.open(bench), against);
+        Jobs jobs = product.open(bench);
+        try {
+            JobTurns own = warm(bench, jobs);
+            return against.equals(NO_SNAPSHOT) ? underSnapshot(bench, own) : byTurns(own, bench, other.open(bench), against);
+        } finally {
+            jobs.close();
+        }
     }
 
     /** The other side is the same handler in the server that another checkout has built into this folder. */
