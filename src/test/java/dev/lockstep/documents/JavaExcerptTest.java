@@ -15,12 +15,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The code in the documentation is copied from the quickstart and the recipes, which QuickstartIT and RecipesIT compile and run. */
+/** The code in the documentation is copied from examples that integration tests compile and run. */
 class JavaExcerptTest {
     private static final Pattern EXCERPT = Pattern.compile("```(?:java|properties|xml)\n(.*?)```", Pattern.DOTALL);
 
     @ParameterizedTest
-    @ValueSource(strings = {"README.md", "docs/java.md", "docs/workers.md", "docs/recipes.md", "docs/retries.md", "docs/client.md"})
+    @ValueSource(strings = {"README.md", "docs/java.md", "docs/workers.md", "docs/recipes.md", "docs/retries.md", "docs/client.md",
+        "docs/spring.md"})
     void everyExcerptIsTested(String document) throws IOException {
         List<String> excerpts = EXCERPT.matcher(Files.readString(Path.of(document))).results().map(JavaExcerptTest::text).toList();
         String tested = tested();
@@ -35,7 +36,9 @@ class JavaExcerptTest {
     }
 
     private static String tested() {
-        return Stream.of("docs/examples", "docs/quickstart/src", "docs/quickstart/pom.xml", "src/test/java/dev/lockstep/documents/recipes")
+        return Stream.of("docs/examples", "docs/quickstart/src", "docs/quickstart/pom.xml", "docs/spring-shop/src",
+                "docs/spring-shop/pom.xml", "src/test/java/dev/lockstep/documents/recipes",
+                "src/test/java/dev/lockstep/client/OrdersExample.java")
             .flatMap(JavaExcerptTest::files).map(JavaExcerptTest::read).collect(Collectors.joining());
     }
 

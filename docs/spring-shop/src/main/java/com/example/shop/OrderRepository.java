@@ -1,0 +1,7 @@
+package com.example.shop;
+
+import java.util.UUID;
+import org.springframework.data.repository.CrudRepository;
+
+interface OrderRepository extends CrudRepository<ShopOrder, UUID> {
+}

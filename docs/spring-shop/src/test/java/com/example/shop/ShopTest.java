@@ -1,0 +1,64 @@
+package com.example.shop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.lockstep.testkit.EmbeddedLockstep;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.transaction.support.TransactionTemplate;
+
+@SpringBootTest
+class ShopTest {
+    @RegisterExtension
+    static final EmbeddedLockstep LOCKSTEP = new EmbeddedLockstep();
+
+    @DynamicPropertySource
+    static void connect(DynamicPropertyRegistry properties) {
+        properties.add("lockstep.url", LOCKSTEP::url);
+        properties.add("spring.datasource.url", LOCKSTEP::jdbcUrl);
+        properties.add("spring.datasource.username", LOCKSTEP::user);
+        properties.add("spring.datasource.password", LOCKSTEP::password);
+    }
+
+    @Autowired
+    private Shop shop;
+    @Autowired
+    private OrderRepository orders;
+    @Autowired
+    private JdbcClient jdbc;
+    @Autowired
+    private TransactionTemplate transactions;
+
+    @Test
+    void anOrderIsPaidAndGetsAReceipt() {
+        UUID id = shop.place("ada", new BigDecimal("12.50")).getId();
+
+        await().untilAsserted(() -> assertThat(receipts(id)).containsExactly(new BigDecimal("12.50")));
+        assertThat(orders.findById(id).orElseThrow().getPaid()).isEqualTo("12.50");
+    }
+
+    @Test
+    void anOrderThatIsRolledBackLeavesNoMessage() {
+        transactions.executeWithoutResult(transaction -> {
+            shop.place("bob", BigDecimal.ONE);
+            transaction.setRollbackOnly();
+        });
+        UUID next = shop.place("bob", BigDecimal.TEN).getId();
+
+        await().untilAsserted(() -> assertThat(receipts(next)).hasSize(1));
+        assertThat(LOCKSTEP.tested().pushed("payments")).filteredOn(message -> message.partition().equals("bob")).hasSize(1);
+    }
+
+    private List<BigDecimal> receipts(UUID order) {
+        return jdbc.sql("select amount from shop_receipt where order_id = ?").param(order).query(BigDecimal.class).list();
+    }
+}

@@ -1,0 +1,173 @@
+package dev.lockstep.documents;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.testing.FreePorts;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
+import dev.lockstep.testing.Http;
+import dev.lockstep.testing.ServerProcess;
+import dev.lockstep.testing.ShortRun;
+import dev.lockstep.testing.TestDatabase;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Builds docs/spring-shop, which runs its own test. Then it kills PostgreSQL, Lockstep and the shop, while customers go on ordering. */
+@FullTier(Cost.STARTS)
+class SpringShopIT {
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+
+    private static Path built;
+
+    private final int port = FreePorts.next();
+    private final Http http = Http.to(port);
+    private final Set<String> confirmed = ConcurrentHashMap.newKeySet();
+    private final ScheduledExecutorService customers = Executors.newScheduledThreadPool(2);
+    private ServerProcess lockstep;
+    private TestDatabase database;
+    private Process shop;
+    /** Customers stop at so many confirmed orders, so that a slow machine gets no backlog. */
+    private volatile int wanted;
+
+    @BeforeAll
+    static void build() throws IOException, InterruptedException {
+        ExampleBuild build = new ExampleBuild("spring-shop");
+        String log = build.verify("-pl", "example", "-am", "-Dmaven.javadoc.skip=true", "-Dmaven.source.skip=true",
+            "-Dlockstep.archive=" + System.getProperty("test.distribution"));
+        assertTrue(log.contains("Tests run: 2, Failures: 0, Errors: 0, Skipped: 0"), log);
+        built = build.example().resolve("target");
+    }
+
+    @AfterEach
+    void stop() {
+        customers.shutdownNow();
+        if (shop != null) {
+            shop.destroyForcibly().onExit().join();
+        }
+    }
+
+    @Test
+    void eachOrderIsPaidOnceAndGetsOneReceipt() throws Exception {
+        lockstep = ServerProcess.shared();
+        database = lockstep.database();
+        startShop();
+        await(() -> health().equals("UP"));
+        for (int i = 0; i < 2; i++) {
+            customers.scheduleWithFixedDelay(this::order, 0, 20, TimeUnit.MILLISECONDS);
+        }
+        awaitMoreReceipts();
+
+        try (Connection held = holdAListener()) {
+            lockstep.postgres().kill9();
+            await(() -> !held.isValid(1));
+        }
+        awaitMoreReceipts();
+
+        try (Connection held = holdAListener()) {
+            lockstep.kill9();
+            int enough = orderMore(10);
+            await(() -> confirmed.size() >= enough);
+            assertEquals("DOWN", health());
+            shop.destroyForcibly().onExit().join();
+            held.rollback();
+        }
+        startShop();
+        lockstep.start();
+        awaitMoreReceipts();
+
+        customers.shutdown();
+        assertTrue(customers.awaitTermination(LIMIT.toSeconds(), TimeUnit.SECONDS));
+        await(() -> database.number("select count(*) from shop_order where id not in (select order_id from shop_receipt)") == 0
+            && pending("payments") + pending("receipts") == 0);
+        assertTrue(database.texts("select id from shop_order").containsAll(confirmed));
+        assertEquals(List.of(), database.texts("select id from shop_order where paid <> total"));
+        assertEquals(database.texts("select id from shop_order order by 1"),
+            database.texts("select order_id from shop_receipt order by 1"));
+        for (String queue : List.of("payments", "receipts")) {
+            assertEquals("[]", lockstep.http().get("/api/v1/dlq?queue=" + queue).json().get("messages").toString());
+        }
+        await(() -> health().equals("UP"));
+    }
+
+    private void startShop() throws IOException {
+        List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
+        command.addAll(ShortRun.OPTIONS);
+        command.addAll(List.of("-jar", built.resolve("spring-shop.jar").toString(), "--server.port=" + port, "--server.address=localhost",
+            "--lockstep.url=http://localhost:" + lockstep.httpPort(), "--lockstep.listener.lease-seconds=3",
+            "--spring.datasource.url=" + database.url(), "--spring.datasource.password=" + database.password()));
+        shop = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(Redirect.appendTo(log().toFile())).start();
+    }
+
+    private void order() {
+        if (confirmed.size() >= wanted) {
+            return;
+        }
+        try {
+            Http.Response response = http.post("/orders?total=12.50&customer=c" + ThreadLocalRandom.current().nextInt(20), "");
+            if (response.status() == 200) {
+                confirmed.add(response.json().get("id").asText());
+            }
+        } catch (UncheckedIOException e) {
+            // the shop is away, and the order may or may not be stored
+        }
+    }
+
+    /** Returns when a listener has acked a message, and waits for the returned connection before it can commit. */
+    private Connection holdAListener() throws SQLException {
+        Connection holder = database.open();
+        holder.setAutoCommit(false);
+        try (Statement statement = holder.createStatement()) {
+            statement.execute("lock table shop_receipt in share mode");
+        }
+        orderMore(30);
+        database.awaitWaiting(holder, "");
+        return holder;
+    }
+
+    private int orderMore(int orders) {
+        wanted = confirmed.size() + orders;
+        return wanted;
+    }
+
+    private void awaitMoreReceipts() {
+        int enough = orderMore(20);
+        await(() -> confirmed.size() >= enough && database.number("select count(*) from shop_receipt") >= enough);
+    }
+
+    private long pending(String queue) {
+        return lockstep.http().get("/api/v1/resources/queues/" + queue + "/depth?group=shop").json().get("pending").asLong();
+    }
+
+    private String health() {
+        return http.get("/actuator/health").json().at("/components/lockstep/status").asText();
+    }
+
+    private void await(Callable<Boolean> condition) {
+        Awaitility.await("see " + log()).atMost(LIMIT).pollInterval(Duration.ofMillis(250)).ignoreExceptions()
+            .failFast(() -> !shop.isAlive()).until(condition);
+    }
+
+    private static Path log() {
+        return built.resolve("shop.log");
+    }
+}
