@@ -17,8 +17,6 @@ import java.util.concurrent.TimeUnit;
 /** Reads the figures that metrics and the console show, each part only if its tables have changed. */
 @ApplicationScoped
 public class StatisticsJob implements PeriodicJob {
-    /** The time between two readings is at least this many times as long as a reading. */
-    private static final int PAUSE_FACTOR = 50;
     /** Everything is read again at this age even if the database counts no changes, because some sessions report their changes late. */
     private static final long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
@@ -86,7 +84,7 @@ public class StatisticsJob implements PeriodicJob {
             figures = read(activity, isOld);
             metrics.show(figures, (int) settings.number(Setting.METRICS_MAX_BACKLOGS));
             readAt = start;
-            pauseNanos = (System.nanoTime() - start) * PAUSE_FACTOR;
+            pauseNanos = (System.nanoTime() - start) * 100 / settings.number(Setting.METRICS_MAX_LOAD_PERCENT);
         }
         latest = new Latest(figures, activity.oldestSnapshotSeconds(), System.nanoTime());
     }

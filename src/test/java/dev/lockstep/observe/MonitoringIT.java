@@ -56,7 +56,7 @@ class MonitoringIT {
         server = ServerProcess.named("operators-view").withOwnPostgres()
             .configured(Path.of("server-config", "tracing.cli")).with("OTEL_EXPORTER_OTLP_ENDPOINT", spans.url())
             .with("OTEL_EXPORTER_OTLP_HEADERS", "authorization=Basic%20a+b==,x-team=queues").with("OTEL_BSP_SCHEDULE_DELAY", "200")
-            .with("LOCKSTEP_POOL_MAX", "20").with("LOCKSTEP_ENTRY_MAX_BYTES", "1024")
+            .with("LOCKSTEP_POOL_MAX", "20").with("LOCKSTEP_ENTRY_MAX_BYTES", "1024").with("LOCKSTEP_METRICS_MAX_LOAD_PERCENT", "25")
             .with("LOCKSTEP_METRICS_INTERVAL_S", "1").with("LOCKSTEP_METRICS_MAX_BACKLOGS", Integer.toString(NAMED_BACKLOGS))
             .with("LOCKSTEP_TIMERS_BACKOFF_MIN_MS", "50").with("LOCKSTEP_TIMERS_BACKOFF_MAX_MS", "50").start();
         broker = new Broker(server.http());

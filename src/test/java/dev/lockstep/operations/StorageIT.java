@@ -38,6 +38,7 @@ class StorageIT implements OperatedServer {
     static void start(@TempDir Path folder) throws IOException {
         server = ServerProcess.named("storage").with("LOCKSTEP_METRICS_INTERVAL_S", "1").with("LOCKSTEP_RETENTION_INTERVAL_MS", "200")
             .with("LOCKSTEP_STORAGE_BUDGET_MB", "20").with("LOCKSTEP_STORAGE_RESERVE_MB", "2")
+            .with("LOCKSTEP_METRICS_MAX_LOAD_PERCENT", "25")
             .with("LOCKSTEP_DEAD_LETTER_RETENTION_S", "3600").with("LOCKSTEP_ARCHIVE_RETENTION_S", "7200")
             .with("LOCKSTEP_QUEUE_DEFAULTS", """
                 {"retentionEnabled":true,"completedRetentionSeconds":900,"retryBackoff":{"initialMs":7}}""");

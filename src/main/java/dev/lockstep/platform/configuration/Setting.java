@@ -220,6 +220,8 @@ public enum Setting {
 
     METRICS_INTERVAL_S("lockstep.metrics.interval-s", Shape.number("seconds", 1, 3600, 10),
         "How often statistics are read from the database for the metrics; less often if that takes long."),
+    METRICS_MAX_LOAD_PERCENT("lockstep.metrics.max-load-percent", Shape.number("percent", 1, 100, 2),
+        "How much of the time a node may spend on reading statistics. More gives fresher figures of a large database."),
     METRICS_MAX_BACKLOGS("lockstep.metrics.max-backlogs", Shape.number("series", 0, 10_000, 200),
         "The maximum number of pairs of queue and group in the metrics, those with the largest backlogs. The others are added "
             + "up as `other`."),
