@@ -135,6 +135,7 @@
                 <script>${top.directory}/server-config/lockstep.cli</script>
                 <script>${top.directory}/server-config/dedicated-server.cli</script>
               </scripts>
+              <java-opts><java-opt>-XX:TieredStopAtLevel=1</java-opt><java-opt>-XX:+UseSerialGC</java-opt></java-opts>
             </packaging-script>
           </packaging-scripts>
           <provisioning-dir>${server.directory}</provisioning-dir>

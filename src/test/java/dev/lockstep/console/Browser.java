@@ -24,6 +24,12 @@ import org.openqa.selenium.chrome.ChromeOptions;
 public final class Browser implements AutoCloseable {
     private static final int PHONE = 360;
     private static final Duration LIMIT = Duration.ofSeconds(60);
+    /** Otherwise each page that is opened starts a process, which doubles its cost. Chromium ignores features that it does not know. */
+    private static final List<String> FEW_PROCESSES = List.of("--disable-extensions", "--disable-site-isolation-trials", "--in-process-gpu",
+        "--disable-component-extensions-with-background-pages", "--disable-component-update", "--disable-software-rasterizer",
+        "--enable-features=NetworkServiceInProcess2",
+        "--disable-features=BackForwardCache,ProactivelySwapBrowsingInstance,RenderDocument,SpareRendererForSitePerProcess,"
+            + "WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,WebUIReloadButton,OptimizationHints,Translate");
     private static final String AXE = resource("/axe.min.js");
 
     private final ChromeDriver driver;
@@ -57,6 +63,7 @@ public final class Browser implements AutoCloseable {
         options.setBinary(chromium().orElseThrow(() -> new IllegalStateException("there is no chromium on the PATH")).toFile());
         // root may not use the sandbox, and containers have little shared memory
         options.addArguments("--headless=new", "--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu");
+        options.addArguments(FEW_PROCESSES);
         ChromeDriverService service = new ChromeDriverService.Builder()
             .usingDriverExecutable(driver().orElseThrow(() -> new IllegalStateException("there is no chromedriver on the PATH")).toFile()).build();
         return new Browser(new ChromeDriver(service, options), "http://localhost:" + port + "/");

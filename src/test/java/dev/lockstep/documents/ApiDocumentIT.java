@@ -17,6 +17,7 @@ import dev.lockstep.testing.LockstepArchive;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -111,13 +112,18 @@ class ApiDocumentIT {
     @FullTier(Cost.VOLUME)
     Stream<DynamicTest> everyExampleOfARequestIsAnsweredAsDescribed() {
         ApiDocument document = document();
-        return document.operations().values().stream()
-            .map(operation -> DynamicTest.dynamicTest(operation.toString(), () -> send(document, operation)));
+        Scenario unchanged = new Scenario(Http.ofTestServer());
+        return document.operations().values().stream().sorted(Comparator.comparing(operation -> !onlyReads(operation)))
+            .map(operation -> DynamicTest.dynamicTest(operation.toString(),
+                () -> send(document, operation, onlyReads(operation) ? unchanged : new Scenario(Http.ofTestServer()))));
     }
 
-    private static void send(ApiDocument document, Operation operation) {
+    private static boolean onlyReads(Operation operation) {
+        return operation.verb().equals("GET") && !operation.path().startsWith("/api/v1/pop");
+    }
+
+    private static void send(ApiDocument document, Operation operation, Scenario scenario) {
         Http http = Http.ofTestServer();
-        Scenario scenario = new Scenario(http);
         JsonNode content = document.requestBody(operation);
         String body = null;
         if (content.has("example")) {

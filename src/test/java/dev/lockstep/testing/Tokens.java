@@ -17,6 +17,8 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** Signs tokens with the JDK alone, so that the test does not depend on the library that it tests. */
 public final class Tokens {
+    /** The secret of the test servers. */
+    public static final String SECRET = "the-secret-of-the-tests-has-more-than-thirty-two-bytes";
 
     /** Signs bytes. */
     private interface Signer {
@@ -101,11 +103,7 @@ public final class Tokens {
     /** Creates a key pair: {@code RSA} with 2048 bits, or {@code Ed25519}. */
     public static KeyPair newPair(String algorithm) {
         try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
-            if (algorithm.equals("RSA")) {
-                generator.initialize(2048);
-            }
-            return generator.generateKeyPair();
+            return algorithm.equals("RSA") ? RsaKeys.next() : KeyPairGenerator.getInstance(algorithm).generateKeyPair();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }

@@ -3,12 +3,10 @@ package dev.lockstep.platform.database;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.tngtech.archunit.core.domain.JavaField;
-import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.lockstep.testing.ClassesOfTheWar;
 import dev.lockstep.testing.TestDatabase;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -40,12 +39,11 @@ class PortableStatementsIT {
 
     static Map<String, String> statementsOfRepositories() throws ReflectiveOperationException {
         Map<String, String> all = new TreeMap<>();
-        for (JavaField field : new ClassFileImporter().withImportOption(new ClassesOfTheWar()).importPackages("dev.lockstep").stream()
-                .filter(type -> type.getSimpleName().endsWith("Repository")).flatMap(type -> type.getFields().stream())
-                .filter(field -> field.getRawType().isEquivalentTo(String.class) && field.getModifiers().contains(JavaModifier.STATIC)).toList()) {
-            Field constant = field.reflect();
+        for (Field constant : ClassesOfTheWar.all().stream()
+                .filter(type -> type.getSimpleName().endsWith("Repository")).flatMap(type -> Stream.of(type.getDeclaredFields()))
+                .filter(field -> field.getType() == String.class && Modifier.isStatic(field.getModifiers())).toList()) {
             constant.setAccessible(true);
-            all.put(field.getFullName(), (String) constant.get(null));
+            all.put(constant.getDeclaringClass().getName() + "." + constant.getName(), (String) constant.get(null));
         }
         return all;
     }

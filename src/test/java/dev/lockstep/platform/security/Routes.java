@@ -1,7 +1,5 @@
 package dev.lockstep.platform.security;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.lockstep.testing.ClassesOfTheWar;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
@@ -48,9 +46,8 @@ public final class Routes {
     }
 
     private static List<Route> find() {
-        return new ClassFileImporter().withImportOption(new ClassesOfTheWar()).importPackages("dev.lockstep").stream()
-                .filter(type -> type.isAnnotatedWith(Path.class))
-                .map(JavaClass::reflect)
+        return ClassesOfTheWar.all().stream()
+                .filter(type -> type.isAnnotationPresent(Path.class))
                 .flatMap(Routes::of)
                 .sorted((a, b) -> a.toString().compareTo(b.toString()))
                 .toList();

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,11 +56,12 @@ class TokenCheckTest {
     void acceptsTokensOfPssAndEllipticCurves(String algorithm, String type, int bits) throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance(type);
         generator.initialize(bits);
-        KeyPair pair = generator.generateKeyPair();
+        Supplier<KeyPair> pairs = type.equals("RSA") ? () -> Tokens.newPair(type) : generator::generateKeyPair;
+        KeyPair pair = pairs.get();
         TokenCheck tokens = tokens("JWT_ALGORITHM", algorithm, "JWT_PUBLIC_KEY", pem(pair));
 
         assertEquals("alice", tokens.check(Tokens.key(algorithm, pair.getPrivate()).of(ALICE)).subject());
-        assertRefused(Reason.INVALID_SIGNATURE, tokens, Tokens.key(algorithm, generator.generateKeyPair().getPrivate()).of(ALICE));
+        assertRefused(Reason.INVALID_SIGNATURE, tokens, Tokens.key(algorithm, pairs.get().getPrivate()).of(ALICE));
     }
 
     @Test
