@@ -19,7 +19,7 @@ import org.jboss.shrinkwrap.api.ArchivePath;
 
 /**
  * Extends Arquillian: starts the database before the server, and keeps Lockstep deployed from one test class to the next. It is deployed
- * again only if the archive of a class has other content, or if a test deploys it itself.
+ * again only if the archive of a class has other classes, or if a test deploys it itself.
  */
 public final class TestServer implements LoadableExtension {
     private static final int BEFORE_ARQUILLIAN = 100;
@@ -41,7 +41,7 @@ public final class TestServer implements LoadableExtension {
     private record Deployed(Archive<?> archive, Set<ArchivePath> content, boolean runsTests, ProtocolMetaData addresses) {
 
         boolean serves(DeploymentDescription wanted) {
-            return wanted.managed() && content.equals(wanted.getArchive().getContent().keySet()) && (runsTests || !wanted.testable());
+            return wanted.managed() && content.equals(contentOf(wanted)) && (runsTests || !wanted.testable());
         }
     }
 
@@ -73,7 +73,7 @@ public final class TestServer implements LoadableExtension {
             context.proceed();
             if (details.managed() && wanted.isDeployed() && !wanted.hasDeploymentError()) {
                 Archive<?> archive = details.getTestableArchive() == null ? details.getArchive() : details.getTestableArchive();
-                current = new Deployed(archive, Set.copyOf(details.getArchive().getContent().keySet()), details.testable(), addresses.get());
+                current = new Deployed(archive, contentOf(details), details.testable(), addresses.get());
             }
         }
     }
@@ -85,6 +85,11 @@ public final class TestServer implements LoadableExtension {
         } else {
             context.proceed();
         }
+    }
+
+    /** Only the classes: Arquillian adds libraries and settings for tests that run in the server, and other tests do not mind them. */
+    private static Set<ArchivePath> contentOf(DeploymentDescription details) {
+        return Set.copyOf(details.getArchive().getContent(path -> path.get().endsWith(".class")).keySet());
     }
 
     private static boolean isLockstep(DeploymentDescription details) {
