@@ -70,6 +70,7 @@
     <!-- Spring Boot builds its ObjectMapper with a class of it -->
     <dependency><groupId>org.springframework</groupId><artifactId>spring-web</artifactId><version>${version.spring}</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-suite</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.jboss.arquillian.junit5</groupId><artifactId>arquillian-junit5-container</artifactId><version>1.10.2.Final</version><scope>test</scope></dependency>
     <dependency><groupId>org.jboss.arquillian.protocol</groupId><artifactId>arquillian-protocol-servlet-jakarta</artifactId><version>10.0.0.Final</version><scope>test</scope></dependency>
     <dependency><groupId>org.wildfly.arquillian</groupId><artifactId>wildfly-arquillian-container-managed</artifactId><version>5.1.0.Final</version><scope>test</scope></dependency>
@@ -195,6 +196,7 @@
           </environmentVariables>
           <systemPropertyVariables>
             <test.tier>${test.tier}</test.tier>
+            <test.includes>${test.includes}</test.includes>
             <test.server.home>${server.directory}</test.server.home>
             <test.wildfly.home>${output.directory}/wildfly-${version.wildfly}</test.wildfly.home>
             <test.wildfly.oldest>${output.directory}/wildfly-${version.wildfly.oldest}</test.wildfly.oldest>

@@ -26,8 +26,14 @@ public final class Http {
 
     private final String base;
     private final HttpClient client;
+    private final String token;
 
     private Http(String base, HttpClient client) {
+        this(base, client, null);
+    }
+
+    private Http(String base, HttpClient client, String token) {
+        this.token = token;
         this.base = base;
         this.client = client;
     }
@@ -53,7 +59,12 @@ public final class Http {
 
     /** The same server, over new connections. */
     public Http overNewConnections() {
-        return new Http(base, client());
+        return new Http(base, client(), token);
+    }
+
+    /** The same server, with a bearer token in each request. */
+    public Http withToken(String bearer) {
+        return new Http(base, client, bearer);
     }
 
     /** Sends a GET. */
@@ -104,6 +115,9 @@ public final class Http {
                 .method(method, publisher(body));
         if (body != null) {
             request.setHeader("Content-Type", "application/json");
+        }
+        if (token != null) {
+            request.setHeader("Authorization", "Bearer " + token);
         }
         headers.forEach(request::setHeader);
         return request.build();

@@ -81,7 +81,7 @@ public final class ServerProcess implements AutoCloseable {
 
     /**
      * The process that tests use one after the other if they kill a server or its PostgreSQL, or need one that encrypts, or that cleans up
-     * and retries often. It has the scripted handlers, and ends with this JVM.
+     * and retries often. It has the scripted handlers. List a class that uses it in {@code KillableServerIT}.
      */
     public static synchronized ServerProcess shared() {
         if (shared == null) {
@@ -90,11 +90,21 @@ public final class ServerProcess implements AutoCloseable {
                 .with("LOCKSTEP_RETENTION_INTERVAL_MS", "200").with("LOCKSTEP_PARTITION_CLEANUP_INTERVAL_S", "1")
                 .with("LOCKSTEP_TIMERS_BACKOFF_MIN_MS", "200").with("LOCKSTEP_TIMERS_BACKOFF_MAX_MS", "400");
             Runtime.getRuntime().addShutdownHook(new Thread(shared::close));
+        } else if (shared.process != null) {
+            // for its restarts
+            SharedClasses.keep(shared.process);
         }
         if (shared.process == null || !shared.process.isAlive()) {
             shared.start();
         }
         return shared;
+    }
+
+    /** The next test that asks for it gets a new one. */
+    public static synchronized void closeShared() {
+        try (ServerProcess ending = shared) {
+            shared = null;
+        }
     }
 
     /** Deploys another application instead of the one that was built. */

@@ -19,7 +19,7 @@ final class SharedClasses {
             "-Xlog:cds=off,cds+dynamic=off");
     }
 
-    /** Keeps the classes of a server that is about to stop, if it is the first of all forks. */
+    /** Keeps the classes of a server that has done some work, if it is the first of all forks. */
     static void keep(Process server) {
         if (!server.isAlive() || !FOLDER.toFile().mkdir()) {
             return;

@@ -9,10 +9,10 @@ import dev.lockstep.console.Browser;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Http.Response;
-import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.TokensAndCells;
 import dev.lockstep.worker.passing.PassingHandler;
 import java.time.Duration;
 import java.util.List;
@@ -20,10 +20,10 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.openqa.selenium.Keys;
 
 /**
  * One server with three cells. Each cell numbers its queues and partitions from 1, so what belongs to one would be taken for something of
@@ -31,7 +31,6 @@ import org.junit.jupiter.api.condition.EnabledIf;
  */
 class CellsIT {
     private static final String FIRST = "lockstep";
-    private static final List<String> OTHERS = List.of("eu", "us");
 
     private static TestDatabase database;
     private static ServerProcess server;
@@ -70,19 +69,12 @@ class CellsIT {
 
     @BeforeAll
     static void start() {
-        database = TestDatabase.create("cells");
-        database.execute(PassingHandler.TABLE);
-        server = ServerProcess.named("cells").running(LockstepArchive.fileWith(PassingHandler.class.getPackageName())).on(database)
-            .with("LOCKSTEP_CELLS", String.join(", ", OTHERS)).with("QUEEN_TENANCY_HEADER", "true").with("QUEEN_KV_TRUSTED_PROXY", "1").start();
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
+        server = TokensAndCells.server();
+        database = server.database();
     }
 
     private static Http http() {
-        return server.http();
+        return server.http().withToken(TokensAndCells.adminToken());
     }
 
     /** How many queues the tenant has in each cell. */
@@ -100,6 +92,10 @@ class CellsIT {
         http().send("POST", "/api/v1/configure", Map.of("queue", "only-in-eu"), Map.of("x-lockstep-cell", "eu"));
         assertEquals(0, Tenant.in("eu").call("GET", "/api/v1/me", null).json().get("cells").size());
         try (Browser browser = Browser.start(server.httpPort())) {
+            browser.wide("light");
+            browser.open("#/");
+            browser.await("#token").sendKeys(TokensAndCells.adminToken(), Keys.ENTER);
+            browser.awaitText(".foot", "admin");
             browser.open("#/queues/only-in-eu");
             browser.awaitText("h1", "This is gone");
             browser.fill("cell", "eu");

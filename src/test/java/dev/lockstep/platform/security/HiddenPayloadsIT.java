@@ -10,6 +10,7 @@ import dev.lockstep.console.Browser;
 import dev.lockstep.platform.security.Routes.Route;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.ServerProcess;
+import dev.lockstep.testing.TokensAndCells;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -50,17 +50,10 @@ class HiddenPayloadsIT {
 
     @BeforeAll
     static void start() {
-        server = ServerProcess.named("hidden-payloads").with("JWT_ENABLED", "true").with("JWT_SECRET", TestCaller.SECRET)
-            .with("LOCKSTEP_JWT_READ_ONLY_PAYLOADS", "false");
-        server.start();
+        server = TokensAndCells.server();
         admin = TestCaller.with(server.http(), Map.of("role", "admin"));
         reader = TestCaller.with(server.http(), Map.of("roles", List.of("read-only", "write-only")));
         fill();
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     /** Stores the secret wherever a client can store a payload. */

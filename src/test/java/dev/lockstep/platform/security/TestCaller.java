@@ -13,8 +13,7 @@ import java.util.UUID;
  * @param headers sent with every call
  */
 record TestCaller(Http http, Map<String, String> headers) {
-    /** The secret of the test servers. */
-    static final String SECRET = "the-secret-of-the-tests-has-more-than-thirty-two-bytes";
+    static final String SECRET = Tokens.SECRET;
 
     /** Sends no token. */
     static TestCaller anonymous(Http http) {

@@ -1,0 +1,16 @@
+package dev.lockstep.platform;
+
+import dev.lockstep.testing.TokensAndCells;
+import org.junit.platform.suite.api.AfterSuite;
+import org.junit.platform.suite.api.SelectClasses;
+import org.junit.platform.suite.api.Suite;
+
+/** The tests of {@link TokensAndCells}. */
+@Suite
+@SelectClasses(names = {"dev.lockstep.platform.cell.CellsIT", "dev.lockstep.platform.security.HiddenPayloadsIT"})
+public class TokensAndCellsIT {
+    @AfterSuite
+    static void stop() {
+        TokensAndCells.close();
+    }
+}

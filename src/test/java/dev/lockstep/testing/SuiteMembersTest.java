@@ -1,0 +1,34 @@
+package dev.lockstep.testing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.platform.engine.TestSource;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.TestPlan;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+class SuiteMembersTest {
+    private final List<String> suites = SuiteMembers.SUITES.stream().map(Class::getName).toList();
+    private final List<String> members = SuiteMembers.SUITES.stream().flatMap(SuiteMembers::of).toList();
+
+    @Test
+    void leavesEachTestOfAMemberInARunExactlyOnce() {
+        List<String> chosen = tests(false, members);
+
+        assertFalse(chosen.isEmpty());
+        assertEquals(chosen, tests(true, Stream.concat(suites.stream(), members.stream()).toList()));
+    }
+
+    private static List<String> tests(boolean suitesRun, List<String> classes) {
+        TestPlan plan = LauncherFactory.create().discover(LauncherDiscoveryRequestBuilder.request().filters(new SuiteMembers(suitesRun))
+            .selectors(classes.stream().map(DiscoverySelectors::selectClass).toList()).build());
+        return plan.getRoots().stream().flatMap(root -> plan.getDescendants(root).stream()).flatMap(test -> test.getSource().stream())
+            .filter(MethodSource.class::isInstance).map(TestSource::toString).sorted().toList();
+    }
+}
