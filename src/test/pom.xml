@@ -6,7 +6,7 @@
   </parent>
   <artifactId>lockstep-tests</artifactId>
   <name>Lockstep tests</name>
-  <description>All tests, and the benchmark, which is made of their tools</description>
+  <description>All tests, and the benchmark</description>
 
   <properties>
     <test.forks>3</test.forks>
@@ -178,11 +178,9 @@
           <includes><include>${test.includes}</include></includes>
           <!-- Most tests wait more than they compute. Each fork has a server and a PostgreSQL of its own. -->
           <forkCount>${test.forks}</forkCount>
-          <!-- tests that share a deployment follow one another -->
+          <!-- KillableServerIT comes first -->
           <runOrder>alphabetical</runOrder>
-          <properties>
-            <configurationParameters>junit.jupiter.extensions.autodetection.enabled = true</configurationParameters>
-          </properties>
+          <properties><configurationParameters>junit.jupiter.extensions.autodetection.enabled = true</configurationParameters></properties>
           <basedir>${top.directory}</basedir>
           <workingDirectory>${top.directory}</workingDirectory>
           <reportsDirectory>${output.directory}/failsafe-reports</reportsDirectory>
@@ -201,19 +199,19 @@
             <test.wildfly.home>${output.directory}/wildfly-${version.wildfly}</test.wildfly.home>
             <test.wildfly.oldest>${output.directory}/wildfly-${version.wildfly.oldest}</test.wildfly.oldest>
             <test.wildfly.refused>${output.directory}/wildfly-${version.wildfly.refused}</test.wildfly.refused>
-            <test.server.base>${output.directory}/it-${surefire.forkNumber}/server</test.server.base>
+            <test.server.base>${test.directory}/server</test.server.base>
             <test.management.port>${surefire.forkNumber}${test.ports}2</test.management.port>
             <test.http.port>${surefire.forkNumber}${test.ports}1</test.http.port>
             <test.war>${output.directory}/lockstep.war</test.war>
             <test.distribution>${output.directory}/lockstep-${project.version}.tar.gz</test.distribution>
             <test.project.directory>${top.directory}</test.project.directory>
-            <!-- QuickstartIT runs Maven like this. The settings file and the flag are no texts, hence the words before them. -->
+            <!-- for ExampleBuild; the words make texts of a file and a flag -->
             <test.maven.home>${maven.home}</test.maven.home>
             <test.maven.repository>${settings.localRepository}</test.maven.repository>
             <test.maven.settings>settings=${session.request.userSettingsFile}</test.maven.settings>
             <test.maven.mode>offline=${settings.offline}</test.maven.mode>
             <test.quickstart.options>-Dwildfly.port=${surefire.forkNumber}${test.ports}2</test.quickstart.options>
-            <test.server.log>${output.directory}/it-${surefire.forkNumber}/server/log/server.log</test.server.log>
+            <test.server.log>${test.directory}/server/log/server.log</test.server.log>
             <test.build.directory>${test.directory}</test.build.directory>
           </systemPropertyVariables>
         </configuration>
