@@ -30,7 +30,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- one JUnit Platform for Jupiter, jqwik and ArchUnit -->
+      <!-- one JUnit Platform for all engines -->
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${version.junit}</version><type>pom</type><scope>import</scope></dependency>
       <!-- the WAR's, not Spring's -->
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>${version.micrometer}</version><type>pom</type><scope>import</scope></dependency>
