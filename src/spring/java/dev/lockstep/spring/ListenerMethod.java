@@ -36,7 +36,8 @@ final class ListenerMethod implements TransactionalHandler {
             "it may take one payload, a Message and a Transaction, and nothing else");
         Assert.isTrue(declared.getReturnType() == void.class || declared.getReturnType() == HandlerResult.class,
             "it must return void or a HandlerResult");
-        Assert.isTrue(!AnnotatedElementUtils.hasAnnotation(declared, Async.class) && !AnnotatedElementUtils.hasAnnotation(type, Async.class),
+        Assert.isTrue(!AnnotatedElementUtils.hasAnnotation(declared, Async.class)
+            && !AnnotatedElementUtils.hasAnnotation(type, Async.class),
             "with @Async it would run outside the transaction of its ack");
         Assert.isTrue(!AopUtils.isCglibProxy(bean) || !Modifier.isFinal(declared.getModifiers()),
             "it is final, so it would run on the proxy of its bean, whose fields are empty");

@@ -72,7 +72,8 @@ public class LockstepAutoConfiguration {
     static class HealthOfBoot3 {
         @Bean
         @ConditionalOnMissingBean(name = "lockstepHealthIndicator")
-        org.springframework.boot.actuate.health.HealthIndicator lockstepHealthIndicator(LockstepClient client, LockstepListeners listeners) {
+        org.springframework.boot.actuate.health.HealthIndicator lockstepHealthIndicator(LockstepClient client,
+                LockstepListeners listeners) {
             return () -> {
                 LockstepHealth health = LockstepHealth.of(client, listeners);
                 return org.springframework.boot.actuate.health.Health.status(health.status()).withDetails(health.details()).build();

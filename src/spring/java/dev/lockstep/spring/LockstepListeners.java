@@ -98,8 +98,9 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
     }
 
     @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // Spring waits for the callback
     public void stop(Runnable whenStopped) {
-        CompletableFuture<?> unused = closeAll().whenComplete((nothing, failure) -> whenStopped.run());
+        closeAll().whenComplete((nothing, failure) -> whenStopped.run());
     }
 
     private synchronized CompletableFuture<Void> closeAll() {
