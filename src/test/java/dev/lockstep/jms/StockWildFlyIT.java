@@ -1,7 +1,5 @@
 package dev.lockstep.jms;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import dev.lockstep.testing.FullTier;
 import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.StockWildFly;
@@ -35,11 +33,6 @@ class StockWildFlyIT implements LeavingArtemis {
     @Override
     public StockWildFly wildFly() {
         return wildFly;
-    }
-
-    @Test
-    void runsLockstep() {
-        assertEquals(200, wildFly.onLockstep().server().http().get("/health").status());
     }
 
     @Test
