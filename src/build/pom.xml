@@ -10,6 +10,8 @@
   <description>The WAR, and a WildFly, a resource adapter and an archive around it</description>
 
   <properties>
+    <!-- an earlier phase, because profiles move the clean plugin behind the others -->
+    <stale-server.phase>prepare-package</stale-server.phase>
     <provision.phase>package</provision.phase>
     <adapter.phase>${distribution.phase}</adapter.phase>
   </properties>
@@ -35,7 +37,7 @@
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <id>stale-server</id><phase>${provision.phase}</phase><goals><goal>clean</goal></goals>
+            <id>stale-server</id><phase>${stale-server.phase}</phase><goals><goal>clean</goal></goals>
             <configuration>
               <skip>${server.current}</skip>
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
@@ -231,6 +233,7 @@
     <profile>
       <id>payara</id>
       <properties>
+        <stale-server.phase>none</stale-server.phase>
         <provision.phase>none</provision.phase>
         <adapter.phase>package</adapter.phase>
       </properties>
