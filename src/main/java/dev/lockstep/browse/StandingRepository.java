@@ -82,7 +82,8 @@ public class StandingRepository extends PipelineRepository {
           select coalesce(%s, m.message_offset < n.next_read) as is_past, %s as leased_until,
             c.scanned is null and m.message_offset = n.next_read as is_next,
             coalesce(%s, false) or m.message_offset = n.next_read and %s as is_retry offset 0) x
-        order by a.place""".formatted(Push.DEFAULT_PRIORITY, ExpiryRepository.hasExpired("clock_timestamp()", "a.consumer_group"),
+        order by a.place""".formatted(Push.DEFAULT_PRIORITY,
+            ExpiryRepository.hasExpired("clock_timestamp()", ExpiryRepository.headerOn("m.partition_id", "a.consumer_group")),
             PartitionBrowseRepository.HELD_UNTIL, Newest.of("lockstep.partition", "id", "a.partition_id"),
             Newest.of("lockstep.cursor", "partition_id, consumer_group", "p.id, a.consumer_group"), Backlog.NEXT_READ,
             SharedCursors.hasSettled("c", "m"), SharedCursors.leasedUntil("c", "m", "clock_timestamp()"), Retries.OF_OPEN_MESSAGE,

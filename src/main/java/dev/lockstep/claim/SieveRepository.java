@@ -23,7 +23,8 @@ public class SieveRepository extends PipelineRepository {
             select * from lockstep.message where partition_id = w.partition_id and message_offset = a.message_offset offset 0) m on true
         left join lockstep.failed_attempt f on f.partition_id = w.partition_id and f.consumer_group = w.consumer_group
             and f.message_offset = a.message_offset
-        where m.message_id is null or %s""".formatted(ExpiryRepository.hasExpired("statement_timestamp()", "w.consumer_group"));
+        where m.message_id is null or %s"""
+        .formatted(ExpiryRepository.hasExpired("statement_timestamp()", ExpiryRepository.headerOn("w.partition_id", "w.consumer_group")));
 
     private static final String FIRST_STORED = """
         select message_offset from lockstep.message where partition_id = ? and message_offset >= ? order by message_offset limit 1""";

@@ -19,14 +19,21 @@ public class ExpiryRepository {
     @Inject
     private GroupRepository groups;
 
-    /** The condition for a message {@code m}. It reads the group only for a message whose time has ended. */
-    public static String hasExpired(String now, String group) {
+    /** The header that a group names on a queue, as a subquery. */
+    public static String header(String queueId, String group) {
+        return "(select g.expiry_header from lockstep.consumer_group g where g.queue_id = %s and g.name = %s)".formatted(queueId, group);
+    }
+
+    /** The same on the queue of a partition. */
+    public static String headerOn(String partitionId, String group) {
+        return header("(select p.queue_id from %s p)".formatted(Newest.narrow("lockstep.partition", "id", partitionId, "queue_id")), group);
+    }
+
+    /** The condition for a message {@code m}. The header is evaluated only for a message whose time has ended. */
+    public static String hasExpired(String now, String header) {
         return """
-            case when m.expires_at <= %s then not exists (
-                select from %s p
-                cross join lateral (select * from lockstep.consumer_group where queue_id = p.queue_id and name = %s offset 0) g
-                where strpos(replace(m.headers, '{"', ',"'), ',"' || g.expiry_header || '":"') > 0 offset 0) end"""
-            .formatted(now, Newest.of("lockstep.partition", "id", "m.partition_id"), group);
+            case when m.expires_at <= %s then coalesce(strpos(replace(m.headers, '{"', ',"'), ',"' || %s || '":"'), 0) = 0 end"""
+            .formatted(now, header);
     }
 
     /** Sets the header, and returns when the group starts. Empty if it is not registered. */

@@ -44,7 +44,11 @@ public class SharedCursorRepository extends PipelineRepository {
 
     private static final String WANTED = "(select ?::bigint as partition_id, ?::text as consumer_group) a";
     private static final String DELAY = "make_interval(secs => least(q.delayed_processing, 3155760000))";
-    private static final String PARTITION = Newest.of("lockstep.partition", "id", "a.partition_id");
+    private static final String PARTITION =
+        Newest.narrow("lockstep.partition", "id", "a.partition_id", "id", "queue_id", "log_start", "next_offset", "swept_end");
+    private static final String CURSOR = Cursors.narrow("committed", "scanned", "ahead", "next_due");
+
+    private static final String EXPIRY_HEADER = ExpiryRepository.headerOn("a.partition_id", "a.consumer_group") + " as expiry_header";
 
     /** Retention must not remove a message between its reading and its lease. */
     private static final String KEEP = "select lockstep.keep_partition(?)";
@@ -53,7 +57,7 @@ public class SharedCursorRepository extends PipelineRepository {
         m.message_id is not null and coalesce(m.only_group, s.consumer_group) = s.consumer_group as is_wanted,
         %s as is_expired, m.limit_key,
         octet_length(m.payload) + octet_length(m.transaction_id) + coalesce(octet_length(m.headers), 0) as bytes"""
-        .formatted(ExpiryRepository.hasExpired("s.now", "s.consumer_group"));
+        .formatted(ExpiryRepository.hasExpired("s.now", "s.expiry_header"));
 
     private static final String FROM_LOG = """
         select '%s', m.message_offset, coalesce(m.priority, %d), case when s.delay > '0' or m.created_at < s.now
@@ -64,12 +68,14 @@ public class SharedCursorRepository extends PipelineRepository {
         select 'OPEN' as source, o.message_offset, o.priority, o.due_at, o.attempts, o.expiries, %s
         from %%s o
         left join lateral (
-            select * from lockstep.message where partition_id = o.partition_id and message_offset = o.message_offset offset 0) m on true"""
+            select message_id, transaction_id, payload, headers, limit_key, only_group, expires_at from lockstep.message
+            where partition_id = o.partition_id and message_offset = o.message_offset offset 0) m on true"""
         .formatted(MESSAGE);
 
     private static final String DUE_BY_PRIORITY = FROM_OPEN.formatted("""
         (select o.* from generate_series(0, 9) lane
-         cross join lateral (select * from lockstep.open_message o where %s and o.due_at between s.next_due and s.now
+         cross join lateral (select o.partition_id, o.message_offset, o.priority, o.due_at, o.attempts, o.expiries
+                             from lockstep.open_message o where %s and o.due_at between s.next_due and s.now
                              order by o.due_at, o.message_offset + 0 limit s.most) o)""".formatted(SharedCursors.inLane("s", "lane")));
 
     /**
@@ -80,7 +86,7 @@ public class SharedCursorRepository extends PipelineRepository {
     private static final String READ = """
         select s.*, i.*
         from (select a.partition_id, a.consumer_group, ?::bigint as most, statement_timestamp() as now, c.next_due, p.next_offset,
-                  q.ordered, %6$s as delay, r.ripe_end,
+                  q.ordered, %6$s as delay, r.ripe_end, %10$s as expiry_header,
                   greatest(c.committed, p.log_start - 1) as committed, r.scanned,
                   case when not q.ordered then greatest(r.scanned, least(p.next_offset - 1, r.ripe_end, r.scanned + %1$d))
                        when c.ahead > 0 then c.scanned else c.committed end as scan_end,
@@ -93,7 +99,7 @@ public class SharedCursorRepository extends PipelineRepository {
               from %3$s
               cross join lateral %4$s c
               cross join lateral %5$s p
-              cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
+              cross join lateral (select id, ordered, delayed_processing from lockstep.queue where id = p.queue_id offset 0) q
               cross join lateral (
                   select greatest(c.scanned, c.committed, p.log_start - 1) as scanned,
                       case when q.delayed_processing > 0 then lockstep.first_offset_since(p.id, p.log_start, p.next_offset,
@@ -105,32 +111,32 @@ public class SharedCursorRepository extends PipelineRepository {
             (%8$s and m.message_offset > s.scanned and m.priority is not null order by m.message_offset limit %2$d)
             union all
             (%9$s and m.message_offset > s.committed and m.priority is null order by m.message_offset limit s.most)) i on true"""
-        .formatted(MAX_SCANNED, MAX_RANKED, WANTED, Cursors.NEWEST, PARTITION, DELAY, DUE_BY_PRIORITY,
+        .formatted(MAX_SCANNED, MAX_RANKED, WANTED, CURSOR, PARTITION, DELAY, DUE_BY_PRIORITY,
             FROM_LOG.formatted(Source.RANKED, HandOutDecision.USUAL_PRIORITY, MESSAGE),
-            FROM_LOG.formatted(Source.NEXT, HandOutDecision.USUAL_PRIORITY, MESSAGE));
+            FROM_LOG.formatted(Source.NEXT, HandOutDecision.USUAL_PRIORITY, MESSAGE), ExpiryRepository.header("q.id", "a.consumer_group"));
 
     private static final String CHOSEN_DUE = """
-        select i.* from (select a.*, ?::timestamptz as now from %s) s cross join unnest(?) wanted (message_offset)
-        cross join lateral (%s) i""".formatted(WANTED, FROM_OPEN.formatted("""
+        select i.* from (select a.*, ?::timestamptz as now, %s from %s) s cross join unnest(?) wanted (message_offset)
+        cross join lateral (%s) i""".formatted(EXPIRY_HEADER, WANTED, FROM_OPEN.formatted("""
             (select * from lockstep.open_message o where o.partition_id = s.partition_id and o.consumer_group = s.consumer_group
              and o.message_offset = wanted.message_offset and o.lease_id is null and o.due_at <= s.now offset 0)"""));
 
     /** The open message with the lowest offset that retention has not removed, due or not. */
     private static final String FIRST_OPEN = """
         select i.*, first.lease_id is not null as is_leased
-        from (select a.*, ?::timestamptz as now, ?::bigint as log_start from %s) s
+        from (select a.*, ?::timestamptz as now, ?::bigint as log_start, %s from %s) s
         cross join lateral (select * from lockstep.open_message o where o.partition_id = s.partition_id
             and o.consumer_group = s.consumer_group and o.message_offset >= s.log_start order by o.message_offset limit 1) first
-        cross join lateral (%s) i""".formatted(WANTED, FROM_OPEN.formatted("(select first.*)"));
+        cross join lateral (%s) i""".formatted(EXPIRY_HEADER, WANTED, FROM_OPEN.formatted("(select first.*)"));
 
     private static final String READ_MATCHES = """
         select i.*
-        from (select a.*, ?::timestamptz as now, ?::bigint as scan_end, %s as delay
+        from (select a.*, ?::timestamptz as now, ?::bigint as scan_end, %s as delay, %s
               from %s cross join lockstep.queue q where q.id = ? offset 0) s
         cross join unnest(?) wanted (message_offset)
         cross join lateral (%s and m.message_offset = wanted.message_offset offset 0)
             i (source, message_offset, priority, due_at, attempts, expiries)"""
-        .formatted(DELAY, WANTED, FROM_LOG.formatted(Source.NEXT, HandOutDecision.USUAL_PRIORITY, MESSAGE));
+        .formatted(DELAY, EXPIRY_HEADER, WANTED, FROM_LOG.formatted(Source.NEXT, HandOutDecision.USUAL_PRIORITY, MESSAGE));
 
     /**
      * A locked cursor.
