@@ -29,7 +29,7 @@ function remedy(item) {
     case 'storage_full': case 'storage_low': case 'keeps_settled': return ['Open storage', to(['storage'])]
     case 'stalled': return ['See its consumers', to(queue, { group: item.consumerGroup })]
     case 'cannot_start': return item.queue ? ['Open the queue', to(queue)] : ['Open workers', to(['workers'])]
-    case 'second_data_source': return ['Open workers', to(['workers'])]
+    case 'second_data_source': return []
     case 'timers_overdue': return ['Open timers', to(['timers'])]
     case 'unreadable_payload': case 'unread': case 'behind': case 'paused': return item.queue === undefined || item.queue === null ? ['Open system', to(['system'])] : ['Open the queue', to(queue)]
     default: return ['Open system', to(['system'])]
@@ -57,17 +57,21 @@ function about(item) {
   }
 }
 
+/** A bean without its package, and the queue that it should read; or a data source. */
+const subject = item => item.kind !== 'cannot_start' ? item.name
+  : html`${item.name.replace(/^[a-z0-9_.]+\.(?=[A-Z])/, '')}${item.queue ? html` on ${named(item.queue)}` : nothing}`
+
 function card(item, capturedAt, me) {
   const [words, link] = remedy(item)
   return html`<li data-row class=${item.severity}>${mark(item.severity)}
-    <div><h2>${WORDS[item.kind] ?? item.kind}${item.name ? html`<span> ${item.kind === 'cannot_start' ? item.name.replace(/^[a-z0-9_.]+\.(?=[A-Z])/, '') : item.name}</span>` : item.queue !== undefined && item.queue !== null ? html`<span> ${named(item.queue)}${item.consumerGroup ? html` <span aria-label="to">→</span> ${group(item.consumerGroup)}` : nothing}</span>` : nothing}</h2>
+    <div><h2>${WORDS[item.kind] ?? item.kind}${item.name ? html`<span> ${subject(item)}</span>` : item.queue !== undefined && item.queue !== null ? html`<span> ${named(item.queue)}${item.consumerGroup ? html` <span aria-label="to">→</span> ${group(item.consumerGroup)}` : nothing}</span>` : nothing}</h2>
       <p>${about(item)}${item.error ? html` <q>${item.error}</q>` : nothing}</p></div>
     <dl>${item.waiting ? html`<div><dt>${item.kind !== 'dead_letters' ? item.kind === 'timers_overdue' ? 'overdue' : 'unsettled' : item.waiting === 1 ? 'dead letter' : 'dead letters'}</dt><dd>${compact(item.waiting)}</dd></div>` : nothing}
       ${item.since ? html`<div><dt>${item.kind === 'dead_letters' ? 'since the first' : 'ago'}</dt><dd>${age(item.since, capturedAt)}</dd></div>` : nothing}
       ${item.secondsToCatchUp ? html`<div><dt>to go</dt><dd>${duration(item.secondsToCatchUp)}</dd></div>` : nothing}</dl>
     ${item.kind === 'keeps_settled' && me.mayOperate
     ? html`<button class="button" @click=${() => retain(item.queue)}>Turn retention on…</button>`
-    : html`<a class="button" href=${link}>${words}${icon('right')}</a>`}</li>`
+    : link ? html`<a class="button" href=${link}>${words}${icon('right')}</a>` : nothing}</li>`
 }
 
 /** What needs a person, with the way to help. */

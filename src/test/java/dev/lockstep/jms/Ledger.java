@@ -25,6 +25,7 @@ import org.awaitility.core.ConditionFactory;
 import org.jboss.dmr.ModelNode;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
 /** What becomes of the application of {@code jms.ledger} on a stock WildFly when it is set up wrongly, or things stop around it. */
@@ -56,16 +57,16 @@ final class Ledger implements AutoCloseable {
         this.server = wildFly.server();
         this.database = server.database();
         this.loggedBefore = Files.readAllLines(server.log()).size();
-        database.execute("drop table if exists public.ledger; create table public.ledger (body text, delivery int)");
+        database.execute("drop table if exists public.ledger, public.ledger_closed; create table public.ledger (body text, delivery int);"
+            + " create table public.ledger_closed ()");
     }
 
     void namesASecondDataSourceUntilItIsMended() throws IOException {
         addXaDataSource();
-        for (String source : List.of(WITHOUT_XA, WITH_XA)) {
-            wildFly.deploy(application(source, List.of("ledger_in")));
-            assertTrue(logged().stream().anyMatch(line -> line.matches(".*WARN.*ledger uses .*" + source + ".*unit books.*")), source);
-            assertEquals(1, metric("second_data_source"));
-        }
+        wildFly.deploy(application(WITHOUT_XA, List.of("ledger_in")));
+        assertNamed(WITHOUT_XA);
+        deployAsAtABoot(application(WITH_XA, List.of("ledger_in")));
+        assertNamed(WITH_XA);
         assertTrue(awaitUrgent("second_data_source", WITH_XA).get(0).get("message").asText().contains("second JNDI name"));
 
         wildFly.undeploy(WAR);
@@ -80,6 +81,21 @@ final class Ledger implements AutoCloseable {
         assertEquals(0, metric("second_data_source"));
     }
 
+    private void assertNamed(String source) throws IOException {
+        assertTrue(logged().stream().anyMatch(line -> line.matches(".*WARN.*ledger uses .*" + source + ".*unit books.*")), source);
+        assertEquals(1, metric("second_data_source"));
+    }
+
+    /** A suspended server, like one that boots, activates the beans later and in another thread, and does not fail their deployment. */
+    private void deployAsAtABoot(WebArchive application) {
+        wildFly.execute("suspend", request -> { });
+        try {
+            wildFly.deploy(application);
+        } finally {
+            wildFly.execute("resume", request -> { });
+        }
+    }
+
     void findsADataSourceThatASenderLooksUp() {
         addXaDataSource();
         wildFly.deploy(ShrinkWrap.create(WebArchive.class, WAR).addClass(LookupServlet.class)
@@ -92,14 +108,8 @@ final class Ledger implements AutoCloseable {
         assertEquals(2, metric("second_data_source"));
     }
 
-    /** A suspended server, like one that boots, does not fail the deployment. */
     void namesTheBeansThatThePoolHasNoRoomFor() throws IOException {
-        wildFly.execute("suspend", request -> { });
-        try {
-            wildFly.deploy(application(LOCKSTEP, IntStream.range(0, 9).mapToObj(i -> "ledger_" + i).toList()));
-        } finally {
-            wildFly.execute("resume", request -> { });
-        }
+        deployAsAtABoot(application(LOCKSTEP, IntStream.range(0, 9).mapToObj(i -> "ledger_" + i).toList()));
         assertEquals(2, metric("cannot_start"));
         List<JsonNode> items = awaitUrgent("cannot_start", LedgerBean.class.getName(), LedgerBean.class.getName());
         assertTrue(items.get(0).get("message").asText().contains("LOCKSTEP_POOL_MAX"));
@@ -118,7 +128,7 @@ final class Ledger implements AutoCloseable {
         queues.forEach(queue -> server.http().post("/api/v1/configure",
             Map.of("queue", queue, "options", Map.of("ordered", false, "leaseTime", 3, "retryLimit", 9))));
         wildFly.deploy(application(LOCKSTEP, queues));
-        pushSlowOnes(queues, "slow");
+        occupy(queues, "outage");
         int before = logged().size();
         // PostgreSQL starts again by itself, once it has this lock
         synchronized (server.postgres()) {
@@ -130,6 +140,7 @@ final class Ledger implements AutoCloseable {
             await().until(() -> metric("lockstep_job_failures_total", "") >= failures + 20);
         }
         await().until(() -> server.http().get("/health").status() == 200);
+        open();
         awaitBooked(8);
         int lines = logged().size() - before;
         assertTrue(lines < 400, lines + " lines");
@@ -141,15 +152,20 @@ final class Ledger implements AutoCloseable {
     void losesNoAttemptToAnUndeploymentOrAReload() {
         List<String> queues = List.of("stop_in", "stop_own");
         WebArchive application = application(LOCKSTEP, queues);
-        wildFly.deploy(application);
-        pushSlowOnes(queues, "slow before the undeployment");
-        wildFly.undeploy(WAR);
+        wildFly.deploy(ShrinkWrap.create(EnterpriseArchive.class, "books.ear").addAsModule(application));
+        try {
+            occupy(queues, "before the undeployment");
+        } finally {
+            wildFly.undeploy("books.ear");
+        }
+        open();
         wildFly.deploy(application);
         awaitBooked(8);
-        pushSlowOnes(queues, "slow catching before the reload");
-        push("stop_in", "quick", 100);
+        occupy(queues, "catching before the reload");
+        push("stop_in", "behind", 8);
         wildFly.reload();
-        awaitBooked(116);
+        open();
+        awaitBooked(24);
         assertEquals(List.of(), database.texts("select body from public.ledger where delivery > 1"));
     }
 
@@ -181,11 +197,16 @@ final class Ledger implements AutoCloseable {
         });
     }
 
-    /** Returns when both beans are at work. */
-    private void pushSlowOnes(List<String> queues, String text) {
+    /** Returns when both beans are at work. They stay so until the books are {@link #open}. */
+    private void occupy(List<String> queues, String text) {
+        database.execute("insert into public.ledger_closed default values");
         queues.forEach(queue -> push(queue, text + " " + queue, 4));
         await().pollInterval(Duration.ofMillis(20)).until(() ->
             database.number("select count(*) from pg_stat_activity where wait_event = 'PgSleep'") > 4);
+    }
+
+    private void open() {
+        database.execute("delete from public.ledger_closed");
     }
 
     private void push(String queue, String text, int count) {

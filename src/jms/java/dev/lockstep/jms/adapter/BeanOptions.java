@@ -168,7 +168,8 @@ public class BeanOptions implements ActivationSpec {
     /** A refusal of these options, with the names of the activation properties. */
     static String reworded(String refusal) {
         return refusal.replace("concurrency must", "maxSession must").replace("timeoutSeconds must", "transactionTimeout must")
-            .replace("the multiplier must", "redeliveryMultiplier must");
+            .replace("the multiplier must", "redeliveryMultiplier must")
+            .replace("the concurrency of the handlers", "maxSession. Each other bean that cannot start needs its maxSession on top");
     }
 
     /** Looks up what the properties name. */

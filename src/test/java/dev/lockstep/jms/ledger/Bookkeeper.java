@@ -15,8 +15,8 @@ public class Bookkeeper {
     @Inject
     private JMSContext jms;
 
-    public void check() {
-        entities.createNativeQuery("select cast(pg_sleep(0.05) as text)").getSingleResult();
+    public boolean isClosed() {
+        return !entities.createNativeQuery("select 1 from public.ledger_closed, pg_sleep(0.05)").getResultList().isEmpty();
     }
 
     public void book(String text, int delivery) {

@@ -8,7 +8,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/** Books the text of each message. A slow one calls the service for a second first. Descriptors make beans of it. */
+/** Books the text of each message, and asks the service again and again until it may. Descriptors make beans of it. */
 public class LedgerBean implements MessageListener {
     @EJB
     private Bookkeeper bookkeeper;
@@ -21,8 +21,8 @@ public class LedgerBean implements MessageListener {
         String text = "";
         try {
             text = message.getBody(String.class);
-            for (int i = 0; i < 20 && text.startsWith("slow"); i++) {
-                bookkeeper.check();
+            while (bookkeeper.isClosed()) {
+                Thread.onSpinWait();
             }
             bookkeeper.book(text, message.getIntProperty("JMSXDeliveryCount"));
         } catch (JMSException e) {

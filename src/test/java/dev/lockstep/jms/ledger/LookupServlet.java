@@ -10,6 +10,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.transaction.UserTransaction;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.sql.Statement;
 import javax.naming.InitialContext;
 import javax.sql.DataSource;
@@ -31,6 +32,9 @@ public class LookupServlet extends HttpServlet {
             try (Connection connection = InitialContext.<DataSource>doLookup(request.getParameter("source")).getConnection();
                  Statement statement = connection.createStatement()) {
                 statement.execute("select 1");
+            } catch (SQLException e) {
+                transaction.rollback();
+                throw e;
             }
             transaction.commit();
         } catch (Exception e) {
