@@ -94,7 +94,8 @@ final class DeclaredQueues implements AutoCloseable {
             }
             stored = client.configure(queue, options).tree();
         } catch (CallFailedException e) {
-            throw new IllegalStateException("the queue " + queue + " cannot be declared: " + e.getMessage(), e);
+            throw new IllegalStateException("the queue " + queue + " cannot be declared: " + e.getMessage()
+                + (e.status() == 401 || e.status() == 403 ? ". Set lockstep.token to a token with the role read-write" : ""), e);
         }
         // over HTTP these are only warnings. The server fills in a null and what an object lacks
         options.forEach((name, value) -> {

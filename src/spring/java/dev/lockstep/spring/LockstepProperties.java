@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The properties {@code lockstep.*}.
+ * The properties {@code lockstep.*}. A misspelt one stops the start.
  *
  * @param url Address of the server, or of several nodes of one database.
  * @param token Token for a server that requires one. Listeners and declared queues need the level read-write.
@@ -17,7 +17,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param listener Settings of all listeners.
  */
 @NullMarked
-@ConfigurationProperties("lockstep")
+@ConfigurationProperties(value = "lockstep", ignoreUnknownFields = false)
 public record LockstepProperties(@DefaultValue("http://localhost:6632") List<URI> url, @Nullable String token,
                                  @DefaultValue("lockstep") String schema, @DefaultValue Listener listener) {
     /**

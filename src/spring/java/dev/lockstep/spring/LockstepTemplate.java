@@ -4,13 +4,16 @@ import dev.lockstep.client.RemoteLockstep;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -54,11 +57,47 @@ public class LockstepTemplate {
         }
         Push message = options.apply(Push.to(queue, json(payload)));
         jdbc.execute((Connection connection) -> {
-            client.push(connection, message);
+            try {
+                client.push(connection, message);
+            } catch (SQLException e) {
+                // Spring would call these bad SQL grammar, and not say why
+                if (String.valueOf(e.getSQLState()).startsWith("42")) {
+                    throw new InvalidDataAccessResourceUsageException("42704".equals(e.getSQLState())
+                        ? "there is no queue " + queue + ". Check the name, or declare it with @QueueDefinition" : e.getMessage(), e);
+                }
+                throw e;
+            }
             return null;
         });
+        if (TransactionSynchronizationManager.getSynchronizations().stream().noneMatch(LatePushes.class::isInstance)) {
+            TransactionSynchronizationManager.registerSynchronization(new LatePushes());
+        }
     }
 
+    /**
+     * In an {@code afterCommit} callback the transaction still looks open. A pool without autocommit would roll such a push back in
+     * silence, so it gets a commit of its own.
+     */
+    private final class LatePushes implements TransactionSynchronization {
+        private boolean wasInTime;
+
+        @Override
+        public void beforeCompletion() {
+            wasInTime = true;
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            if (!wasInTime && status == STATUS_COMMITTED) {
+                jdbc.execute((Connection connection) -> {
+                    if (!connection.getAutoCommit()) {
+                        connection.commit();
+                    }
+                    return null;
+                });
+            }
+        }
+    }
     private Json json(Object payload) {
         try {
             return payload instanceof Json json ? json : new Json(payloads.write(payload));

@@ -19,8 +19,10 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -134,6 +136,7 @@ class SpringLifecycleIT {
     void refusesToStartWithWhatCannotWork() {
         assertRefused("the pool has 10 connections, but needs 11", new Application().with("concurrency", 9), Waiting.class);
         assertRefused("not Lockstep's database", new Application().with("lockstep.schema", "nowhere"), Waiting.class);
+        assertRefused("lockstep.tokn", new Application().with("lockstep.tokn", "x"), Waiting.class);
         assertRefused("does not manage the data source", new Application(), Waiting.class, OtherManager.class);
         assertRefused("retryLimt is no option", new Application().with("option", "retryLimt=1"), Waiting.class);
         assertRefused("ordered has two values", new Application().with("option", "ordered=true"), Waiting.class);
@@ -148,7 +151,7 @@ class SpringLifecycleIT {
 
     private void assertRefused(String text, Application refused, Class<?>... beans) {
         Throwable failure = assertThrows(RuntimeException.class, () -> refused.with("queue", name).start(beans).close());
-        String messages = failure + " " + failure.getCause();
+        String messages = Stream.iterate(failure, Objects::nonNull, Throwable::getCause).toList().toString();
         assertTrue(messages.contains(text), messages);
     }
 

@@ -152,10 +152,19 @@ class SpringTransactionsIT {
         TransactionTemplate transactions = context.getBean(TransactionTemplate.class);
         Jobs jobs = context.getBean(Jobs.class);
         assertThrows(IllegalTransactionStateException.class, () -> lockstep.push(next.name(), "outside"));
-        assertThrows(DataAccessException.class, () -> transactions.executeWithoutResult(status -> {
+        String refusal = assertThrows(DataAccessException.class, () -> transactions.executeWithoutResult(status -> {
             jobs.store("no queue");
             lockstep.push("no-such-queue", 1);
+        })).getMessage();
+        assertTrue(refusal.startsWith("there is no queue no-such-queue"), refusal);
+        TestQueue late = new TestQueue();
+        transactions.executeWithoutResult(status -> registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                lockstep.push(late.name(), "after the commit");
+            }
         }));
+        await().until(() -> late.total() == 1);
         for (String name : List.of("undone", "kept")) {
             transactions.executeWithoutResult(status -> {
                 jobs.store(name);

@@ -6,8 +6,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.callback.Callback;
@@ -77,12 +79,19 @@ final class SchemaMigration {
                 DatabaseFailure failure = DatabaseFailure.of(e);
                 boolean isLost = failure == DatabaseFailure.DISCONNECTED;
                 if (!isLost && failure != DatabaseFailure.CONTENTION || System.nanoTime() - start > limit.toNanos()) {
-                    throw e;
+                    throw explained(e);
                 }
                 LOG.log(System.Logger.Level.WARNING, isLost ? "The connection was lost during the schema migration; starting again"
                     : "The schema migration met a conflicting call of a running node; starting again");
             }
         }
+    }
+
+    private RuntimeException explained(RuntimeException failure) {
+        boolean lacksRight = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+            .anyMatch(cause -> cause instanceof SQLException e && "42501".equals(e.getSQLState()));
+        return !lacksRight ? failure : new IllegalStateException("The user lacks a right in the database (" + description + "): "
+            + reason(failure) + ". Name its own database in LOCKSTEP_PG_DATABASE, or let it own the schema " + schema.name(), failure);
     }
 
     private String migrate(Consumer<Flyway> preparation) {

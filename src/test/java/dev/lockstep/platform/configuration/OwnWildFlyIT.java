@@ -72,6 +72,8 @@ class OwnWildFlyIT {
         new Broker(server.http()).push("beside", "p", "t", "done");
         await().until(() -> server.database().texts("select home from message").equals(List.of("beside true")));
 
+        // the script of earlier releases still works, and the installer goes on from it
+        server.administer(script("jms-default.cli"));
         server.installer("--jms=default").assertEnded(0, "All 5 deployments run");
         server.administer("undeploy beside.war", "deploy " + file(MessageDrivenShop.archive()));
         Path lost = file(ShrinkWrap.create(WebArchive.class, "lost.war").addClasses(LostBean.class, GarbledBean.class, RemoteBean.class,

@@ -110,6 +110,9 @@ class SchemaMigrationIT {
         ofTenant.setUser("tenant");
         ofTenant.setPassword("tenant");
 
+        String refusal = assertThrows(IllegalStateException.class,
+            () -> new SchemaMigration(ofTenant, new Schema("other"), "a test's database").run(LIMIT)).getMessage();
+        assertTrue(refusal.contains("permission denied for database") && refusal.contains("LOCKSTEP_PG_DATABASE"), refusal);
         new SchemaMigration(ofTenant, new Schema("given"), "a test's database").run(LIMIT);
 
         assertEquals(0, created.number("select count(*) from given.message"));
