@@ -19,13 +19,26 @@ create table ${schema}.intake (
 
 create index intake_writer on ${schema}.intake (writer);
 
--- The limits of the node that has started last. Without the row, the defaults apply.
+-- The limits of the node that has started last.
 create table ${schema}.intake_limit (
     id boolean primary key check (id),
     payload_bytes bigint not null,
     headers bigint not null,
     header_bytes bigint not null
 );
+
+insert into ${schema}.intake_limit values (true, 1048576, 64, 8192);
+
+-- The row of a dump replaces this one.
+create function ${schema}.replace_intake_limit() returns trigger
+language plpgsql as $$
+begin
+    delete from ${schema}.intake_limit where id = new.id;
+    return new;
+end $$;
+
+create trigger intake_limit_is_replaced before insert on ${schema}.intake_limit
+    for each row execute function ${schema}.replace_intake_limit();
 
 -- Has a row for each queue that has reached its maxBacklog, and one for the queue 0 while the storage is full. The nodes keep them.
 create table ${schema}.intake_refusal (
@@ -123,8 +136,7 @@ begin
     if exists (select from pg_trigger t where t.tgrelid = '${schema}.intake'::regclass and t.tgfoid::regproc::text like '%citus%') then
         raise exception 'pushes and acks in SQL do not work in a schema that Citus distributes' using errcode = '0A000';
     end if;
-    select q.id, q.encryption_enabled, coalesce(l.payload_bytes, 1048576) as payload_bytes, coalesce(l.headers, 64) as headers,
-        coalesce(l.header_bytes, 8192) as header_bytes,
+    select q.id, q.encryption_enabled, l.payload_bytes, l.headers, l.header_bytes,
         -- consumers must go on, or nothing could be deleted
         coalesce((select r.reason from ${schema}.intake_refusal r where r.queue_id = 0 and acked = ''),
             (select r.reason from ${schema}.intake_refusal r

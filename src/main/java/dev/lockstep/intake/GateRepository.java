@@ -20,11 +20,7 @@ public class GateRepository extends PipelineRepository {
     /** The row of all queues. */
     static final long STORAGE = 0;
 
-    private static final String SET_LIMITS = """
-        insert into lockstep.intake_limit (id, payload_bytes, headers, header_bytes) values (true, ?, ?, ?)
-        on conflict (id) do update
-        set payload_bytes = excluded.payload_bytes, headers = excluded.headers, header_bytes = excluded.header_bytes""";
-
+    private static final String SET_LIMITS = "update lockstep.intake_limit set payload_bytes = ?, headers = ?, header_bytes = ? where id";
     private static final String BOUNDS = "select id, name, max_backlog from lockstep.queue where tenant = ? and max_backlog > 0";
     private static final String REFUSED = "select queue_id from lockstep.intake_refusal";
     private static final String REFUSE = """

@@ -147,6 +147,15 @@ class IntakeIT {
     }
 
     @Test
+    void aRowFromTheDumpOfAnotherClusterKeepsItsPlace() {
+        TestQueue queue = new TestQueue();
+        sql.push(queue.name(), "1").push(queue.name(), "restored").push(queue.name(), "2")
+            .run("update lockstep.intake set writer = '4000000000000' where payload = '\"restored\"'").commit();
+
+        assertEquals(List.of("1", "restored", "2"), moved(queue).drain("g"));
+    }
+
+    @Test
     void manyPushesOfOneTransactionKeepTheirOrder() {
         TestQueue queue = new TestQueue();
         sql.run("select lockstep.push(?, n) from generate_series(1, 3500) n", queue.name()).commit();

@@ -10,6 +10,7 @@ import static org.springframework.transaction.support.TransactionSynchronization
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.client.TransactionalHandler.Transaction;
 import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.worker.spi.HandlerResult;
@@ -177,7 +178,7 @@ class SpringTransactionsIT {
         }
         assertInstanceOf(IllegalTransactionStateException.class, jobs.afterCommit());
         assertEquals(List.of("kept"), rows());
-        await().until(() -> next.total() > 0);
+        SqlSession.awaitMoved(database, next.name());
         List<JsonNode> pushed = next.pop("batch", 10, "autoAck", true);
         assertEquals("[{\"job_name\":\"kept\"}]", pushed.stream().map(message -> message.get("data")).toList().toString());
     }
@@ -190,6 +191,7 @@ class SpringTransactionsIT {
             .push(queue.name(), List.of(new Job("works")), push -> push.header("a", "b")));
 
         await().until(() -> next.total() >= 3 && queue.depth("g") == 0);
+        SqlSession.awaitMoved(database, next.name());
         assertEquals(List.of("fails after the commit", "kept", "works"), rows());
         assertEquals(List.of("fails after the commit {} 1 repeatable read", "works {a=b} 1 repeatable read"), next.drain("g"));
         List<JsonNode> dead = queue.deadLetters();
