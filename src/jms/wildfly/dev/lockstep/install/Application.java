@@ -30,10 +30,11 @@ record Application(String name, boolean runs, List<Bean> beans, Content content)
      * @param dataSources the JNDI names of the data sources of its persistence units and injection points
      * @param names all texts that look like JNDI names
      * @param adapters the resource adapters that beans name: by a bean's class or name, or by * for all
+     * @param packages of its serializable classes
      */
     record Content(boolean usesJms, boolean usesObjectMessages, Set<String> dataSources, Set<String> names, Map<String, String> adapters,
-            List<Definition> definitions) {
-        static final Content NONE = new Content(false, false, Set.of(), Set.of(), Map.of(), List.of());
+            List<Definition> definitions, Set<String> packages) {
+        static final Content NONE = new Content(false, false, Set.of(), Set.of(), Map.of(), List.of(), Set.of());
     }
 
     boolean usesJms() {

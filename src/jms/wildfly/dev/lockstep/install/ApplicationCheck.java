@@ -6,12 +6,14 @@ import dev.lockstep.jms.wildfly.DefinitionOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** What the switch means for the message-driven beans, the definitions and the messages of applications. */
 @NullMarked
 final class ApplicationCheck {
+    private static final int MAX_SHOWN_PACKAGES = 10;
     private static final int USUAL_SESSIONS = 4;
     /** And one for each cell. */
     private static final int SPARE_CONNECTIONS = 2;
@@ -35,7 +37,7 @@ final class ApplicationCheck {
             application.beans().forEach(bean -> check.bean(bean.name() + " of " + application.name(), bean));
             application.content().definitions().forEach(definition -> check.definition(application.name(), definition));
             if (application.content().usesObjectMessages()) {
-                check.classes(application.name(), allowedClasses.isEmpty() ? check.adapterProperty("allowedClasses") : allowedClasses);
+                check.classes(application, allowedClasses.isEmpty() ? check.adapterProperty("allowedClasses") : allowedClasses);
             }
         }
         check.pool();
@@ -103,11 +105,25 @@ final class ApplicationCheck {
         }
     }
 
-    private void classes(String application, String allowed) {
-        findings.add(allowed.isEmpty()
-            ? Finding.stop(application + " uses ObjectMessage. Lockstep reads no objects of your classes until you allow them.",
-                "Add --allowed-classes='com.example.**' with your packages.")
-            : Finding.note(application + " uses ObjectMessage. The allowed classes are " + allowed + "."));
+    private void classes(Application application, String allowed) {
+        Set<String> packages = application.content().packages();
+        String own = packages.stream().map(name -> name.replaceFirst("^([^.]+\\.[^.]+\\.[^.]+)\\..*", "$1") + ".**").distinct().sorted()
+            .limit(MAX_SHOWN_PACKAGES).collect(Collectors.joining(","));
+        String remedy = "Add --allowed-classes with the packages of your messages"
+            + (own.isEmpty() ? ", as in --allowed-classes='com.example.**'." : ". Its serializable classes are in '" + own + "'.");
+        String uses = application.name() + " uses ObjectMessage. ";
+        if (allowed.isEmpty()) {
+            findings.add(Finding.stop(uses + "Lockstep reads no objects of your classes until you allow them.", remedy));
+        } else if (!packages.isEmpty() && packages.stream().noneMatch(name -> mayAllow(allowed, name))) {
+            findings.add(Finding.stop(uses + "None of its classes is among " + allowed + ".", remedy));
+        } else {
+            findings.add(Finding.note(uses + "The allowed classes are " + allowed + "."));
+        }
+    }
+
+    private static boolean mayAllow(String patterns, String javaPackage) {
+        return Stream.of(patterns.split("[,;]")).map(pattern -> pattern.strip().replaceFirst("\\*+$", ""))
+            .anyMatch(start -> (javaPackage + ".").startsWith(start) || start.startsWith(javaPackage + "."));
     }
 
     private void pool() {

@@ -67,7 +67,7 @@ record Arguments(Goal goal, boolean checkOnly, boolean force, List<String> dataS
                 classes.add(valueOf(name, value));
             } else {
                 require(GOALS.containsKey(option) || IGNORED.contains(option) || option.equals("--check") || option.equals("--force"),
-                    "unknown option " + (name.equals("--jms") ? option : name));
+                    "unknown option " + (name.equals("--jms") ? option + "; there are --jms, --jms=default and --jms=artemis" : name));
             }
         }
         return new Arguments(goal, checkOnly, options.contains("--force"), dataSources, String.join(",", classes), connection, properties);

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -50,6 +51,7 @@ final class ContentReader {
     private final Set<String> unmapped = new TreeSet<>();
     private final Map<String, String> adapters = new HashMap<>();
     private final List<Definition> definitions = new ArrayList<>();
+    private final Set<String> packages = new TreeSet<>();
     private boolean usesJms;
     private boolean usesObjectMessages;
 
@@ -74,7 +76,7 @@ final class ContentReader {
         Set<String> used = Stream.concat(dataSources.stream().map(name -> references.getOrDefault(local(name), name)),
             unmapped.stream().map(name -> references.getOrDefault(local(name), Jndi.DEFAULT_DATA_SOURCE)))
             .map(Jndi::full).collect(Collectors.toCollection(TreeSet::new));
-        return new Content(usesJms, usesObjectMessages, used, names, adapters, definitions);
+        return new Content(usesJms, usesObjectMessages, used, names, adapters, definitions, packages);
     }
 
     private static String local(String name) {
@@ -120,6 +122,9 @@ final class ContentReader {
         usesObjectMessages |= text.contains("jakarta/jms/ObjectMessage")
             || text.contains("Ljava/io/Serializable;)Ljakarta/jms/JMSProducer;");
         mention(text);
+        if (text.contains("java/io/Serializable")) {
+            packages.add(Objects.toString(Index.singleClass(bytes).name().packagePrefix(), ""));
+        }
         if (text.contains("jakarta/jms/") || text.contains("javax/sql/DataSource") || text.contains("/ResourceAdapter;")) {
             ClassInfo type = Index.singleClass(bytes);
             type.annotations().forEach(annotation -> annotation(type, annotation));

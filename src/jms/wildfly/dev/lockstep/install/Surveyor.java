@@ -157,7 +157,7 @@ final class Surveyor {
             Content content = ContentReader.read(file(Model.root(deployment.value("content").get(0))), overlays(deployment));
             return new Content(content.usesJms(), content.usesObjectMessages(), content.dataSources().stream()
                 .map(name -> name.contains("${") ? Jndi.full(resolve(name.substring(name.startsWith("java:/${") ? 6 : 0))) : name)
-                .collect(Collectors.toSet()), content.names(), content.adapters(), content.definitions());
+                .collect(Collectors.toSet()), content.names(), content.adapters(), content.definitions(), content.packages());
         } catch (IOException | UncheckedIOException | ProviderNotFoundException | IllegalArgumentException e) {
             gaps.add(Finding.stop("The files of " + deployment.name() + " cannot be read, so it is not checked: " + e,
                 "Run the installer as the user of the server."));

@@ -25,7 +25,9 @@ class ArgumentsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"--jms=lockstep | unknown option --jms=lockstep", "--pasword=secret | unknown option --pasword",
+    @CsvSource(delimiter = '|', value = {
+        "--jms=lockstep | unknown option --jms=lockstep; there are --jms, --jms=default and --jms=artemis",
+        "--pasword=secret | unknown option --pasword",
         "--check=no | unknown option --check", "--jms --jms=artemis | give only one of --jms, --jms=default and --jms=artemis",
         "--jms --data-source=x | --data-source needs --jms=default or --check", "--timeout=soon | --timeout needs a number",
         "--check --data-source | --data-source needs a value after =",

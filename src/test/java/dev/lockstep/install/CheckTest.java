@@ -87,7 +87,7 @@ class CheckTest {
     @Test
     void passesDataSourcesThatAreApart() {
         server.with(PLAIN, "{'jndi-name': 'java:/jdbc/shop', 'jta': false}").withContent(using(Set.of(SHOP, "java:app/own"), Set.of()))
-            .withContent(new Content(false, false, Set.of(Jndi.DEFAULT_DATA_SOURCE), Set.of(), Map.of(), List.of()));
+            .withContent(new Content(false, false, Set.of(Jndi.DEFAULT_DATA_SOURCE), Set.of(), Map.of(), List.of(), Set.of()));
         assertSays(check(), STOP, "java:app/own, which is not in the server's configuration");
 
         server.accepted = Set.of("java:app/own");
@@ -134,10 +134,12 @@ class CheckTest {
 
     @Test
     void demandsTheClassesOfObjectMessages() {
-        server.withContent(new Content(true, true, Set.of(), Set.of(), Map.of(), List.of()));
+        server.withContent(new Content(true, true, Set.of(), Set.of(), Map.of(), List.of(), Set.of("com.example.shop.orders")));
 
         assertSays(check(), STOP, "--allowed-classes");
+        assertSays(check("--allowed-classes=com.exampel.**"), STOP, "are in 'com.example.shop.**'");
         assertGoesOn(check("--allowed-classes=com.example.**"));
+        assertGoesOn(check("--allowed-classes=org.other.*,com.example.shop.orders.Order"));
     }
 
     @Test
@@ -205,10 +207,10 @@ class CheckTest {
     }
 
     private static Content using(Set<String> dataSources, Set<String> names) {
-        return new Content(true, false, dataSources, names, Map.of(), List.of());
+        return new Content(true, false, dataSources, names, Map.of(), List.of(), Set.of());
     }
 
     private static Content defining(Definition... definitions) {
-        return new Content(true, false, Set.of(), Set.of(), Map.of(), List.of(definitions));
+        return new Content(true, false, Set.of(), Set.of(), Map.of(), List.of(definitions), Set.of());
     }
 }

@@ -12,6 +12,7 @@ import jakarta.annotation.Resource;
 import jakarta.jms.JMSConnectionFactoryDefinition;
 import jakarta.jms.JMSProducer;
 import java.io.IOException;
+import java.io.Serializable;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ContentReaderTest {
+    record Parcel() implements Serializable {
+    }
+
     private static final String UNITS = "WEB-INF/classes/META-INF/persistence.xml";
 
     private final WebArchive war = ShrinkWrap.create(WebArchive.class, "shop.war");
@@ -78,6 +82,8 @@ class ContentReaderTest {
         assertEquals(List.of(new Definition("java:app/one", true, "", Set.of("ha", "password")),
             new Definition("java:app/two", true, "activemq-ra", Set.of())), content.definitions());
         assertTrue(content.usesObjectMessages());
+        war.add(new ClassAsset(Parcel.class), "WEB-INF/classes/shop/Parcel.class");
+        assertEquals(Set.of(Parcel.class.getPackageName()), read(Map.of()).packages());
     }
 
     @Test
@@ -94,7 +100,7 @@ class ContentReaderTest {
         add("WEB-INF/beans.xml", "");
 
         assertEquals(new Content(false, false, Set.of("java:/jdbc/shop"), Set.of("java:/jdbc/shop", "java:app/q"), Map.of("*", "mq"),
-            List.of(new Definition("java:app/q", false, "", Set.of("selector")))), read(Map.of()));
+            List.of(new Definition("java:app/q", false, "", Set.of("selector"))), Set.of()), read(Map.of()));
     }
 
     @Test
