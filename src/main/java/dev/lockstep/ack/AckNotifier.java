@@ -12,11 +12,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Counts acks and dead letters, and fires {@link PartitionsReady} for released partitions, once they are committed. */
@@ -24,9 +21,6 @@ import java.util.stream.Stream;
 public class AckNotifier {
     /** The values of the metric's label: the status of an ack that settled its message, otherwise its outcome. */
     private enum Outcome { COMPLETED, RETRY, FAILED, DLQ, NOOP, REPEATED, INVALID_LEASE, STALE, UNKNOWN_PARTITION, FOREIGN_PARTITION }
-
-    private record QueueGroup(long queueId, String group) {
-    }
 
     /** CDI event: a group has settled some messages of its leases on these partitions. The limits of the queue may allow others. */
     public record LeaseReduced(PartitionsReady partitions) {
@@ -60,39 +54,19 @@ public class AckNotifier {
     }
 
     private static List<PartitionsReady> events(Stream<CursorKey> cursors, Map<Long, AckedPartition> partitions) {
-        Map<QueueGroup, Set<AckedPartition>> targets = new LinkedHashMap<>();
-        cursors.forEach(cursor -> {
-            AckedPartition partition = partitions.get(cursor.partitionId());
-            if (partition != null) {
-                targets.computeIfAbsent(new QueueGroup(partition.queueId(), cursor.group()), key -> new LinkedHashSet<>()).add(partition);
-            }
-        });
-        return targets.entrySet().stream().map(entry -> ready(entry.getKey(), entry.getValue())).toList();
+        return PartitionsReady.merged(cursors.flatMap(cursor -> Stream.ofNullable(partitions.get(cursor.partitionId()))
+            .map(own -> new PartitionsReady(own.tenant(), own.queue(), own.queueId(), cursor.group(), List.of(own.id())))));
     }
 
     /** Notifies that one group may claim messages of a partition, when the current transaction has committed. */
     void notifyAfterCommit(CursorKey cursor, Map<Long, AckedPartition> partitions) {
-        AckedPartition partition = partitions.get(cursor.partitionId());
-        afterCommit.fire(List.of(ready(new QueueGroup(partition.queueId(), cursor.group()), Set.of(partition))));
-    }
-
-    private static PartitionsReady ready(QueueGroup target, Set<AckedPartition> released) {
-        AckedPartition any = released.iterator().next();
-        return new PartitionsReady(any.tenant(), any.queue(), target.queueId(), target.group(),
-            released.stream().map(AckedPartition::id).toList());
+        afterCommit.fire(events(Stream.of(cursor), partitions));
     }
 
     /** Counts messages that were completed in SQL, one for each event, and notifies when the current transaction has committed. */
     public void notifyOfCompleted(List<PartitionsReady> settled) {
-        Map<PartitionsReady, Set<Long>> targets = new LinkedHashMap<>();
-        settled.forEach(one -> targets.computeIfAbsent(withPartitions(one, Set.of()), any -> new LinkedHashSet<>())
-            .addAll(one.partitionIds()));
-        afterCommit.fire(targets.entrySet().stream().map(target -> withPartitions(target.getKey(), target.getValue())).toList());
-        afterCommit.run(() -> acks.add(Outcome.COMPLETED, settled.size()));
-    }
-
-    private static PartitionsReady withPartitions(PartitionsReady event, Set<Long> ids) {
-        return new PartitionsReady(event.tenant(), event.queue(), event.queueId(), event.group(), List.copyOf(ids));
+        afterCommit.fire(PartitionsReady.merged(settled.stream()));
+        countCompletedAfterCommit(settled.size());
     }
 
     /** Counts the messages that pops have given up, when the current transaction has committed. */
@@ -113,14 +87,9 @@ public class AckNotifier {
         deadLetters.increment(decision.deadLetters().size());
     }
 
-    /** Counts the completed batch of a stream's cycle, when the current transaction has committed. */
-    public void countCompletedAfterCommit() {
-        afterCommit.run(this::countCompleted);
-    }
-
-    /** Counts a message that a handler completed in its own transaction. */
-    public void countCompleted() {
-        acks.add(Outcome.COMPLETED);
+    /** Counts what a handler, a stream's cycle or an ack in SQL has completed, when the current transaction has committed. */
+    public void countCompletedAfterCommit(int acked) {
+        afterCommit.run(() -> acks.add(Outcome.COMPLETED, acked));
     }
 
     private static Outcome outcome(AckOutcomes.Result result) {

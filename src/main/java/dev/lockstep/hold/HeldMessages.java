@@ -136,7 +136,7 @@ public class HeldMessages {
     public BooleanSupplier complete(Pipeline pipeline, List<HeldMessage> all) {
         HeldMessage message = all.get(all.size() - 1);
         Supplier<Optional<String>> session = message.complete(pipeline, all, held.hasFunctions());
-        afterCommit.run(() -> all.forEach(one -> notifier.countCompleted()));
+        notifier.countCompletedAfterCommit(all.size());
         if (message.lease() != null && message.lease().holdsOthersBack()) {
             afterCommit.fire(List.of(message.lease().released()));
         }

@@ -1,6 +1,5 @@
 package dev.lockstep.retention;
 
-import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.wake.AfterCommit;
@@ -14,7 +13,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
 /**
  * Deletes a queue and everything that names it, in one transaction (contract section F.3). Its pending timers stay, and create the queue
@@ -55,9 +53,8 @@ public class QueueDeletionService {
         long purged = purges.purge(locked) + repository.deleteIncoming(locked);
         repository.deleteBuffered(tenant, queue);
         // pops must not wait for leases and delays that have ended
-        locked.cursors().stream().collect(Collectors.groupingBy(CursorKey::group,
-                Collectors.mapping(CursorKey::partitionId, Collectors.toList())))
-            .forEach((group, ids) -> afterCommit.fire(List.of(new PartitionsReady(tenant, queue, locked.id(), group, ids))));
+        afterCommit.fire(PartitionsReady.merged(locked.cursors().stream()
+            .map(cursor -> new PartitionsReady(tenant, queue, locked.id(), cursor.group(), List.of(cursor.partitionId())))));
         return purged;
     }
 }

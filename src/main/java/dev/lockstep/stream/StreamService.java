@@ -130,7 +130,7 @@ public class StreamService {
         List<ItemResponse> responses = pushed.isEmpty() ? List.of() : append(write, tenant, pushed, partitions.get(), source.queue());
         streams.run(write);
         if (decision.acks().isEmpty() && decision.response() != null && decision.response().count() > 0) {
-            ackNotifier.countCompletedAfterCommit();
+            ackNotifier.countCompletedAfterCommit(1);
         }
         ackNotifier.notifyAfterCommit(decision.acks(), List.of(decision.cursors()), state.partitions());
         return CycleResponse.applied(cycle, source.queue(), responses, decision.response());
