@@ -84,7 +84,7 @@ public class GateJob implements PeriodicJob, Polled {
         storage.refusal().ifPresent(why -> closed.put(GateRepository.STORAGE, why));
         if (run.continues() && !closed.keySet().equals(Set.copyOf(known.refused()))) {
             transactions.call(() -> {
-                repository.change(closed, known.refused().stream().filter(id -> !closed.containsKey(id)).toList());
+                repository.set(closed, known.refused().stream().filter(id -> !closed.containsKey(id)).toList());
                 return true;
             });
         }

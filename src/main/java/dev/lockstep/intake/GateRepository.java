@@ -33,9 +33,7 @@ public class GateRepository extends PipelineRepository {
     }
 
     void setLimits(long payloadBytes, InputLimits limits) {
-        Pipeline pipeline = new Pipeline();
-        pipeline.update(SET_LIMITS, payloadBytes, limits.headers(), limits.headerBytes());
-        run(pipeline);
+        change(SET_LIMITS, payloadBytes, limits.headers(), limits.headerBytes());
     }
 
     /** Adds the statements that read the gates. */
@@ -46,7 +44,7 @@ public class GateRepository extends PipelineRepository {
         return () -> new Gates(bounds.list(), refused.list());
     }
 
-    void change(Map<Long, String> closed, List<Long> opened) {
+    void set(Map<Long, String> closed, List<Long> opened) {
         Pipeline pipeline = new Pipeline();
         if (!opened.isEmpty()) {
             pipeline.update(ACCEPT, SqlArray.bigints(opened));

@@ -74,11 +74,8 @@ public class IntakeRepository extends PipelineRepository {
 
     /** What has been committed since an earlier look; without one, all that is there. */
     News news(@Nullable News earlier) {
-        Pipeline pipeline = new Pipeline();
-        Rows<News> rows = earlier == null ? pipeline.query(ALL, IntakeRepository::newsOf)
-            : pipeline.query(SINCE, IntakeRepository::newsOf, earlier.snapshot());
-        run(pipeline);
-        News news = rows.list().get(0);
+        News news = (earlier == null ? select(ALL, IntakeRepository::newsOf) : select(SINCE, IntakeRepository::newsOf, earlier.snapshot()))
+            .list().get(0);
         return earlier == null || news.server().equals(earlier.server()) ? news : news(null);
     }
 
@@ -88,11 +85,8 @@ public class IntakeRepository extends PipelineRepository {
 
     /** The first rows between two ids that the snapshot shows, without some lanes. */
     List<IntakeRow> next(String snapshot, long first, long last, List<Lane> without) {
-        Pipeline pipeline = new Pipeline();
-        Rows<IntakeRow> rows = pipeline.query(NEXT, IntakeRepository::row, snapshot, first, last, SqlArray.bigints(without, Lane::queueId),
-            SqlArray.texts(without, Lane::partition));
-        run(pipeline);
-        return rows.list();
+        return select(NEXT, IntakeRepository::row, snapshot, first, last, SqlArray.bigints(without, Lane::queueId),
+            SqlArray.texts(without, Lane::partition)).list();
     }
 
     private static IntakeRow row(ResultSet row) throws SQLException {
@@ -129,9 +123,6 @@ public class IntakeRepository extends PipelineRepository {
 
     /** Whether one of the functions was ever called. */
     boolean wasUsed() {
-        Pipeline pipeline = new Pipeline();
-        Rows<Boolean> used = pipeline.query(WAS_USED, row -> row.getBoolean(1));
-        run(pipeline);
-        return used.list().get(0);
+        return select(WAS_USED, row -> row.getBoolean(1)).list().get(0);
     }
 }
