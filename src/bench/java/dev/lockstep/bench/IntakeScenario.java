@@ -26,10 +26,10 @@ record IntakeScenario(String name, boolean underSnapshot) implements Scenario {
     public Result measure(Bench bench) throws Exception {
         SqlQueue queue = SqlQueue.create(bench, name);
         move(queue, FEW);
-        Totals before = move(queue, FEW);
         Totals burdened = underSnapshot ? underSnapshot(queue) : move(queue, MANY);
         bench.execute("vacuum lockstep.intake, lockstep.partition");
-        return Result.of(name, "messages", underSnapshot ? "no snapshot" : "100,000 wait", 1, burdened, before.plus(move(queue, FEW)));
+        return Result.of(name, "messages", underSnapshot ? "no snapshot" : "100,000 wait", 1, burdened,
+            move(queue, FEW).plus(move(queue, FEW)));
     }
 
     private static Totals underSnapshot(SqlQueue queue) throws Exception {

@@ -1,5 +1,6 @@
 package dev.lockstep.intake;
 
+import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -15,10 +16,14 @@ import org.jspecify.annotations.Nullable;
 public class IntakeEntry {
     @Id
     private long id;
+    @Column(columnDefinition = "xid8")
+    private @Nullable String writer;
     private long queueId;
     private @Nullable String partitionName;
     private @Nullable String transactionId;
     private @Nullable String payload;
+    @Column(columnDefinition = "jsonb")
+    private @Nullable String options;
     private @Nullable String producer;
     private @Nullable Instant pushedAt;
     private @Nullable Long ackedPartition;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.jms.message.Failures;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
@@ -84,6 +86,7 @@ class FrameworksIT extends MessagingCase {
     }
 
     @Test
+    @FullTier(Cost.VOLUME)
     void springsContainerStopsUnderTraffic() throws Exception {
         List<String> sent = fill(1000);
         for (int round = 0; round < 20; round++) {
@@ -97,6 +100,7 @@ class FrameworksIT extends MessagingCase {
     }
 
     @Test
+    @FullTier(Cost.VOLUME)
     void camelsRouteStopsUnderTraffic() throws Exception {
         List<String> sent = fill(1000);
         CamelContext camel = camel(factory);

@@ -15,14 +15,10 @@ import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Message;
-import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.GeneratedValue;
-import jakarta.persistence.Id;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -54,14 +50,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 @RunAsClient
 class SpringTransactionsIT {
     record Job(String jobName) {
-    }
-
-    @Entity(name = "spring_row")
-    static class Row {
-        @Id
-        @GeneratedValue
-        UUID id;
-        String name;
     }
 
     /** Each job stores a row and pushes a message, and then does what its name says. */
