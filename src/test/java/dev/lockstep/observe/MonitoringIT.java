@@ -430,7 +430,7 @@ class MonitoringIT {
         assertTrue(scrape.seriesOf("lockstep_backlog_oldest_seconds").size() <= NAMED_BACKLOGS + 1);
         assertEquals(NAMED_BACKLOGS + 1, scrape.seriesOf("lockstep_queue_dead_letters").size());
         assertFalse(scrape.toString().contains("of another tenant"));
-        assertEquals(Set.of("call", "event", "group", "handler", "job", "le", "outcome", "periodic_job", "queue",
+        assertEquals(Set.of("call", "event", "group", "handler", "job", "kind", "le", "outcome", "periodic_job", "queue",
             "reason", "result", "state", "status", "verdict"),
             scrape.labels());
     }

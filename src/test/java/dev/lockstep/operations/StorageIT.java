@@ -117,12 +117,13 @@ class StorageIT implements OperatedServer {
         JsonNode message = next();
         assertTrue(step(Map.of("type", "ack", "transactionId", message.get("transactionId"), "partitionId", message.get("partitionId"),
             "leaseId", message.get("leaseId"), "status", "completed"), push).json().get("success").asBoolean());
+        assertEquals(List.of("1"), payloads(queue + "-next"));
         try (SqlSession sql = SqlSession.open(database())) {
             Awaitility.await().pollInSameThread()
                 .until(() -> sql.rollback().tryPush(queue + "-next", "0", "p", null, null).equals("LK003"));
             assertEquals(SqlSession.OK, sql.ack(next()).tryPush(queue + "-next", "2", null, null, null));
+            sql.commit();
         }
-        assertEquals(List.of("1"), payloads(queue + "-next"));
         settleAndDelete();
     }
 
