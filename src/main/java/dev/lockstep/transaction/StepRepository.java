@@ -139,10 +139,12 @@ public class StepRepository extends PipelineRepository {
             pipeline.waitAMoment();
         }
         Supplier<KvState> keys = keys(pipeline, tenant, allKeys);
-        timers.lock(pipeline, tenant, allTimers);
+        Supplier<TimerState> first = loadTimers(pipeline, tenant, allTimers);
         Supplier<AckState> held = acks.isEmpty() ? () -> null : cursors.lockFreeAndLoad(pipeline, acks);
         Supplier<PushState> partitions = pushed.isEmpty() ? null : appends.lock(pipeline, Origin.STEP, tenant, pushed, Locking.SKIP);
-        Supplier<TimerState> due = loadTimers(pipeline, tenant, allTimers);
+        // no partition was waited for, so the time is still right, and a schedule copes with a timer that it has not seen
+        boolean cancels = allTimers.stream().anyMatch(timer -> timer.type() == Timer.Type.CANCEL);
+        Supplier<TimerState> due = cancels ? loadTimers(pipeline, tenant, allTimers) : first;
         run(pipeline);
         return new State(keys.get(), due.get(), held.get(), List.of(), partitions);
     }
