@@ -69,7 +69,8 @@ public class LockstepTemplate {
             }
             return null;
         });
-        if (TransactionSynchronizationManager.getSynchronizations().stream().noneMatch(LatePushes.class::isInstance)) {
+        if (TransactionSynchronizationManager.getSynchronizations().stream()
+                .noneMatch(one -> one instanceof LatePushes known && !known.wasInTime)) {
             TransactionSynchronizationManager.registerSynchronization(new LatePushes());
         }
     }

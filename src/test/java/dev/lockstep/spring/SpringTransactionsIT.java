@@ -147,13 +147,19 @@ class SpringTransactionsIT {
         })).getMessage();
         assertTrue(refusal.startsWith("there is no queue no-such-queue"), refusal);
         TestQueue late = new TestQueue();
-        transactions.executeWithoutResult(status -> registerSynchronization(new TransactionSynchronization() {
+        TransactionSynchronization pushesLate = new TransactionSynchronization() {
             @Override
             public void afterCommit() {
                 lockstep.push(late.name(), "after the commit");
             }
-        }));
-        await().until(() -> late.total() == 1);
+        };
+        transactions.executeWithoutResult(status -> registerSynchronization(pushesLate));
+        transactions.executeWithoutResult(status -> {
+            lockstep.push(late.name(), "in time");
+            registerSynchronization(pushesLate);
+        });
+        SqlSession.awaitMoved(database, late.name());
+        assertEquals(3, late.total());
         for (String name : List.of("undone", "kept")) {
             transactions.executeWithoutResult(status -> {
                 jobs.store(name);
