@@ -7,7 +7,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks an exception that makes the message a dead letter at once, because another attempt would fail too. */
+/**
+ * Marks an exception that makes the message a dead letter at once, because another attempt would fail too. The client's
+ * {@code StepHandler} ignores it.
+ */
 @Documented
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)

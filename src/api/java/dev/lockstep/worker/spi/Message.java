@@ -35,7 +35,7 @@ public record Message(UUID id, String transactionId, UUID traceId, String queue,
     /**
      * The payload as an object that Jackson reads from it.
      *
-     * @throws UnreadablePayloadException if Jackson cannot read it as this type; the message becomes a dead letter if the handler lets it pass
+     * @throws UnreadablePayloadException if Jackson cannot read it as this type; it is {@link DeadLettered}
      */
     @SuppressWarnings("unchecked")
     public <T> T as(Class<T> type) {
