@@ -11,8 +11,8 @@ final class Baseline implements AutoCloseable {
 
     Baseline(BenchOptions options, Path checkout) {
         target = checkout.resolve("target");
-        server = ServerProcess.builtIn(target, "bench-baseline").asInProduction().withOwnPostgres().start();
-        bench = new Bench(options, server.httpPort(), server.database(), server.pid(), server.postgres().pid());
+        server = Bench.prepared(options, ServerProcess.builtIn(target, "bench-baseline")).start();
+        bench = Bench.of(options, server);
     }
 
     Bench bench() {

@@ -1,10 +1,14 @@
 package dev.lockstep.bench;
 
+import dev.lockstep.testing.FreePorts;
+import dev.lockstep.testing.InstalledPostgres;
+import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -26,6 +30,25 @@ record Bench(BenchOptions options, int httpPort, TestDatabase postgres, long ser
     static final String SOURCE = "source";
     static final int SOURCE_PARTITIONS = 100;
     private static final int FILL = 500;
+
+    /** Prepares a server to be measured, with a PostgreSQL of its own. An installed one runs until this JVM ends. */
+    static ServerProcess prepared(BenchOptions options, ServerProcess server) {
+        if (options.postgres().isEmpty()) {
+            return server.asInProduction().withOwnPostgres();
+        }
+        InstalledPostgres postgres = InstalledPostgres.start(Path.of(options.postgres()), "postgres-" + server.httpPort(), FreePorts.next(),
+            "-c max_connections=150 -c max_prepared_transactions=32");
+        Runtime.getRuntime().addShutdownHook(new Thread(postgres::close));
+        return server.asInProduction().on(TestDatabase.at(postgres.port(), "none"));
+    }
+
+    /** Of a prepared server that has been started. */
+    static Bench of(BenchOptions options, ServerProcess server) {
+        long postmaster = server.database().number("select split_part(pg_read_file('postmaster.pid'), chr(10), 1)::bigint");
+        Bench bench = new Bench(options, server.httpPort(), server.database(), server.pid(), postmaster);
+        bench.delayCommits(options.commitDelay());
+        return bench;
+    }
 
     /** Opens a connection to the product. */
     HttpConnection http() {
@@ -58,10 +81,10 @@ record Bench(BenchOptions options, int httpPort, TestDatabase postgres, long ser
     }
 
     /** Makes all commits slower, as a cloud disk or a synchronous standby does. */
-    void delayCommits(Duration delay) throws SQLException {
-        execute("alter system set commit_siblings = 0");
-        execute("alter system set commit_delay = " + TimeUnit.NANOSECONDS.toMicros(delay.toNanos()));
-        execute("select pg_reload_conf()");
+    void delayCommits(Duration delay) {
+        postgres.execute("alter system set commit_siblings = 0");
+        postgres.execute("alter system set commit_delay = " + TimeUnit.NANOSECONDS.toMicros(delay.toNanos()));
+        postgres.execute("select pg_reload_conf()");
     }
 
     /** Creates the schema of the limit. */

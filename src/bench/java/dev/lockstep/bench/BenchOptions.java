@@ -18,9 +18,11 @@ import java.util.function.UnaryOperator;
  * @param stored how many stored messages the scenario {@code stored} adds
  * @param partitions the number of partitions of {@code many-partitions}
  * @param snapshot how long {@code old-snapshot} holds its snapshot
+ * @param commitDelay how much longer each commit in the database takes
+ * @param postgres the folder with the programs of an installed PostgreSQL; empty for the embedded one
  */
 record BenchOptions(boolean brief, List<String> scenarios, int slices, Duration slice, Duration firstWarmUp, Duration warmUp,
-        boolean roundTrips, long stored, int partitions, Duration snapshot) {
+        boolean roundTrips, long stored, int partitions, Duration snapshot, Duration commitDelay, String postgres) {
 
     /** Reads the options from system properties such as {@code bench.mode}. */
     static BenchOptions of(UnaryOperator<String> property) {
@@ -37,7 +39,9 @@ record BenchOptions(boolean brief, List<String> scenarios, int slices, Duration 
                 Boolean.parseBoolean(text(property, "bench.round-trips", Boolean.toString(!brief))),
                 number(property, "bench.stored", brief ? 200_000 : 10_000_000),
                 (int) number(property, "bench.partitions", brief ? 10_000 : 100_000),
-                Duration.ofSeconds(number(property, "bench.snapshot-s", brief ? 20 : 3600)));
+                Duration.ofSeconds(number(property, "bench.snapshot-s", brief ? 20 : 3600)),
+                Duration.ofMillis(Integer.parseUnsignedInt(text(property, "bench.commit-delay-ms", "0"))),
+                text(property, "bench.postgres", ""));
     }
 
     /** Returns the larger number in full mode. */

@@ -40,9 +40,9 @@ class Benchmark {
         if (!checkout.isEmpty() && scenarios.stream().allMatch(JobScenario.class::isInstance)) {
             return measureJobsBeside(Path.of(checkout, "target"));
         }
-        try (ServerProcess server = ServerProcess.named("bench").asInProduction().withOwnPostgres().start();
+        try (ServerProcess server = Bench.prepared(options, ServerProcess.named("bench")).start();
                 Baseline baseline = checkout.isEmpty() ? null : new Baseline(options, Path.of(checkout))) {
-            Bench bench = new Bench(options, server.httpPort(), server.database(), server.pid(), server.postgres().pid());
+            Bench bench = Bench.of(options, server);
             assertDurable(bench);
             // its tables would keep the vacuum busy on this side alone
             if (baseline == null || !scenarios.stream().allMatch(one -> one instanceof ClosedLoop || one instanceof JobScenario)) {

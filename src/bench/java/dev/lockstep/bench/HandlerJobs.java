@@ -29,6 +29,12 @@ class HandlerJobs implements Jobs {
         stop();
     }
 
+    /** Makes the queue of the follow-ups a work queue. */
+    HandlerJobs toWorkQueue() {
+        http.post("/api/v1/configure", Map.of("queue", queue + "_next", "options", Map.of("ordered", false)));
+        return this;
+    }
+
     /** Adds a backlog, whose first messages have failed and wait for a day. */
     HandlerJobs behind(int waiting, int failed) throws SQLException {
         add(waiting + failed);

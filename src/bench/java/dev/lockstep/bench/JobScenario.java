@@ -16,6 +16,7 @@ import java.util.Set;
 /** Transactional handlers beside another system, or beside themselves: by turns, on one PostgreSQL. */
 record JobScenario(String name, Side product, String against, Side other) implements Scenario {
     private static final String SCHEDULER = "db-scheduler";
+    private static final String ARTEMIS = "Artemis with XA";
     private static final String NO_SNAPSHOT = "no snapshot";
     /** The systems whose code the JVM has compiled. */
     private static final Set<List<Object>> WARM = new HashSet<>();
@@ -31,11 +32,13 @@ record JobScenario(String name, Side product, String against, Side other) implem
         Side ordered = bench -> new HandlerJobs(bench, "jobs_ordered", 100);
         Side single = bench -> new HandlerJobs(bench, "jobs_single", 0);
         return List.of(
-            new JobScenario("jobs-ordered", ordered, "Artemis with XA", peer("ArtemisJobs", 0)),
+            new JobScenario("jobs-ordered", ordered, ARTEMIS, peer("ArtemisJobs", 0)),
+            new JobScenario("jobs-queues", bench -> new HandlerJobs(bench, "jobs_queues", 0).toWorkQueue(), ARTEMIS, peer("ArtemisJobs", 0)),
             new JobScenario("jobs-1", single, SCHEDULER, peer("SchedulerJobs", 0)),
             new JobScenario("jobs-step", bench -> new HandlerJobs(bench, "jobs_step", 100), "one push", ordered),
             new JobScenario("jobs-16", bench -> new HandlerJobs(bench, "jobs_shared", 0), SCHEDULER, peer("SchedulerJobs", 0)),
             new JobScenario("jobs-20ms", bench -> new HandlerJobs(bench, "jobs_slow", 0), SCHEDULER, peer("SchedulerJobs", 20)),
+            new JobScenario("jobs-20ms-regular", bench -> new HandlerJobs(bench, "jobs_regular", 0), SCHEDULER, peer("SchedulerJobs", 20)),
             new JobScenario("jobs-spring", SpringJobs::new, SCHEDULER, peer("SchedulerJobs", 0)),
             new JobScenario("jobs-partitions", bench -> new HandlerJobs(bench, "jobs_scattered", Long.MAX_VALUE), "100 partitions",
                 ordered),
@@ -78,12 +81,12 @@ record JobScenario(String name, Side product, String against, Side other) implem
     private static Bench serverOf(Path target, BenchOptions options) {
         ServerProcess server = SERVERS.get(target);
         if (server == null) {
-            server = ServerProcess.builtIn(target, "bench-jobs-" + SERVERS.size()).asInProduction().withOwnPostgres();
+            server = Bench.prepared(options, ServerProcess.builtIn(target, "bench-jobs-" + SERVERS.size()));
             SERVERS.put(target, server);
-            server.with("LOCKSTEP_POOL_MAX", "120")
+            server.with("LOCKSTEP_POOL_MAX", "140")
                 .running(LockstepArchive.fileWith(target.resolve("lockstep.war"), JobHandlers.class.getPackageName())).start();
         }
-        return new Bench(options, server.httpPort(), server.database(), server.pid(), server.postgres().pid());
+        return Bench.of(options, server);
     }
 
     private Result byTurns(JobTurns own, Bench bench, Jobs peer, String peersName) throws Exception {

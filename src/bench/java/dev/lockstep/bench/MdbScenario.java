@@ -33,12 +33,12 @@ record MdbScenario(String name) implements Scenario {
     @Override
     public Result measure(Bench ofHttp) throws Exception {
         int port = FreePorts.next();
-        try (ServerProcess server = ServerProcess.distributed("bench-mdb", port).withArtemis().asInProduction().withOwnPostgres()) {
+        try (ServerProcess server = Bench.prepared(ofHttp.options(), ServerProcess.distributed("bench-mdb", port).withArtemis())) {
             server.launch();
             Awaitility.await().atMost(Duration.ofMinutes(5)).ignoreExceptions().until(() -> Http.to(port).get("/").status() == 200);
             server.install("--jms");
             server.administer(SETUP.formatted(server.database().password(), server.database().port()));
-            Bench bench = new Bench(ofHttp.options(), server.httpPort(), server.database(), server.pid(), server.postgres().pid());
+            Bench bench = Bench.of(ofHttp.options(), server);
             try (Management management = Management.of(server.managementPort())) {
                 return compare(bench, new JobTurns(bench, new MdbJobs(server, management, Http.to(port), false).deploy()),
                     new JobTurns(bench, new MdbJobs(server, management, Http.to(port), true).deploy()));

@@ -29,7 +29,7 @@ final class SqlPushScenario implements Scenario, Comparison {
         try {
             return new ClosedLoop(name(), false, PUSHERS, this).measure(bench);
         } finally {
-            bench.delayCommits(Duration.ZERO);
+            bench.delayCommits(bench.options().commitDelay());
         }
     }
 

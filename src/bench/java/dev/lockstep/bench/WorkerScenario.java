@@ -56,9 +56,9 @@ final class WorkerScenario implements Scenario {
 
     @Override
     public Result measure(Bench other) throws Exception {
-        try (ServerProcess server = ServerProcess.named("bench-worker").asInProduction().withOwnPostgres()
+        try (ServerProcess server = Bench.prepared(other.options(), ServerProcess.named("bench-worker"))
                 .running(LockstepArchive.fileWith(PassingHandler.class.getPackageName())).start()) {
-            Bench bench = new Bench(other.options(), server.httpPort(), server.database(), server.pid(), server.postgres().pid());
+            Bench bench = Bench.of(other.options(), server);
             bench.makeLimit();
             bench.execute(PassingHandler.TABLE);
             bench.makePartitions(PassingHandler.NEXT_QUEUE, Bench.SOURCE_PARTITIONS);

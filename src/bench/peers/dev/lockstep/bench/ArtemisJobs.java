@@ -49,6 +49,7 @@ final class ArtemisJobs implements Jobs {
 
     ArtemisJobs(Bench bench, Duration work) throws Exception {
         this.work = work;
+        bench.execute("drop table if exists " + table());
         Path folder = Files.createTempDirectory(Path.of(System.getProperty("test.build.directory")), "artemis");
         Configuration configuration = new ConfigurationImpl().setSecurityEnabled(false).addAcceptorConfiguration("vm", "vm://0")
             .setJournalBufferTimeout_NIO(BUFFER_NANOS).setJournalBufferTimeout_AIO(BUFFER_NANOS).setJournalMinFiles(10).setMaxDiskUsage(-1);

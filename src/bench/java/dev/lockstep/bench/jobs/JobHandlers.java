@@ -7,10 +7,16 @@ import dev.lockstep.worker.spi.HandlerContext;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.MessageHandler;
+import dev.lockstep.worker.spi.Mode;
 import dev.lockstep.worker.spi.QueueHandler;
+import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import javax.sql.DataSource;
 
 /** The handlers that are compared with other systems. Each inserts a row into the table that is named like its queue, and pushes on. */
 public final class JobHandlers {
@@ -22,12 +28,16 @@ public final class JobHandlers {
         @Override
         public HandlerResult onMessage(Message message, HandlerContext context) {
             work();
-            context.execute("insert into " + message.queue() + " (job) values (?)", message.transactionId());
+            insert("insert into " + message.queue() + " (job) values (?)", message.transactionId(), context);
             context.push(Push.to(message.queue() + "_next", new Json(message.payload())).partition(next(message)));
             return HandlerResult.completed();
         }
 
         void work() {
+        }
+
+        void insert(String sql, String job, HandlerContext context) {
+            context.execute(sql, job);
         }
 
         String next(Message message) {
@@ -63,7 +73,13 @@ public final class JobHandlers {
         }
     }
 
-    /** For a work queue. Follow-ups to one partition would commit one at a time. */
+    /** For a work queue whose follow-ups go to another. */
+    @ApplicationScoped
+    @QueueHandler(queue = "jobs_queues", concurrency = 16)
+    public static class Queues extends Job {
+    }
+
+    /** For a work queue whose follow-ups go to 100 partitions. */
     @ApplicationScoped
     @QueueHandler(queue = "jobs_single", concurrency = 16)
     public static class Single extends Job {
@@ -86,6 +102,24 @@ public final class JobHandlers {
         @Override
         void work() {
             LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+        }
+    }
+
+    /** The same in regular mode, where the row has a commit of its own. */
+    @ApplicationScoped
+    @QueueHandler(queue = "jobs_regular", concurrency = 16, mode = Mode.REGULAR)
+    public static class Regular extends Slow {
+        @Resource(lookup = "java:/jdbc/lockstep")
+        private DataSource database;
+
+        @Override
+        void insert(String sql, String job, HandlerContext context) {
+            try (Connection connection = database.getConnection(); PreparedStatement insert = connection.prepareStatement(sql)) {
+                insert.setString(1, job);
+                insert.execute();
+            } catch (SQLException e) {
+                throw new IllegalStateException(e);
+            }
         }
     }
 

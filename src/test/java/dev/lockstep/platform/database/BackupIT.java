@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.lockstep.testing.Folders;
 import dev.lockstep.testing.FreePorts;
 import dev.lockstep.testing.FullTier;
 import dev.lockstep.testing.FullTier.Cost;
+import dev.lockstep.testing.InstalledPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -48,11 +47,10 @@ class BackupIT {
         update lockstep.system_switch set is_on = true where name = 'pop_maintenance'""";
 
     private static final int PORT = FreePorts.next();
-    private static Path programs;
-    private static Path folder;
+    private static InstalledPostgres postgres;
 
     @BeforeAll
-    static void start() throws IOException, InterruptedException, SQLException {
+    static void start() throws IOException, SQLException {
         Optional<Path> newest = Optional.empty();
         if (Files.isDirectory(INSTALLED)) {
             try (Stream<Path> versions = Files.list(INSTALLED)) {
@@ -61,22 +59,16 @@ class BackupIT {
             }
         }
         assumeTrue(newest.isPresent(), "no PostgreSQL with pg_dump is installed");
-        programs = newest.get();
-        folder = Path.of(System.getProperty("test.build.directory"), "processes", "backup").toAbsolutePath();
-        Folders.delete(folder);
-        Files.createDirectories(folder);
-        run("initdb", "-D", data(), "-U", "postgres", "-A", "trust", "-E", "UTF8", "--locale=C", "--no-sync");
-        run("pg_ctl", "-D", data(), "-l", folder.resolve("pg.log").toString(), "-w", "start", "-o",
-            "-p " + PORT + " -c listen_addresses=localhost -c unix_socket_directories= -c fsync=off");
+        postgres = InstalledPostgres.start(newest.get(), "backup", PORT, "-c fsync=off");
         migrate("original");
         execute("original", ROWS);
         dump("data.sql", "--data-only", "--exclude-table=lockstep.flyway_schema_history");
     }
 
     @AfterAll
-    static void stop() throws IOException, InterruptedException {
-        if (folder != null) {
-            run("pg_ctl", "-D", data(), "-m", "immediate", "-w", "stop");
+    static void stop() {
+        if (postgres != null) {
+            postgres.close();
         }
     }
 
@@ -119,17 +111,17 @@ class BackupIT {
         new SchemaMigration(source(database), new Schema("lockstep"), "a test's database").run(Duration.ofSeconds(60));
     }
 
-    private static void dump(String file, String... options) throws IOException, InterruptedException {
+    private static void dump(String file, String... options) {
         List<String> arguments = new ArrayList<>(List.of("-h", "localhost", "-p", Integer.toString(PORT), "-U", "postgres", "-f",
-            folder.resolve(file).toString()));
+            postgres.folder().resolve(file).toString()));
         arguments.addAll(List.of(options));
         arguments.add("original");
-        run("pg_dump", arguments.toArray(String[]::new));
+        postgres.run("pg_dump", arguments.toArray(String[]::new));
     }
 
-    private static void load(String database, String file) throws IOException, InterruptedException {
-        run("psql", "-h", "localhost", "-p", Integer.toString(PORT), "-U", "postgres", "-v", "ON_ERROR_STOP=1", "--single-transaction", "-q",
-            "-f", folder.resolve(file).toString(), database);
+    private static void load(String database, String file) {
+        postgres.run("psql", "-h", "localhost", "-p", Integer.toString(PORT), "-U", "postgres", "-v", "ON_ERROR_STOP=1",
+            "--single-transaction", "-q", "-f", postgres.folder().resolve(file).toString(), database);
     }
 
     /** A digest of the rows of each table, apart from the history of migrations. */
@@ -167,31 +159,5 @@ class BackupIT {
         source.setUrl("jdbc:postgresql://localhost:" + PORT + "/" + database);
         source.setUser("postgres");
         return source;
-    }
-
-    private static String data() {
-        return folder.resolve("data").toString();
-    }
-
-    /** PostgreSQL refuses to run as root, so root runs it in a user namespace without a root. */
-    private static void run(String program, String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>();
-        if (System.getProperty("user.name").equals("root")) {
-            command.addAll(List.of("unshare", "-U"));
-        }
-        command.add(programs.resolve(program).toString());
-        command.addAll(Arrays.asList(arguments));
-        Path output = folder.resolve("programs.log");
-        Process process = new ProcessBuilder(command).redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile())).start();
-        assertEquals(0, process.waitFor(), () -> command + ": " + read(output));
-    }
-
-    private static String read(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            return e.toString();
-        }
     }
 }
