@@ -77,7 +77,8 @@ final class TokenKeys implements VerificationKeyResolver {
             throw new IllegalStateException("JWT_ENABLED without a key for JWT_ALGORITHM=" + setting
                 + ": set JWT_SECRET for HS256, HS384 and HS512, JWT_PUBLIC_KEY or JWT_JWKS_URL for the others");
         }
-        if (algorithms.contains("HS256") && secret.getBytes(StandardCharsets.UTF_8).length < MIN_SECRET_BYTES) {
+        if (algorithms.stream().anyMatch(name -> name.startsWith("HS"))
+                && secret.getBytes(StandardCharsets.UTF_8).length < MIN_SECRET_BYTES) {
             LOG.log(System.Logger.Level.WARNING, "JWT_SECRET has fewer than {0} bytes: anybody who has a token can guess it",
                 MIN_SECRET_BYTES);
         }
