@@ -210,7 +210,7 @@ class ArchitectureTest {
             "Appends", "FastAppendRepository");
 
     @ArchTest
-    static final ArchRule THE_FUNCTION_IS_A_CHOICE_OF_THE_APPEND = onlyCalledBy(FastAppendRepository.class, ".*", "Appends");
+    static final ArchRule THE_FUNCTION_IS_A_CHOICE_OF_THE_APPEND = onlyCalledBy(FastAppendRepository.class, "append.*", "Appends");
 
     @ArchTest
     static final ArchRule ONE_WAY_TO_POP = onlyCalledBy(HandOuts.class, ".*", "PopService");

@@ -62,7 +62,8 @@ public class DeadLetterWriteRepository extends PipelineRepository {
         insert into lockstep.dead_letter (id, queue_id, partition_id, message_offset, consumer_group, message_id, transaction_id,
             producer_sub, payload, message_created_at, error, retry_count, headers, priority)
         select a.id, i.queue_id, ?, -1, '__sql__', a.id, coalesce(nullif(i.transaction_id, ''), a.id::text), i.producer, i.payload,
-            i.pushed_at, ?, 0, nullif(i.options ->> 'headers', '{}'), (i.options ->> 'priority')::numeric
+            i.pushed_at, ?, 0, coalesce(i.headers, nullif(i.options ->> 'headers', '{}')),
+            coalesce(i.priority, (i.options ->> 'priority')::numeric)
         from (select ?::uuid as id) a cross join lockstep.intake i
         where i.id = ?""";
 

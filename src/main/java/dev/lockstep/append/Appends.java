@@ -22,7 +22,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -50,6 +52,8 @@ public class Appends {
     @Inject
     private FastAppendRepository function;
     @Inject
+    private Detours detours;
+    @Inject
     private BufferedMessageRepository buffered;
     @Inject
     private QueueRepository queues;
@@ -74,7 +78,41 @@ public class Appends {
         };
     }
 
-    /** The same in a round trip of its own, waiting for the locks. */
+    /**
+     * The same for a step whose transaction commits next. Some of its messages may be stored at once, so a refusal has to roll back.
+     *
+     * @param unseen those of the messages whose outcome the caller does not learn, and that may take {@link Detours}
+     */
+    public Supplier<PushState> lockOrDetour(Pipeline pipeline, Origin origin, UUID tenant, List<NewMessage> all, List<NewMessage> unseen,
+                                            Locking locking) {
+        List<NewMessage> chosen = detours.choose(pipeline, tenant, unseen);
+        if (chosen.isEmpty()) {
+            return lock(pipeline, origin, tenant, all, locking);
+        }
+        Supplier<List<NewMessage>> sent = detours.send(pipeline, chosen);
+        Supplier<PushState> others = lockWithout(pipeline, origin, tenant, all, chosen);
+        return () -> {
+            List<NewMessage> detoured = sent.get();
+            return (detoured.size() == chosen.size() ? others
+                : messages.runAlone(again -> lockWithout(again, origin, tenant, all, detoured))).get().withDetoured(detoured);
+        };
+    }
+
+    /** Adds the statements that take the locks which {@link #lockOrDetour} will need in this transaction. It stores nothing. */
+    public Supplier<PushState> lockAhead(Pipeline pipeline, Origin origin, UUID tenant, List<NewMessage> all, List<NewMessage> unseen) {
+        return lockWithout(pipeline, origin, tenant, all, detours.choose(pipeline, tenant, unseen));
+    }
+
+    private Supplier<PushState> lockWithout(Pipeline pipeline, Origin origin, UUID tenant, List<NewMessage> all, List<NewMessage> without) {
+        List<NewMessage> rest = all.stream().filter(Predicate.not(Set.copyOf(without)::contains)).toList();
+        if (rest.isEmpty()) {
+            return () -> new PushState(Map.of(), Map.of());
+        }
+        pipeline.expectAnother();
+        return lock(pipeline, origin, tenant, rest, Locking.WAIT);
+    }
+
+    /** Like {@link #lock} in a round trip of its own, waiting for the locks. */
     public PushState lock(Origin origin, UUID tenant, List<NewMessage> all) {
         return messages.runAlone(pipeline -> lock(pipeline, origin, tenant, all, Locking.WAIT)).get();
     }

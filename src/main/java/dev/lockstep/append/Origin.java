@@ -15,6 +15,8 @@ public enum Origin {
     SCHEDULE(Guard.MAINTENANCE, Guard.DUPLICATES),
     /** A push in an application's own transaction. The function has refused it there if its queue or the storage was full. */
     SQL(Guard.MAINTENANCE, Guard.DUPLICATES),
+    /** Messages of steps that have come by {@link Detours}. They passed the other guards there. */
+    DETOUR(Guard.DUPLICATES),
     TIMER(Guard.DUPLICATES),
     /** Messages that were buffered during maintenance. */
     BUFFER(Guard.DUPLICATES),

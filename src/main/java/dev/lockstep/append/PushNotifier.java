@@ -45,7 +45,7 @@ public class PushNotifier {
     public void notifyAfterCommit(UUID tenant, PushDecision decision) {
         Map<String, List<Append>> byQueue = decision.appends().stream().collect(Collectors.groupingBy(append -> append.message().queue()));
         afterCommit.fire(byQueue.values().stream().map(appends -> ready(tenant, appends)).toList());
-        afterCommit.run(() -> decision.results().forEach(this::count));
+        afterCommit.run(() -> decision.results().stream().filter(result -> result.status() != Status.DETOURED).forEach(this::count));
         if (!decision.delayed().isEmpty()) {
             afterCommit.fire(List.of(new DelayedMessage.Added(
                 decision.delayed().stream().mapToLong(one -> one.message().attributes().delayMillis()).min().orElseThrow())));

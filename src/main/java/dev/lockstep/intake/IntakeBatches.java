@@ -19,12 +19,12 @@ final class IntakeBatches {
     }
 
     /**
-     * One batch for most rows. A lane that has failed gets its own, so that it does not make the others fail again. Without a dedup window
+     * One batch for most rows of an origin. A lane that has failed gets its own, so that it does not make the others fail again. Without a dedup window
      * a repeated transactionId begins a new batch, because inside one it would count as a duplicate.
      */
     static List<List<IntakeRow>> of(List<IntakeRow> rows, ToIntFunction<Lane> failures) {
         List<List<IntakeRow>> batches = new ArrayList<>();
-        Map<Optional<Lane>, List<IntakeRow>> open = new HashMap<>();
+        Map<List<Object>, List<IntakeRow>> open = new HashMap<>();
         Set<List<Object>> ids = new HashSet<>();
         for (IntakeRow row : rows) {
             String id = row.deduplicates() || row.pushed() == null ? null : row.pushed().transactionId();
@@ -33,7 +33,7 @@ final class IntakeBatches {
                 ids.clear();
                 ids.add(List.of(row.lane(), id));
             }
-            open.computeIfAbsent(Optional.of(row.lane()).filter(lane -> failures.applyAsInt(lane) > 0), any -> {
+            open.computeIfAbsent(List.of(row.origin(), Optional.of(row.lane()).filter(lane -> failures.applyAsInt(lane) > 0)), any -> {
                 batches.add(new ArrayList<>());
                 return batches.get(batches.size() - 1);
             }).add(row);

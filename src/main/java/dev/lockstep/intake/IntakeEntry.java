@@ -5,10 +5,11 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
+import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A push or an ack that a program has committed in SQL, until a node takes it. */
+/** A push or an ack that a program has committed in SQL, or a message on a detour, until a node takes it. */
 @NullMarked
 @Entity
 @SuppressWarnings("UnusedVariable") // SQL reads the columns
@@ -28,6 +29,12 @@ public class IntakeEntry {
     private @Nullable Instant pushedAt;
     private @Nullable Long ackedPartition;
     private @Nullable String ackedGroup;
+    private boolean isDetour;
+    private @Nullable UUID traceId;
+    private @Nullable String traceContext;
+    private @Nullable String headers;
+    private @Nullable Short priority;
+    private @Nullable Instant expiresAt;
 
     protected IntakeEntry() {
     }

@@ -2,6 +2,7 @@ package dev.lockstep.intake;
 
 import dev.lockstep.append.DueMessages;
 import dev.lockstep.append.DueMessages.Scope;
+import dev.lockstep.append.Origin;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.job.PeriodicJob;
@@ -103,7 +104,7 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
         read = hasLooked && progress.isDone() ? List.of() : transactions.call(this::readNext);
         if (read.isEmpty()) {
             progress.passedAll();
-        } else {
+        } else if (read.stream().anyMatch(row -> row.origin() == Origin.SQL)) {
             usedAt = System.nanoTime();
         }
         return IntakeBatches.of(read, progress::failures);
@@ -141,7 +142,7 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
     public void setAside(List<IntakeRow> batch, RuntimeException failure, Run run) {
         IntakeRow first = batch.get(0);
         if (Scope.of(failure) == Scope.MESSAGE) {
-            run.failed("a push in SQL to the queue " + first.queue() + " could not be appended", failure);
+            run.failed("a push in the intake for the queue " + first.queue() + " could not be appended", failure);
             boolean isHopeless = failure instanceof Refusal || progress.failures(first.lane()) >= MAX_FAILURES;
             if (isHopeless && first.pushed() != null && giveUp(first, failure, run)) {
                 return;

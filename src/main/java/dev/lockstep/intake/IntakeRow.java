@@ -1,20 +1,25 @@
 package dev.lockstep.intake;
 
+import dev.lockstep.append.Origin;
 import dev.lockstep.message.MessageAttributes;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonText;
 import dev.lockstep.platform.json.JsonValue;
+import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.trace.TraceContext;
+import dev.lockstep.platform.wake.PartitionsReady;
 import dev.lockstep.push.PushItemParser;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a call of {@code push} or {@code ack} has left in the intake.
+ * What a call of {@code push} or {@code ack}, or a step on a detour, has left in the intake.
  *
  * @param queue null if it has been deleted since
  * @param deduplicates whether the queue has a dedup window
@@ -29,11 +34,15 @@ public record IntakeRow(long id, long queueId, @Nullable String queue, boolean d
      *
      * @param options a JSON object
      * @param ageMillis how long ago it was called
+     * @param ofDetour null for a push in SQL
      */
     public record Pushed(String partition, @Nullable String transactionId, String payload, @Nullable String options,
-                         @Nullable String producer, Instant at, long ageMillis) {
+                         @Nullable String producer, Instant at, long ageMillis, @Nullable MessageAttributes ofDetour) {
         /** Reads it as an item of a push over HTTP, and throws what that would be refused with. */
         NewMessage message(String queue) {
+            if (ofDetour != null) {
+                return new NewMessage(null, queue, partition, transactionId, ofDetour, payload, NewMessage.Encryption.AS_QUEUE);
+            }
             String fields = "{\"queue\":" + JsonText.quoted(queue) + ",\"partition\":" + JsonText.quoted(partition)
                 + (transactionId == null ? "" : ",\"transactionId\":" + JsonText.quoted(transactionId)) + ",\"payload\":" + payload
                 + (options == null || options.equals("{}") ? "}" : "," + options.substring(1));
@@ -53,6 +62,21 @@ public record IntakeRow(long id, long queueId, @Nullable String queue, boolean d
 
     /** Rows of one lane keep their order. The acks of a queue have the empty name, which no partition has. */
     record Lane(long queueId, String partition) {
+    }
+
+    /** Empty for an ack, and if the queue is gone. */
+    Optional<NewMessage> message() {
+        return queue == null || pushed == null ? Optional.empty() : Optional.of(pushed.message(queue));
+    }
+
+    /** Where an ack has made room. */
+    Optional<PartitionsReady> settled() {
+        return queue == null || acked == null ? Optional.empty()
+            : Optional.of(new PartitionsReady(Caller.DEFAULT_TENANT, queue, queueId, acked.group(), List.of(acked.partitionId())));
+    }
+
+    Origin origin() {
+        return pushed != null && pushed.ofDetour() != null ? Origin.DETOUR : Origin.SQL;
     }
 
     Lane lane() {

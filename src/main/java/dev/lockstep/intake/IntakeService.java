@@ -4,8 +4,6 @@ import dev.lockstep.ack.AckNotifier;
 import dev.lockstep.ack.DeadLetterWriteRepository;
 import dev.lockstep.append.Appends;
 import dev.lockstep.append.Origin;
-import dev.lockstep.intake.IntakeRow.Acked;
-import dev.lockstep.intake.IntakeRow.Pushed;
 import dev.lockstep.message.MessageRepository;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.message.PartitionName;
@@ -15,17 +13,16 @@ import dev.lockstep.platform.database.ConcurrentChangeException;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.security.Caller;
-import dev.lockstep.platform.wake.PartitionsReady;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** Takes rows from the intake. Those of a deleted queue only go. */
@@ -51,32 +48,41 @@ public class IntakeService {
         if (!intake.takeTurn(rows, patience)) {
             return false;
         }
-        List<NewMessage> messages = new ArrayList<>();
-        Map<String, Long> queueIds = new HashMap<>();
-        List<PartitionsReady> settled = new ArrayList<>();
-        for (IntakeRow row : rows) {
-            String queue = row.queue();
-            Pushed pushed = row.pushed();
-            Acked acked = row.acked();
-            if (queue != null && pushed != null) {
-                messages.add(pushed.message(queue));
-                queueIds.put(queue, row.queueId());
-            } else if (queue != null && acked != null) {
-                settled.add(new PartitionsReady(Caller.DEFAULT_TENANT, queue, row.queueId(), acked.group(), List.of(acked.partitionId())));
-            }
-        }
         Pipeline writing = new Pipeline();
+        List<NewMessage> messages = messages(rows);
         if (!messages.isEmpty()) {
-            PushState state = appends.lock(Origin.SQL, Caller.DEFAULT_TENANT, messages);
-            if (!state.partitions().entrySet().stream()
-                    .allMatch(one -> Objects.equals(queueIds.get(one.getKey().queue()), one.getValue().queueId()))) {
-                throw queueIsGone();
-            }
-            appends.write(writing, Origin.SQL, Caller.DEFAULT_TENANT, List.of(messages), state);
+            append(writing, rows, messages, appends.lock(rows.get(0).origin(), Caller.DEFAULT_TENANT, messages));
         }
         delete(writing, rows);
-        acks.notifyOfCompleted(settled);
+        acks.notifyOfCompleted(rows.stream().flatMap(row -> row.settled().stream()).toList());
         return true;
+    }
+
+    /** Appends those of this node's detours that no job has taken, in their order. Returns how many they were. */
+    public int moveDetours(List<IntakeRow> rows) {
+        Pipeline locking = new Pipeline();
+        Supplier<PushState> state = appends.lock(locking, Origin.DETOUR, Caller.DEFAULT_TENANT, messages(rows), Appends.Locking.WAIT);
+        Rows<Long> deleted = IntakeRepository.delete(locking, rows);
+        intake.run(locking);
+        Set<Long> ids = Set.copyOf(deleted.list());
+        List<IntakeRow> taken = rows.stream().filter(row -> ids.contains(row.id())).toList();
+        if (!taken.isEmpty()) {
+            intake.run(writing -> append(writing, taken, messages(taken), state.get()));
+        }
+        return taken.size();
+    }
+
+    private static List<NewMessage> messages(List<IntakeRow> rows) {
+        return rows.stream().flatMap(row -> row.message().stream()).toList();
+    }
+
+    /** A queue that the lock has created again is not the one that the rows were meant for. */
+    private void append(Pipeline writing, List<IntakeRow> rows, List<NewMessage> messages, PushState state) {
+        Set<Long> meant = rows.stream().map(IntakeRow::queueId).collect(Collectors.toSet());
+        if (!state.partitions().values().stream().allMatch(partition -> meant.contains(partition.queueId()))) {
+            throw queueIsGone();
+        }
+        appends.write(writing, rows.get(0).origin(), Caller.DEFAULT_TENANT, List.of(messages), state);
     }
 
     /** Makes a push that cannot be appended a dead letter. False as for {@link #move}. */
@@ -99,7 +105,7 @@ public class IntakeService {
     }
 
     private void delete(Pipeline writing, List<IntakeRow> rows) {
-        Rows<Void> deleted = IntakeRepository.delete(writing, rows);
+        Rows<Long> deleted = IntakeRepository.delete(writing, rows);
         intake.run(writing);
         if (deleted.count() < rows.size()) {
             throw queueIsGone();

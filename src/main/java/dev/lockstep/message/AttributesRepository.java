@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class AttributesRepository {
     /** The attributes that a statement ends with, as one array each. Times from now are in milliseconds. */
-    enum Written {
+    public enum Written {
         /** trace_id, producer_sub, trace_context: messages that are {@link MessageAttributes#isBasic basic} do not pay for the others. */
         BASIC,
         /** Also headers, priority and the time to live. */
@@ -31,7 +31,7 @@ public final class AttributesRepository {
         /** Those of PUSHED, pushed_at and the delay: for buffered and delayed messages. */
         WAITING;
 
-        Object[] parameters(List<NewMessage> messages, @Nullable Object... first) {
+        public Object[] parameters(List<NewMessage> messages, @Nullable Object... first) {
             List<MessageAttributes> all = messages.stream().map(NewMessage::attributes).toList();
             List<SqlArray> arrays = new ArrayList<>(List.of(SqlArray.uuids(all, MessageAttributes::traceId),
                 SqlArray.texts(all, MessageAttributes::producerSub),
@@ -65,15 +65,22 @@ public final class AttributesRepository {
             TraceContext.ofText(row.getString("trace_context")), row.getString("headers"), priority, ttl, delay, pushedAt, null, null);
     }
 
-    /** Reads a buffered or delayed message. The row has the database's clock as {@code now}. */
-    static NewMessage waiting(ResultSet row, PartitionName target) throws SQLException {
+    /** Reads those of {@link Written#PUSHED}. The row has the database's clock as {@code now}. */
+    public static MessageAttributes due(ResultSet row) throws SQLException {
+        return waiting(row, null, null);
+    }
+
+    private static MessageAttributes waiting(ResultSet row, @Nullable Instant dueAt, @Nullable Instant pushedAt) throws SQLException {
         Instant now = Columns.instant(row, "now");
         Instant expiresAt = Columns.instant(row, "expires_at");
-        Instant dueAt = Columns.instant(row, "due_at");
-        MessageAttributes attributes = read(row, row.getObject("priority") == null ? null : Long.valueOf(row.getLong("priority")),
+        return read(row, row.getObject("priority") == null ? null : Long.valueOf(row.getLong("priority")),
             expiresAt == null ? null : Long.valueOf(ChronoUnit.MILLIS.between(now, expiresAt)),
-            dueAt == null || !dueAt.isAfter(now) ? null : Long.valueOf(ChronoUnit.MILLIS.between(now, dueAt) + 1),
-            Columns.instant(row, "pushed_at"));
+            dueAt == null || !dueAt.isAfter(now) ? null : Long.valueOf(ChronoUnit.MILLIS.between(now, dueAt) + 1), pushedAt);
+    }
+
+    /** Reads a buffered or delayed message. The row has the database's clock as {@code now}. */
+    static NewMessage waiting(ResultSet row, PartitionName target) throws SQLException {
+        MessageAttributes attributes = waiting(row, Columns.instant(row, "due_at"), Columns.instant(row, "pushed_at"));
         UUID messageId = Columns.uuid(row, "message_id");
         String transactionId = row.getString("transaction_id");
         // without a transactionId of its own the message is no duplicate, and needs no search for one

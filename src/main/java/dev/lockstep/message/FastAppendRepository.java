@@ -63,17 +63,16 @@ public class FastAppendRepository extends PipelineRepository {
         Rows<LockedPartition> appended = pipeline.call(APPEND,
             row -> new LockedPartition(row.getLong("partition_id"), queue.queueId(), row.getLong("message_offset"),
                 row.getLong("created_micros"), false, queue.retentionSeconds() != null && row.getBoolean("was_empty"), false, null, 0,
-                !queue.setOptions().contains("ordered")),
+                queue.isOrdered()),
             Written.PUSHED.parameters(List.of(message), queue.queueId(), queue.place(), queue.writer(), message.partition(),
                 MessageIds.of(0, 0, random).getLeastSignificantBits(), message.transactionId(), message.payload(),
                 message.storedBytes(message.payload().getBytes(StandardCharsets.UTF_8))));
-        return () -> appended.first().map(before -> new PushState(Map.of(message.target(), before), Map.of(), random)).orElseGet(() -> {
-            return runAlone(general -> load(general, tenant, message)).get();
-        });
+        return () -> appended.first().map(before -> new PushState(Map.of(message.target(), before), Map.of(), random, Set.of()))
+            .orElseGet(() -> runAlone(general -> load(general, tenant, message)).get());
     }
 
-    /** Whether a queue that has set these options can be appended to by the function. */
-    static boolean knows(List<String> options) {
+    /** Whether a queue that has set these options has no say before a message is stored, so that it can be stored unseen. */
+    public static boolean knows(List<String> options) {
         return KNOWN_OPTIONS.containsAll(options);
     }
 

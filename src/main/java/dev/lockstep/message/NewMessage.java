@@ -48,7 +48,7 @@ public record NewMessage(UUID messageId, String queue, String partition, String 
         return new PartitionName(queue, partition);
     }
 
-    boolean isDelayed() {
+    public boolean isDelayed() {
         return attributes.delayMillis() != null;
     }
 
@@ -98,6 +98,12 @@ public record NewMessage(UUID messageId, String queue, String partition, String 
     public static Collection<?> conflicts(List<NewMessage> messages) {
         return messages.stream().filter(message -> message.transactionId() != null)
             .map(message -> List.of(message.queue(), message.partition(), message.transactionId())).toList();
+    }
+
+    /** Whether two of the messages have one transactionId in one partition. */
+    public static boolean repeatAnId(List<NewMessage> messages) {
+        Collection<?> ids = conflicts(messages);
+        return Set.copyOf(ids).size() < ids.size();
     }
 
     /** The partitions for which payloads and transactionIds together have more bytes than the limit. */

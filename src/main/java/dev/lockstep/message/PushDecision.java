@@ -28,10 +28,12 @@ public final class PushDecision {
         /** Its transactionId is that of an earlier message of the call. */
         REPEAT,
         /** It will be stored after push maintenance. */
-        BUFFERED
+        BUFFERED,
+        /** It will be stored, or found to be a duplicate, just after the commit. */
+        DETOURED
     }
 
-    /** @param original the stored message with this transactionId: the message itself if it is queued, null if it is buffered */
+    /** @param original the stored message with this transactionId: the message itself if it is queued, null if it is stored later */
     public record Result(NewMessage message, Status status, Original original) {
         /** The transactionId that the push named, or that the message got. */
         public String transactionId() {
@@ -138,6 +140,10 @@ public final class PushDecision {
     }
 
     private void decide(NewMessage message, int call, PushState state, boolean deduplicates) {
+        if (state.isDetoured(message)) {
+            results.add(new Result(message, Status.DETOURED, null));
+            return;
+        }
         LockedPartition partition = state.partitions().get(message.target());
         if (message.transactionId() == null || !deduplicates) {
             results.add(new Result(message, Status.QUEUED, append(message, partition, call)));

@@ -6,19 +6,30 @@ import dev.lockstep.step.Push;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /**
  * What a push is decided on, loaded under the locks of its partitions.
  *
  * @param appendedWith the random part of its id, if the push's only message has been appended to this state already; else null
+ * @param detoured messages that are stored outside their partitions, which are not locked for them
  */
-public record PushState(Map<PartitionName, LockedPartition> partitions, Map<StoredKey, Original> stored, Long appendedWith) {
+public record PushState(Map<PartitionName, LockedPartition> partitions, Map<StoredKey, Original> stored, Long appendedWith,
+                        Set<NewMessage> detoured) {
     /** During push maintenance nothing is locked, and every message is buffered. */
     public static final PushState MAINTENANCE = new PushState(Map.of(), Map.of());
 
     public PushState(Map<PartitionName, LockedPartition> partitions, Map<StoredKey, Original> stored) {
-        this(partitions, stored, null);
+        this(partitions, stored, null, Set.of());
+    }
+
+    public PushState withDetoured(List<NewMessage> messages) {
+        return new PushState(partitions, stored, appendedWith, Set.copyOf(messages));
+    }
+
+    boolean isDetoured(NewMessage message) {
+        return !detoured.isEmpty() && detoured.contains(message);
     }
     /**
      * A partition that this transaction has locked, so that no other transaction appends to it.
@@ -54,7 +65,7 @@ public record PushState(Map<PartitionName, LockedPartition> partitions, Map<Stor
 
     /** What the sender of these messages is told: that a priority has no effect where it pushes. */
     public List<String> warnings(List<NewMessage> messages) {
-        return messages.stream().filter(message -> message.attributes().priority() != null && !isMaintenance())
+        return messages.stream().filter(message -> message.attributes().priority() != null && !isMaintenance() && !isDetoured(message))
             .map(this::warningOfPriority).flatMap(Optional::stream).distinct().toList();
     }
 

@@ -42,6 +42,7 @@ public final class PushResponses {
                 case QUEUED -> stored(index, result, "queued");
                 case DUPLICATE, REPEAT -> stored(index, result, "duplicate");
                 case BUFFERED -> notStored(index, result.message(), "buffered", null);
+                case DETOURED -> throw new IllegalStateException("a push that is answered takes no detour");
             };
         }
 

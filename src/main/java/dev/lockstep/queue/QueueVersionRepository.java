@@ -41,6 +41,9 @@ public class QueueVersionRepository {
      */
     public record Version(long queueId, String place, String writer, List<String> setOptions, @Nullable Long retentionSeconds,
                           long readAt) {
+        public boolean isOrdered() {
+            return !setOptions.contains("ordered");
+        }
     }
 
     private record Name(UUID tenant, String queue) {

@@ -28,9 +28,10 @@ import java.util.stream.Stream;
  * @param pop claims what comes next; null if the step has no pop
  * @param key null if the step has none
  * @param handler null unless the step is that of a handler
+ * @param isAtCommit whether a Java caller has left the step for the commit of its transaction
  */
 public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage> messages, StepPop pop, IdempotencyKey key,
-                       HandlerPart handler) implements KeyedCall<Outcome> {
+                       HandlerPart handler, boolean isAtCommit) implements KeyedCall<Outcome> {
     /** A batch does not make a larger step cheaper. */
     static final int MAX_BATCHED_PARTS = 40;
     static final int MAX_BATCHED_CHARACTERS = 65_536;
@@ -41,19 +42,19 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
     /** @param trace the trace that the pushed messages continue, or null */
     public static StepCall of(Caller caller, Step step, TraceContext trace) {
         List<NewMessage> messages = parts(step, Push.class).map(push -> NewMessage.of(push, caller.producerSub(), trace)).toList();
-        return new StepCall(caller, step, acks(step), messages, null, null, null);
+        return new StepCall(caller, step, acks(step), messages, null, null, null, false);
     }
 
     StepCall with(StepPop next) {
-        return new StepCall(caller, step, acks, messages, next, key, handler);
+        return new StepCall(caller, step, acks, messages, next, key, handler, isAtCommit);
     }
 
     StepCall with(IdempotencyKey newKey) {
-        return new StepCall(caller, step, acks, messages, pop, newKey, handler);
+        return new StepCall(caller, step, acks, messages, pop, newKey, handler, isAtCommit);
     }
 
     public StepCall with(HandlerPart part) {
-        return new StepCall(caller, step, acks, messages, pop, key, part);
+        return new StepCall(caller, step, acks, messages, pop, key, part, isAtCommit);
     }
 
     /** The completed messages of a transactional handler. */
@@ -63,7 +64,22 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
 
     /** The step of several calls of a handler, whose messages continue a trace each. */
     public StepCall withMessages(List<NewMessage> traced) {
-        return new StepCall(caller, step, acks, traced, pop, key, handler);
+        return new StepCall(caller, step, acks, traced, pop, key, handler, isAtCommit);
+    }
+
+    StepCall atCommit() {
+        return new StepCall(caller, step, acks, messages, pop, key, handler, true);
+    }
+
+    /**
+     * The messages of which the caller learns nothing, because its transaction commits next and no duplicate refuses its step. A repeat
+     * of a transactionId can be told only inside its step.
+     */
+    List<NewMessage> unseen() {
+        if (held().isEmpty()) {
+            return isAtCommit ? messages.stream().filter(message -> message.transactionId() == null).toList() : List.of();
+        }
+        return NewMessage.repeatAnId(messages) ? List.of() : messages;
     }
 
     Origin origin() {
@@ -111,7 +127,8 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
     boolean fitsBatch() {
         int parts = step.operations().size() + step.keys().size() + step.timers().size();
         return parts > 0 && parts <= MAX_BATCHED_PARTS && characters() <= MAX_BATCHED_CHARACTERS && step.positions().isEmpty()
-            && step.keys().stream().allMatch(KeyOperation.SingleKey.class::isInstance) && (pop == null || pop.fitsBatch());
+            && step.keys().stream().allMatch(KeyOperation.SingleKey.class::isInstance) && (pop == null || pop.fitsBatch())
+            && (handler == null || handler.archived().isEmpty());
     }
 
     private long characters() {

@@ -183,7 +183,8 @@ record StepDecision(StepCall call, CursorChanges cursors, AckDecision acks, KvDe
     StepResult result(Iterator<PushDecision.Result> pushes, Map<KvKey, Long> versions, Iterator<TimerSet> timers) {
         return new StepResult(
             acks == null ? List.of() : acks.results().stream().map(ack -> new Acked(ack.ack().transactionId(), ack.deadLettered())).toList(),
-            Stream.generate(pushes::next).limit(call.messages().size()).map(StepDecision::pushed).toList(),
+            Stream.generate(pushes::next).limit(call.messages().size()).filter(push -> push.status() != PushDecision.Status.DETOURED)
+                .map(StepDecision::pushed).toList(),
             keys == null ? List.of() : keys.results(versions),
             Stream.generate(timers::next).limit(call.step().timers().size()).toList());
     }

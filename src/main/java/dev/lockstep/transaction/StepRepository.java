@@ -67,6 +67,8 @@ public class StepRepository extends PipelineRepository {
     @Inject
     private GroupRepository groups;
     @Inject
+    private StepHistoryRepository history;
+    @Inject
     private Settings settings;
 
     /** The ids that the names of a position stand for; null if there is no such queue or partition. */
@@ -96,18 +98,37 @@ public class StepRepository extends PipelineRepository {
         }
     }
 
-    /** Like {@link #lockAndLoad}, for a step that is applied next, or else rolled back. A single push may be appended at once. */
+    /** Locks and loads a step that is applied next, or else rolled back. Some of its messages may be stored at once. */
     State begin(Pipeline pipeline, StepCall call) {
         if (!call.isOnePush()) {
-            return lockAndLoad(pipeline, call);
+            return lockAndLoad(pipeline, call, () -> lockPartitions(pipeline, call, Locking.WAIT));
         }
-        Supplier<PushState> partition = appends.lock(pipeline, call.origin(), call.tenant(), call.messages(), Locking.WAIT_FOR_LAST_WRITE);
+        Supplier<PushState> partition = lockPartitions(pipeline, call, Locking.WAIT_FOR_LAST_WRITE);
         run(pipeline);
         return new State(null, null, null, List.of(), partition);
     }
 
+    private Supplier<PushState> lockPartitions(Pipeline pipeline, StepCall call, Locking locking) {
+        return appends.lockOrDetour(pipeline, call.origin(), call.tenant(), call.messages(), unseen(call), locking);
+    }
+
+    /** The history records the transactionIds that messages get. */
+    private List<NewMessage> unseen(StepCall call) {
+        return history.isOn() ? List.of() : call.unseen();
+    }
+
+    /** Only takes the locks of a step. */
+    void lock(StepCall call) {
+        Pipeline pipeline = new Pipeline();
+        State state = lockAndLoad(pipeline, call,
+            () -> appends.lockAhead(pipeline, call.origin(), call.tenant(), call.messages(), unseen(call)));
+        if (!call.messages().isEmpty()) {
+            state.pushes();
+        }
+    }
+
     /** Runs the pipeline with the statements of the step behind those that it has. */
-    State lockAndLoad(Pipeline pipeline, StepCall call) {
+    private State lockAndLoad(Pipeline pipeline, StepCall call, Supplier<Supplier<PushState>> lockPartitions) {
         UUID tenant = call.tenant();
         List<Position> positions = call.step().positions();
         if (call.mayWrite()) {
@@ -117,8 +138,7 @@ public class StepRepository extends PipelineRepository {
         Supplier<KvState> keys = keys(pipeline, tenant, call.step().keys());
         timers.lock(pipeline, tenant, call.step().timers());
         Rows<Target> targets = positions.isEmpty() ? Rows.none() : resolve(pipeline, tenant, positions);
-        Supplier<PushState> partitions = call.messages().isEmpty() ? null
-            : appends.lock(pipeline, call.origin(), tenant, call.messages(), Locking.WAIT);
+        Supplier<PushState> partitions = call.messages().isEmpty() ? null : lockPartitions.get();
         Supplier<TimerState> due = loadTimers(pipeline, tenant, call.step().timers());
         run(pipeline);
         return new State(keys.get(), due.get(), held.get(), targets.list(), partitions);

@@ -104,10 +104,7 @@ public class StepService {
 
     /** Only takes the locks of a step. Steps that together have all its parts must follow in the same transaction. */
     public void lock(StepCall call) {
-        State state = steps.lockAndLoad(new Pipeline(), call);
-        if (!call.messages().isEmpty()) {
-            state.pushes();
-        }
+        steps.lock(call);
     }
 
     /**
@@ -187,7 +184,8 @@ public class StepService {
             cursors.write(pipeline, decisions.stream().map(StepDecision::cursors).toList(), acks);
         }
         List<PushDecision.Result> results = append(pipeline, calls, state);
-        if (history.isOn() && !calls.isEmpty()) {
+        // a step that began before the history was turned on may not know its transactionIds
+        if (history.isOn() && !calls.isEmpty() && results.stream().noneMatch(result -> result.status() == PushDecision.Status.DETOURED)) {
             Iterator<String> transactionIds = results.stream().map(PushDecision.Result::transactionId).iterator();
             history.add(pipeline, caller, decisions.stream().map(decision -> decision.recorded(transactionIds)).toList());
         }

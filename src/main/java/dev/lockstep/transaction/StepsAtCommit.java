@@ -12,7 +12,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -79,8 +78,7 @@ public class StepsAtCommit {
 
     /** Whether the steps together do what they would do one after the other. */
     private static boolean arePlainPushes(List<StepCall> calls) {
-        Collection<?> transactionIds = NewMessage.conflicts(StepRepository.all(calls, StepCall::messages));
-        return Set.copyOf(transactionIds).size() == transactionIds.size() && calls.stream().allMatch(call ->
+        return !NewMessage.repeatAnId(StepRepository.all(calls, StepCall::messages)) && calls.stream().allMatch(call ->
             call.caller().equals(calls.get(0).caller()) && call.acks().isEmpty() && call.step().keys().isEmpty()
                 && call.step().timers().isEmpty() && call.step().positions().isEmpty());
     }
@@ -97,6 +95,6 @@ public class StepsAtCommit {
             call.step().timers().forEach(step::timer);
             call.step().positions().forEach(step::position);
         }
-        return StepCall.of(calls.get(0).caller(), step, null);
+        return StepCall.of(calls.get(0).caller(), step, null).atCommit();
     }
 }

@@ -14,7 +14,7 @@ class ProgressTest {
     private final Progress progress = new Progress();
 
     private static IntakeRow row(long id, String partition) {
-        return new IntakeRow(id, 1, "q", true, new IntakeRow.Pushed(partition, null, "1", null, null, Instant.EPOCH, 0), null);
+        return new IntakeRow(id, 1, "q", true, new IntakeRow.Pushed(partition, null, "1", null, null, Instant.EPOCH, 0, null), null);
     }
 
     private void take(long first, long last) {

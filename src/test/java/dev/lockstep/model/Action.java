@@ -6,6 +6,7 @@ import static dev.lockstep.model.ServedQueue.ok;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.model.History.Feature;
+import dev.lockstep.testing.Json;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,14 +20,15 @@ import java.util.function.ObjIntConsumer;
 
 /** The steps of histories. Each draws its arguments, calls the server, logs a line, and tells the model what was asked and answered. */
 enum Action {
-    PUSH(14, history -> push(history, false)),
+    PUSH(14, history -> push(history, Way.HTTP)),
     POP(12, history -> history.popper.pop()),
     ACK(14, history -> history.popper.ack()),
     WORK(10, Action::work),
     TIME(8, history -> history.pass(history.dice.of(1, 1, 1, 2, 3))),
     POP_ANYWHERE(2, history -> history.popper.popAnywhere()),
     ACK_BATCH(4, history -> history.popper.ackBatch()),
-    SQL_PUSH(3, history -> push(history, true)),
+    SQL_PUSH(3, history -> push(history, Way.SQL)),
+    CROWDED_PUSH(3, history -> push(history, Way.CROWD)),
     SQL_ACK(6, history -> history.popper.ackInSql()),
     EXTEND(2, history -> history.popper.extend()),
     DEPTH(4, Action::depth),
@@ -45,6 +47,9 @@ enum Action {
     RETRY_LIMIT(1, Action::retryLimit),
     MAX_DELIVERIES(2, Action::maxDeliveries),
     DELAYED_PROCESSING(2, Action::delayedProcessing);
+
+    /** How a push is made. In a crowd, a handler makes it beside other senders. */
+    private enum Way { HTTP, SQL, CROWD }
 
     /** How often it is drawn, compared with the others. */
     final int weight;
@@ -72,7 +77,7 @@ enum Action {
         }
     }
 
-    private static void push(History history, boolean inSql) {
+    private static void push(History history, Way way) {
         List<Message> messages = new ArrayList<>();
         List<Map<String, Object>> items = new ArrayList<>();
         Dice dice = history.dice;
@@ -90,11 +95,15 @@ enum Action {
             items.add(fields("queue", history.queue.name, "partition", partition.equals(Model.DEFAULT) ? null : partition,
                 "transactionId", id, "payload", Map.of("number", number, "kind", kind), "headers", Map.of("kind", Integer.toString(kind)),
                 "priority", priority, "delayMs", delay == null ? null : delay * 60_000, "ttlMs", ttl == null ? null : ttl * 60_000));
-            history.log("push %s/%s%s %s", partition, id, inSql ? " in SQL" : "",
+            history.log("push %s/%s%s %s", partition, id, way == Way.HTTP ? "" : " in " + way,
                 fields("kind", kind, "priority", priority, "delay", delay, "ttl", ttl));
         }
-        if (inSql) {
-            history.queue.pushInSql(items);
+        if (way != Way.HTTP) {
+            if (way == Way.SQL) {
+                history.queue.pushInSql(items);
+            } else {
+                history.queue.inside("relay", "items", Json.write(items));
+            }
             history.tell(model -> messages.forEach(one -> model.push(one, null)));
             return;
         }

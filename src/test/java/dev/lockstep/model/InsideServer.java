@@ -52,6 +52,8 @@ public class InsideServer extends HttpServlet {
     private RetentionService retention;
     @Inject
     private Planner planner;
+    @Inject
+    private CrowdedSender crowdedSender;
 
     private final Map<String, Puppet> handlers = new ConcurrentHashMap<>();
 
@@ -72,6 +74,7 @@ public class InsideServer extends HttpServlet {
             case "functions" -> useFunctions(parameter.apply("on"));
             case "append" -> append(new PartitionName(queue, parameter.apply("partition")));
             case "retain" -> retention.deleteFrom(Long.parseLong(parameter.apply("partitionId")), 10_000);
+            case "relay" -> crowdedSender.push(queue, Json.read(parameter.apply("items")));
             case "start" -> {
                 handlers.put(queue, new Puppet(parameter));
                 yield handlers.get(queue).nextCall();

@@ -18,7 +18,8 @@ public final class LockstepArchive {
     /** Contains all tests and their tools, so that {@link TestServer} can keep one deployment for all test classes. */
     private static WebArchive common() {
         return application(built()).addPackages(true, path -> path.get().matches(TESTS), "dev.lockstep")
-            .addPackage(LockstepArchive.class.getPackage()).addClass("dev.lockstep.model.InsideServer");
+            .addPackage(LockstepArchive.class.getPackage()).addClass("dev.lockstep.model.InsideServer")
+            .addClass("dev.lockstep.model.CrowdedSender");
     }
 
     private static Path built() {

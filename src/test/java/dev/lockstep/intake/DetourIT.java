@@ -1,0 +1,260 @@
+package dev.lockstep.intake;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.platform.OwnThreads;
+import dev.lockstep.step.Expiry;
+import dev.lockstep.step.Lockstep;
+import dev.lockstep.step.Push;
+import dev.lockstep.step.Step;
+import dev.lockstep.step.StepRefusedException;
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.SqlSession;
+import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.TestQueue;
+import dev.lockstep.worker.spi.HandlerRegistration;
+import dev.lockstep.worker.spi.HandlerResult;
+import jakarta.inject.Inject;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.UserTransaction;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Test;
+
+/** Transactions in the server that send to a crowded work queue. */
+@ArquillianTest
+class DetourIT {
+    @Inject
+    private Lockstep lockstep;
+    @Inject
+    private UserTransaction transaction;
+    @Inject
+    private Crowds crowds;
+    @Inject
+    private OwnThreads threads;
+
+    private final TestDatabase database = TestDatabase.ofTestServer();
+
+    @Deployment
+    static WebArchive war() {
+        return LockstepArchive.with();
+    }
+
+    /** An empty queue that the node has seen. */
+    private TestQueue known(Object... options) throws Exception {
+        TestQueue queue = new TestQueue(options);
+        send(Push.to(queue.name(), "first"));
+        queue.pop("autoAck", true);
+        return queue;
+    }
+
+    /** The same with two senders that never end. */
+    private TestQueue crowded(Object... options) throws Exception {
+        TestQueue queue = known(options);
+        crowds.join(queue.name());
+        crowds.join(queue.name());
+        return queue;
+    }
+
+    private boolean send(Push... pushes) throws Exception {
+        return commit(Stream.of(pushes).map(push -> new Step().push(push)).toArray(Step[]::new));
+    }
+
+    /** Returns whether the transaction has used the intake. */
+    private boolean commit(Step... steps) throws Exception {
+        long before = detours();
+        transaction.begin();
+        Stream.of(steps).forEach(lockstep::applyAtCommit);
+        transaction.commit();
+        return detours() > before;
+    }
+
+    private long detours() {
+        return database.number("select coalesce(pg_sequence_last_value('lockstep.intake_id_seq'), 0)");
+    }
+
+    private long inIntake(TestQueue queue) {
+        return database.number("select count(*) from lockstep.intake i join lockstep.queue q on q.id = i.queue_id where q.name = ?",
+            queue.name());
+    }
+
+    private static SqlSession lockPartition(TestQueue queue) {
+        return SqlSession.open().run(
+            "select from lockstep.partition where queue_id = (select id from lockstep.queue where name = ?) for no key update", queue.name());
+    }
+
+    private <T> FutureTask<T> start(Callable<T> work) {
+        FutureTask<T> task = new FutureTask<>(work);
+        threads.newThread(task).start();
+        return task;
+    }
+
+    private static List<String> waiting(TestQueue queue) {
+        return queue.pop("batch", 1000, "autoAck", true).stream().map(message -> message.get("data").asText()).toList();
+    }
+
+    private static String refusal(Callable<?> commit) {
+        return Stream.<Throwable>iterate(assertThrows(RollbackException.class, commit::call), Objects::nonNull, Throwable::getCause)
+            .filter(StepRefusedException.class::isInstance).map(cause -> ((StepRefusedException) cause).code()).findFirst().orElseThrow();
+    }
+
+    @Test
+    void twoSendersWaitForTheLockAndFurtherOnesCommitBesideIt() throws Exception {
+        TestQueue queue = known("ordered", false);
+        List<FutureTask<Boolean>> senders;
+        try (SqlSession rival = lockPartition(queue)) {
+            senders = IntStream.range(0, 6).mapToObj(i -> start(() -> send(Push.to(queue.name(), i)))).toList();
+
+            await().until(() -> inIntake(queue) == 4);
+            assertTrue(senders.stream().noneMatch(FutureTask::isDone), "a commit has returned before its message is in the queue");
+            rival.rollback();
+        }
+        for (FutureTask<Boolean> sender : senders) {
+            sender.get();
+        }
+        assertEquals(List.of("0", "1", "2", "3", "4", "5"), waiting(queue).stream().sorted().toList());
+        assertFalse(send(Push.to(queue.name(), "alone")));
+    }
+
+    @Test
+    void messagesAreInTheQueueInTheirOrderWhenTheCommitReturns() throws Exception {
+        TestQueue queue = crowded("ordered", false);
+        UUID trace = UUID.randomUUID();
+        try (SqlSession stopped = SqlSession.open().stopMovers()) {
+            assertTrue(send(Push.to(queue.name(), "a"), Push.to(queue.name(), "a"), Push.to(queue.name(), "b")));
+            assertTrue(send(Push.to(queue.name(), "€").header("kind", "x").priority(7).ttl(Duration.ofDays(1)).traceId(trace)));
+
+            JsonNode urgent = queue.one("autoAck", true);
+            assertEquals("€ x " + trace, Stream.of("/data", "/headers/kind", "/traceId").map(at -> urgent.at(at).asText())
+                .reduce((left, right) -> left + " " + right).orElseThrow());
+            assertEquals(List.of("a", "a", "b"), waiting(queue));
+            assertEquals(0, inIntake(queue));
+            stopped.rollback();
+        }
+    }
+
+    @Test
+    void theOtherPartsOfATransactionGoTheirUsualWay() throws Exception {
+        TestQueue queue = crowded("ordered", false);
+        TestQueue other = crowded();
+        Step marked = new Step().push(queue.name(), "a").push(other.name(), "ordered").once("detour", queue.name(), Expiry.NEVER);
+
+        assertTrue(commit(marked, new Step().push(Push.to(queue.name(), "later").delay(Duration.ofDays(1))).push(queue.name(), "b")));
+
+        assertEquals("kv_precondition", refusal(() -> commit(new Step().push(queue.name(), "undone"), marked)));
+        assertEquals(List.of("a", "b"), waiting(queue));
+        assertEquals(List.of("ordered"), waiting(other));
+        assertEquals(0, inIntake(queue));
+    }
+
+    @Test
+    void aDuplicateStillRefusesTheStepOfACaller() throws Exception {
+        TestQueue queue = crowded("ordered", false);
+        Push named = Push.to(queue.name(), 1).transactionId("own");
+
+        assertFalse(send(named));
+
+        assertEquals("duplicate", refusal(() -> send(named)));
+    }
+
+    @Test
+    void theDuplicatesOfAHandlerAreSkipped() throws Exception {
+        TestQueue queue = crowded("ordered", false);
+        TestQueue source = new TestQueue();
+        source.pushAll(List.of("a", "b", "a", "c"));
+        long before = detours();
+
+        HandlerRegistration handler = HandlerRegistration.start(DetourIT.class, Map.of("queue", source.name()), (message, context) -> {
+            context.push(Push.to(queue.name(), message.as(String.class)).transactionId(message.as(String.class)));
+            return HandlerResult.completed();
+        });
+        try (handler) {
+            await().until(() -> source.depth("__QUEUE_MODE__") == 0);
+        }
+
+        assertEquals(4, detours() - before);
+        assertEquals(List.of("a", "b", "c"), waiting(queue));
+    }
+
+    @Test
+    void anOptionThatWasJustSetIsHeeded() throws Exception {
+        TestQueue encrypted = crowded("ordered", false);
+        TestQueue full = crowded("ordered", false);
+        assertTrue(send(Push.to(encrypted.name(), 1), Push.to(full.name(), 1)));
+        encrypted.configure("encryptionEnabled", true);
+        full.configure("maxBacklog", 1);
+
+        assertFalse(send(Push.to(encrypted.name(), 2)));
+        assertEquals("queue_full", refusal(() -> send(Push.to(full.name(), 2))));
+        assertEquals(List.of("1", "2"), waiting(encrypted));
+    }
+
+    @Test
+    void aQueueThatWasDeletedIsCreatedAgain() throws Exception {
+        TestQueue queue = crowded("ordered", false);
+        Broker.ofTestServer().http().delete("/api/v1/resources/queues/" + queue.name());
+
+        assertFalse(send(Push.to(queue.name(), "again")));
+
+        assertEquals(List.of("again"), waiting(queue));
+    }
+
+    @Test
+    void moreSendersThanConnectionsLeaveSomeForTheAppend() throws Exception {
+        TestQueue queue = known("ordered", false);
+        String stored = "select count(*) from lockstep.message m join lockstep.partition p on p.id = m.partition_id"
+            + " join lockstep.queue q on q.id = p.queue_id where q.name = ? and m.payload = ?";
+
+        List<FutureTask<Long>> senders = IntStream.range(0, 48).mapToObj(sender -> start(() -> {
+            for (int i = 0; i < 10; i++) {
+                transaction.begin();
+                lockstep.applyAtCommit(new Step().push(queue.name(), 100 * sender + i));
+                transaction.commit();
+            }
+            return database.number(stored, queue.name(), Integer.toString(100 * sender + 9));
+        })).toList();
+
+        for (FutureTask<Long> sender : senders) {
+            assertEquals(1, sender.get());
+        }
+        List<Integer> all = waiting(queue).stream().map(Integer::valueOf).toList();
+        IntStream.range(0, 48).forEach(sender -> assertEquals(IntStream.range(0, 10).mapToObj(i -> 100 * sender + i).toList(),
+            all.stream().filter(number -> number / 100 == sender).toList()));
+    }
+
+    /** These rows are what a node leaves that dies between its two commits. */
+    @Test
+    void theJobAppendsWhatANodeHasLeftEvenDuringPushMaintenance() throws Exception {
+        TestQueue queue = known("ordered", false);
+        Broker broker = Broker.ofTestServer();
+        assertEquals(200, broker.http().post("/api/v1/system/maintenance", Map.of("enabled", true)).status());
+        try {
+            database.execute("""
+                insert into lockstep.intake (queue_id, partition_name, is_detour, payload, headers, priority, producer, expires_at)
+                select q.id, 'Default', true, n::text, '{"kind":"x"}', n, 'shop', now() + (n - 1.5) * interval '1 day'
+                from lockstep.queue q, generate_series(1, 3) n where q.name = ? order by 6""", queue.name());
+            SqlSession.awaitMoved(database, queue.name());
+
+            assertEquals(List.of("3 x shop", "2 x shop"), queue.pop("batch", 10).stream()
+                .map(one -> one.get("data") + " " + one.at("/headers/kind").asText() + " " + one.get("producerSub").asText()).toList());
+        } finally {
+            broker.http().post("/api/v1/system/maintenance", Map.of("enabled", false));
+        }
+    }
+}
