@@ -35,13 +35,9 @@ public class LeaseService {
     /**
      * Releases a lease. What was not settled under it is delivered again, and the attempt does not count.
      *
+     * @param messages on a work queue, the others keep the lease
      * @param delayMillis before that delivery
      */
-    public void release(LeasedBatch batch, long delayMillis) {
-        release(batch, batch.messages(), delayMillis);
-    }
-
-    /** The same. On a work queue, other messages than these keep the lease. */
     public void release(LeasedBatch batch, List<HeldMessage> messages, long delayMillis) {
         held.run(pipeline -> messages.get(0).undo(pipeline, messages, delayMillis));
         afterCommit.fire(List.of(batch.released()));

@@ -181,10 +181,6 @@ public final class WorkQueue {
         Optional<LeasedBatch> lease = lease(() -> {
             Delivery delivery = pops.attempt(index(), sized, partitionId);
             limited = delivery.decision().candidates().stream().anyMatch(candidate -> candidate.limits() != null);
-            if (delivery.decision().shared() != null) {
-                // a message that waits in this node would take a place of a limit, or be suspected of a crash
-                leasesAhead = !delivery.decision().shared().rule().countsDeliveries();
-            }
             later[0] = lookAgain(delivery.decision());
             return delivery;
         });
@@ -206,6 +202,11 @@ public final class WorkQueue {
         return next;
     }
 
+    /** Whether it was a work queue at the last lease of shared messages, and allowed to lease more than can be handled at once. */
+    public boolean leasesAhead() {
+        return leasesAhead;
+    }
+
     /** Whether the queue had limits at the last lease. Then every message has to be leased. */
     public boolean isLimited() {
         return limited;
@@ -223,6 +224,10 @@ public final class WorkQueue {
     private Optional<LeasedBatch> lease(Supplier<Delivery> attempt) {
         try {
             Delivery delivery = attempt.get();
+            if (delivery.decision().shared() != null) {
+                // a message that waits in this node would take a place of a limit, or be suspected of a crash
+                leasesAhead = !delivery.decision().shared().rule().countsDeliveries();
+            }
             return delivery.isEmpty() ? Optional.empty() : Optional.of(new LeasedBatch(request, delivery));
         } finally {
             // the number of handlers limits what they hold

@@ -27,12 +27,13 @@ import java.util.List;
  * @param name the class of the handler
  * @param fromStart where the group starts if it is new: at the first message or at its registration; null for the server's default
  * @param batch the most messages in a lease, or in transactional mode in a transaction
+ * @param leasesAhead whether a busy handler may lease messages of a work queue before it has a slot for them
  * @param leaseSeconds 0 for the queue's leaseTime
  * @param timeoutSeconds the transaction timeout, 0 for the server's default
  * @param where the stored form of the filter, or null
  */
-record HandlerPlan(String name, String queue, String group, Boolean fromStart, Mode mode, int concurrency, int batch, long leaseSeconds,
-                   int timeoutSeconds, RetryRule retry, boolean startsOnDeployment, String where) {
+record HandlerPlan(String name, String queue, String group, Boolean fromStart, Mode mode, int concurrency, int batch, boolean leasesAhead,
+                   long leaseSeconds, int timeoutSeconds, RetryRule retry, boolean startsOnDeployment, String where) {
     static final int MAX_CONCURRENCY = 1000;
     private static final int SPARE_CONNECTIONS = 2;
     static final int MAX_IN_FLIGHT = 100_000;
@@ -88,8 +89,8 @@ record HandlerPlan(String name, String queue, String group, Boolean fromStart, M
             "messagesPerTransaction", "1 to " + MAX_PER_TRANSACTION + ", and 1 in regular mode");
         int batch = options.mode() == Mode.TRANSACTIONAL ? options.messagesPerTransaction() : inFlight / options.concurrency();
         return new HandlerPlan(type.getName(), options.queue(), group, fromStart, options.mode(), options.concurrency(), batch,
-            options.leaseSeconds(), options.timeoutSeconds(), RetryRule.of(options.retry()), options.startOnDeployment(),
-            WhereParser.declaredOrNull(options.where()));
+            options.mode() == Mode.TRANSACTIONAL || options.maxInFlight() == 0, options.leaseSeconds(), options.timeoutSeconds(),
+            RetryRule.of(options.retry()), options.startOnDeployment(), WhereParser.declaredOrNull(options.where()));
     }
 
     private static void requireConcurrency(int concurrency) {
@@ -99,8 +100,8 @@ record HandlerPlan(String name, String queue, String group, Boolean fromStart, M
     /** @throws IllegalArgumentException if the number is out of range */
     HandlerPlan withConcurrency(int other) {
         requireConcurrency(other);
-        return new HandlerPlan(name, queue, group, fromStart, mode, other, batch, leaseSeconds, timeoutSeconds, retry, startsOnDeployment,
-            where);
+        return new HandlerPlan(name, queue, group, fromStart, mode, other, batch, leasesAhead, leaseSeconds, timeoutSeconds, retry,
+            startsOnDeployment, where);
     }
 
     private static Boolean fromStart(Subscribe subscribe) {

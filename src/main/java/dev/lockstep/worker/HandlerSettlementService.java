@@ -2,6 +2,7 @@ package dev.lockstep.worker;
 
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.message.NewMessage;
+import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Step;
@@ -9,6 +10,7 @@ import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.step.StepResult;
 import dev.lockstep.transaction.HandlerPart;
 import dev.lockstep.transaction.Outcome;
+import dev.lockstep.transaction.StepBatches;
 import dev.lockstep.transaction.StepCall;
 import dev.lockstep.transaction.StepRules;
 import dev.lockstep.transaction.StepService;
@@ -19,12 +21,15 @@ import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.function.Function;
 
 /** Gives what handlers of both modes do to {@link StepService}, which joins the current transaction or opens one. */
 @ApplicationScoped
 public class HandlerSettlementService implements ContextSteps {
     @Inject
     private StepService steps;
+    @Inject
+    private StepBatches batches;
     @Inject
     private StepRules rules;
     @Inject
@@ -59,7 +64,7 @@ public class HandlerSettlementService implements ContextSteps {
         } catch (StepRefusedException e) {
             throw new IllegalStateException("a step that the handler left for the commit was refused: " + e.getMessage(), e);
         }
-        apply(own, all, all.stream().map(one -> one.call().held()).toList());
+        steps.applyWithPop(checked(own, all, all.stream().map(one -> one.call().held()).toList()));
     }
 
     /**
@@ -68,21 +73,35 @@ public class HandlerSettlementService implements ContextSteps {
      * @throws StepRefusedException {@code REJECTED_ACK} if the lease is lost
      */
     Kind settle(HandlerCall call, Disposition disposition) {
+        return settle(call, disposition, steps::applyWithPop);
+    }
+
+    /** The same outside a transaction. It shares its commit with the steps that come at the same time. */
+    Kind settleAndCommit(HandlerCall call, Disposition disposition) {
+        try {
+            return settle(call, disposition, batches::commit);
+        } finally {
+            // the batch may have popped large messages for HTTP callers
+            CallMemory.release();
+        }
+    }
+
+    private Kind settle(HandlerCall call, Disposition disposition, Function<StepCall, Outcome> apply) {
         Ack ack = disposition.ack(call.held());
         Step step = disposition.keepsWork() ? call.output().step() : new Step();
-        boolean retried = apply(StepCall.of(call.caller(), step.ack(ack), call.output().trace()),
-            List.of(new Handled(call, disposition)), List.of()).retried();
+        boolean retried = apply.apply(checked(StepCall.of(call.caller(), step.ack(ack), call.output().trace()),
+            List.of(new Handled(call, disposition)), List.of())).retried();
         if (ack.status() == Ack.Status.COMPLETED) {
             return Kind.SUCCEEDED;
         }
         return retried ? Kind.RETRIED : Kind.DEAD_LETTERED;
     }
 
-    private Outcome apply(StepCall step, List<Handled> all, List<HeldMessage> held) {
+    private StepCall checked(StepCall step, List<Handled> all, List<HeldMessage> held) {
         rules.requireNotPaused(step.step());
-        return steps.applyWithPop(step.with(new HandlerPart(held, held.isEmpty() ? all.get(0).call().held() : null,
+        return step.with(new HandlerPart(held, held.isEmpty() ? all.get(0).call().held() : null,
             all.stream().filter(one -> one.disposition().action() == Disposition.Action.ARCHIVE).map(one -> one.call().held()).toList(),
             all.stream().filter(one -> one.disposition().keepsWork()).flatMap(one -> one.call().output().writes().stream()).toList(),
-            all.get(0).disposition().detail())));
+            all.get(0).disposition().detail()));
     }
 }

@@ -4,7 +4,6 @@ import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.hold.HeldMessage.LeasedBatch;
 import dev.lockstep.hold.LeaseService;
 import dev.lockstep.platform.database.DatabaseFailure;
-import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.worker.Disposition.Action;
 import dev.lockstep.worker.LeaseRenewals.RenewedLease;
@@ -12,22 +11,28 @@ import dev.lockstep.worker.spi.WorkerEvent.Kind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 
 /**
- * Regular mode: the handler runs outside any transaction, under a lease that is renewed while it runs. The settlement is a transaction of its
- * own that checks the lease.
+ * Regular mode: the handler runs outside any transaction, under a lease that is renewed while it runs. The settlement is a step that
+ * checks the lease.
  */
 @ApplicationScoped
 public class RegularMode {
     private static final System.Logger LOG = System.getLogger(RegularMode.class.getName());
 
+    /** @param release gives back what is not settled yet, after so many milliseconds. From then on the handler's result has no effect */
+    private record Hold(BooleanSupplier isLost, LongConsumer release) {
+    }
+
     @Inject
     private LeaseService leases;
     @Inject
     private HandlerSettlementService settlements;
-    @Inject
-    private Transactions transactions;
     @Inject
     private UncountedFailures uncounted;
     @Inject
@@ -35,51 +40,82 @@ public class RegularMode {
 
     /** Handles the messages of a lease in order, up to the first that is not completed. That one and the rest are delivered again. */
     void handle(RunningHandler worker, LeasedBatch batch) {
-        RenewedLease lease = renewals.begin(batch);
-        Runnable release = () -> release(batch, lease, 0);
+        RenewedLease renewed = renewals.begin(batch);
+        Hold hold = new Hold(renewed::isLost, delayMillis -> {
+            renewals.end(renewed);
+            release(batch, batch.messages(), delayMillis);
+        });
+        Runnable release = () -> hold.release().accept(0);
         worker.addLease(release);
         try {
             List<HeldMessage> messages = batch.messages();
             int handled = 0;
             boolean leased = true;
             while (leased && handled < messages.size() && worker.isWorking()) {
-                leased = handle(worker, batch, messages.get(handled), lease);
-                handled++;
+                HandlerCall call = worker.call(messages.get(handled++), hold.isLost(), null);
+                leased = finish(worker, hold, call, call.run());
             }
             if (leased && handled < messages.size()) {
                 release.run();
             }
         } finally {
             worker.removeLease(release);
-            renewals.end(lease);
+            renewals.end(renewed);
         }
     }
 
-    /** Returns whether the rest of the lease can be handled. */
-    private boolean handle(RunningHandler worker, LeasedBatch batch, HeldMessage held, RenewedLease lease) {
-        HandlerCall call = worker.call(held, lease::isLost, null);
-        return finish(worker, batch, lease, call, call.run());
+    /** Calls the handler with a message of the worker's stock. Returns the settlement, which has to run; empty if the stock is. */
+    Optional<Runnable> handleStock(RunningHandler worker) {
+        return worker.stock().take().map(held -> {
+            AtomicBoolean isReleased = new AtomicBoolean();
+            Hold hold = new Hold(() -> isReleased.get() || worker.stock().isLost(held), delayMillis -> {
+                isReleased.set(true);
+                release(held.lease(), List.of(held), delayMillis);
+            });
+            Runnable release = () -> hold.release().accept(0);
+            Runnable end = () -> {
+                worker.removeLease(release);
+                isReleased.set(true);
+                worker.stock().done(List.of(held));
+            };
+            worker.addLease(release);
+            try {
+                HandlerCall call = worker.call(held, hold.isLost(), null);
+                Disposition disposition = call.run();
+                return () -> {
+                    try {
+                        finish(worker, hold, call, disposition);
+                    } finally {
+                        end.run();
+                    }
+                };
+            } catch (RuntimeException | Error e) {
+                end.run();
+                throw e;
+            }
+        });
     }
 
-    private boolean finish(RunningHandler worker, LeasedBatch batch, RenewedLease lease, HandlerCall call, Disposition disposition) {
-        if (lease.isLost()) {
+    /** Returns whether the rest of the lease can be handled. */
+    private boolean finish(RunningHandler worker, Hold hold, HandlerCall call, Disposition disposition) {
+        if (hold.isLost().getAsBoolean()) {
             call.reportAbandoned(disposition, "the lease is lost");
             return false;
         }
         if (disposition.action() == Action.ABANDON) {
-            release(batch, lease, HandlerTransactions.PAUSE.toMillis());
+            hold.release().accept(HandlerTransactions.PAUSE.toMillis());
             call.reportAbandoned(disposition, disposition.reason());
             return false;
         }
         try {
-            Kind outcome = settle(worker, lease, call, disposition);
+            Kind outcome = settle(worker, hold, call, disposition);
             uncounted.forget(call);
             call.report(disposition, outcome);
-            return outcome == Kind.SUCCEEDED || batch.isShared();
+            return outcome == Kind.SUCCEEDED || call.held().isShared();
         } catch (RuntimeException e) {
             boolean isLost = e instanceof StepRefusedException refused && refused.reason() == StepRefusedException.Reason.REJECTED_ACK;
             if (disposition.keepsWork() && !isLost) {
-                return finish(worker, batch, lease, call, uncounted.judge(call, call.dispositionOfStep(e)));
+                return finish(worker, hold, call, uncounted.judge(call, call.dispositionOfStep(e)));
             }
             // the message is delivered again when the lease ends
             call.reportAbandoned(disposition, isLost ? "the lease is lost" : Disposition.text(e));
@@ -88,15 +124,15 @@ public class RegularMode {
     }
 
     /** Waits for the end of a pause or an outage while it has the lease, because the handler's work would be done again otherwise. */
-    private Kind settle(RunningHandler worker, RenewedLease lease, HandlerCall call, Disposition disposition) {
+    private Kind settle(RunningHandler worker, Hold hold, HandlerCall call, Disposition disposition) {
         while (true) {
             try {
-                return transactions.retry(() -> settlements.settle(call, disposition));
+                return settlements.settleAndCommit(call, disposition);
             } catch (RuntimeException e) {
                 DatabaseFailure failure = DatabaseFailure.of(e);
                 boolean passes = Disposition.isPause(e) || failure == DatabaseFailure.POOL_EXHAUSTED
                     || failure == DatabaseFailure.DISCONNECTED;
-                if (!passes || lease.isLost() || !worker.isWorking()) {
+                if (!passes || hold.isLost().getAsBoolean() || !worker.isWorking()) {
                     throw e;
                 }
             }
@@ -104,11 +140,9 @@ public class RegularMode {
         }
     }
 
-    /** Releases what is not settled yet. From now on the handler's result has no effect. */
-    private void release(LeasedBatch batch, RenewedLease lease, long delayMillis) {
-        renewals.end(lease);
+    private void release(LeasedBatch batch, List<HeldMessage> messages, long delayMillis) {
         try {
-            leases.release(batch, delayMillis);
+            leases.release(batch, messages, delayMillis);
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "a lease was not released; it will end by itself", e);
         }

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The messages of a work queue that a transactional handler has leased on this node. A lease costs about the same for one message as for
+ * The messages of a work queue that a handler has leased on this node. A lease costs about the same for one message as for
  * many, so a busy handler leases ahead what it gets done in {@link #AHEAD}. What waits here much longer goes back, for other nodes.
  */
 @NullMarked

@@ -3,6 +3,7 @@ package dev.lockstep.worker;
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.hold.HeldMessage.LeasedBatch;
 import dev.lockstep.hold.WorkQueue;
+import dev.lockstep.hold.WorkQueue.LeaseAttempt;
 import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.health.DeploymentState;
@@ -178,7 +179,7 @@ final class Worker implements RunningHandler {
     }
 
     /** Handles one message, or one lease. Returns false if there is none. */
-    private boolean handleNext() {
+    private boolean handleNext(Settlements settlements) {
         if (picks != null) {
             return handlePicked();
         }
@@ -187,10 +188,30 @@ final class Worker implements RunningHandler {
             partition.ifPresent(this::handleInTransaction);
             return isWorking() && services.transactional().handleStock(this) || partition.isPresent();
         }
+        if (plan.leasesAhead() && queue.leasesAhead() || stock.size() > 0) {
+            Optional<Long> partition = stock.isLow() ? queue.next() : Optional.empty();
+            partition.flatMap(this::leaseAhead).ifPresent(ordered -> services.regular().handle(this, ordered));
+            Optional<Runnable> settlement = isWorking() ? services.regular().handleStock(this) : Optional.empty();
+            settlement.ifPresent(next -> settlements.run(next, stock.size() > 0));
+            return settlement.isPresent() || partition.isPresent();
+        }
         Optional<LeasedBatch> batch = queue.lease();
         wake(batch.filter(LeasedBatch::sharesMore).isPresent() ? 2 : 0);
         batch.ifPresent(leased -> services.regular().handle(this, leased));
         return batch.isPresent();
+    }
+
+    /** Adds messages of a shared cursor to the stock. Returns the lease of any other partition. */
+    private Optional<LeasedBatch> leaseAhead(long partitionId) {
+        LeaseAttempt attempt = new LeaseAttempt(null, HandlerTransactions.PAUSE);
+        try {
+            attempt = queue.lease(partitionId, stock.wanted(plan.concurrency()));
+            Optional.ofNullable(attempt.lease()).filter(LeasedBatch::isShared).ifPresent(stock::add);
+        } finally {
+            queue.release(partitionId, attempt.later());
+        }
+        wake(stock.size());
+        return Optional.ofNullable(attempt.lease()).filter(lease -> !lease.isShared());
     }
 
     private boolean handlePicked() {
@@ -278,9 +299,9 @@ final class Worker implements RunningHandler {
         private void run() {
             thread = Thread.currentThread();
             boolean wait = false;
-            try {
+            try (Settlements settlements = new Settlements(services.threads()::execute)) {
                 while (!wait && isWorking() && isWanted() && !queue.isClosed()) {
-                    wait = !handleNext();
+                    wait = !handleNext(settlements);
                 }
             } catch (RuntimeException | Error e) {
                 FAILURES.add(plan.name(), e);

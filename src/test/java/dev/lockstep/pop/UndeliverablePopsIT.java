@@ -59,7 +59,8 @@ class UndeliverablePopsIT {
 
     @Test
     void releasesAWorkersLeaseWithoutCountingTheAttempt() {
-        leases.release(new LeasedBatch(request(false), claimed(false)), 0);
+        LeasedBatch batch = new LeasedBatch(request(false), claimed(false));
+        leases.release(batch, batch.messages(), 0);
 
         assertEquals("free, read -1, attempts 0", cursor());
     }
@@ -67,7 +68,7 @@ class UndeliverablePopsIT {
     @Test
     void releasesAWorkersLeaseDuringItsRenewal() throws Exception {
         LeasedBatch batch = new LeasedBatch(request(false), claimed(false));
-        besideAChange("lease_until = lease_until + interval '1 hour'", () -> leases.release(batch, 0));
+        besideAChange("lease_until = lease_until + interval '1 hour'", () -> leases.release(batch, batch.messages(), 0));
 
         assertEquals("free, read -1, attempts 0", cursor());
     }

@@ -48,8 +48,8 @@ public @interface QueueHandler {
 
     /**
      * How many messages this handler may hold at once on each node: those that it processes, and in regular mode those that are leased
-     * with them and come next. 0 stands for the concurrency; otherwise from the concurrency to 100,000. Transactional mode has
-     * {@link #messagesPerTransaction} instead.
+     * with them and come next. From the concurrency to 100,000. 0 stands for the concurrency, except on a work queue: there a busy
+     * handler then leases ahead what it gets done in 50 ms. Transactional mode has {@link #messagesPerTransaction} instead.
      */
     int maxInFlight() default 0;
 
