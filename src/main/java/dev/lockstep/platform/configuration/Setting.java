@@ -78,7 +78,7 @@ public enum Setting {
     DATABASE_WAIT_S("lockstep.database-wait-s", Shape.number("seconds", 1, 3600, 60),
         "How long the start waits for the database."),
     NOTIFICATIONS("lockstep.notifications", Shape.flag(true),
-        "Whether the servers of one database notify each other of new messages. Each one needs a connection for it. Otherwise "
+        "Whether the servers of one database notify each other of new messages. Each one needs a connection for it in each cell. Otherwise "
             + "they see the messages of others within a second."),
 
     EMBEDDED("lockstep.embedded", Shape.flag(true),
@@ -111,7 +111,8 @@ public enum Setting {
     JWT_CLOCK_SKEW_S("lockstep.jwt.clock-skew-s", Shape.number("seconds", 0, 3600, 30),
         "The tolerance for exp, nbf and iat.", "JWT_CLOCK_SKEW"),
     JWT_SKIP_PATHS("lockstep.jwt.skip-paths", Shape.text("/health,/metrics/prometheus,/metrics,/"),
-        "Paths that need no token, separated by commas. A path with a slash at its end includes everything below it.", "JWT_SKIP_PATHS"),
+        "Paths that need no token, separated by commas. A path with a slash at its end, except /, includes everything below it.",
+        "JWT_SKIP_PATHS"),
     JWT_ROLES_CLAIM("lockstep.jwt.roles-claim", Shape.text("role"),
         "The claim with one role, a string.", "JWT_ROLES_CLAIM"),
     JWT_ROLES_ARRAY_CLAIM("lockstep.jwt.roles-array-claim", Shape.text("roles"),
@@ -188,7 +189,7 @@ public enum Setting {
     PARTITION_CLEANUP_ENABLED("lockstep.partition-cleanup.enabled", Shape.flag(true),
         "Whether unused partitions are deleted.", "QUEEN_PARTITION_CLEANUP_ENABLED"),
     PARTITION_CLEANUP_DAYS("lockstep.partition-cleanup.days", Shape.number("days", 1, 36_500, 30),
-        "How long a partition must have had no messages, leases, dead letters, stream state and pushes before it is deleted.",
+        "How long a partition must have had no push before it is deleted, if it is empty and unused.",
         "PARTITION_CLEANUP_DAYS"),
     PARTITION_CLEANUP_INTERVAL_S("lockstep.partition-cleanup.interval-s", Shape.number("seconds", 1, 86_400, 3600),
         "The pause between two searches for such partitions."),
@@ -198,7 +199,7 @@ public enum Setting {
     KV_MAX_OPS_PER_CALL("lockstep.kv.max-ops-per-call", Shape.number("operations", 1, 100_000, 256),
         "The maximum number of KV operations of a call.", "QUEEN_KV_MAX_OPS_PER_CALL"),
     KV_MAX_KEYS_PER_CALL("lockstep.kv.max-keys-per-call", Shape.number("keys", 1, 100_000, 1024),
-        "The maximum number of keys that a call reads or writes.", "QUEEN_KV_MAX_KEYS_PER_CALL"),
+        "The maximum number of keys that a call reads or writes. More than 4096 count as 4096.", "QUEEN_KV_MAX_KEYS_PER_CALL"),
 
     TIMERS_MAX_HORIZON_S("lockstep.timers.max-horizon-s", Shape.number("seconds", 1, 3_153_600_000L, 7_776_000),
         "How far ahead a timer may be.", "QUEEN_TIMERS_MAX_HORIZON_S"),
