@@ -25,7 +25,6 @@ public final class Pipeline {
     private static final String READ_ONLY_SERVER = "25006";
 
     private final Planner.Mode planning;
-    private final StringBuilder sql = new StringBuilder();
     private final List<Object> parameters = new ArrayList<>();
     private final List<Result<?>> results = new ArrayList<>();
     private boolean isFollowed;
@@ -111,7 +110,6 @@ public final class Pipeline {
     }
 
     private <T> Rows<T> add(Result<T> result) {
-        sql.append(results.isEmpty() ? "" : ";\n").append(result.sql());
         Collections.addAll(parameters, result.values());
         results.add(result);
         return result.rows();
@@ -122,12 +120,11 @@ public final class Pipeline {
     }
 
     boolean namesSchema() {
-        return sql.indexOf(Schema.IN_CODE + ".") >= 0;
+        return results.stream().anyMatch(result -> result.sql().contains(Schema.IN_CODE + "."));
     }
 
     /** Puts the statements of another pipeline in front. */
     void startWith(Pipeline first) {
-        sql.insert(0, first.sql + ";\n");
         parameters.addAll(0, first.parameters);
         results.addAll(0, first.results);
         readsTables |= first.readsTables;
@@ -171,8 +168,13 @@ public final class Pipeline {
     }
 
     SingleRow form() {
-        return planning == Planner.Mode.KEPT_PLANS && SingleRow.fits(parameters) ? SingleRow.of(sql.toString(), parameters)
-            : new SingleRow(sql.toString(), new BitSet());
+        List<String> statements = new ArrayList<>(results.size());
+        results.forEach(result -> statements.add(result.sql()));
+        if (planning != Planner.Mode.KEPT_PLANS) {
+            return new SingleRow(JoinedStatements.join(statements), new BitSet());
+        }
+        String sql = JoinedStatements.of(statements);
+        return SingleRow.fits(parameters) ? SingleRow.of(sql, parameters) : new SingleRow(sql, new BitSet());
     }
 
     void runOn(Connection connection, Schema schema, Planner planner) {

@@ -6,8 +6,9 @@ import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Makes the planner settings of Lockstep's own statements, and keeps them from the SQL of applications. A transaction of Lockstep alone makes
@@ -66,11 +67,16 @@ public class Planner {
     /** The queries that a pipeline needs around its own statements. */
     record Frame(Optional<String> before, Optional<String> after) {
         static final Frame NONE = new Frame(Optional.empty(), Optional.empty());
+        private static final Map<String, String> SILENT = new ConcurrentHashMap<>();
 
         /** An update of JPA must return no rows. So each query becomes the condition, evaluated once, of a write that matches no row. */
         Frame withoutRows() {
-            UnaryOperator<String> silent = query -> "delete from lockstep.system_switch where (select s::text from (" + query + ") s) = ''";
-            return new Frame(before.map(silent), after.map(silent));
+            return new Frame(before.map(Frame::silent), after.map(Frame::silent));
+        }
+
+        private static String silent(String query) {
+            return SILENT.computeIfAbsent(query,
+                any -> "delete from lockstep.system_switch where (select s::text from (" + query + ") s) = ''");
         }
     }
 
