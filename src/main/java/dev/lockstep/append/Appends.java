@@ -41,7 +41,7 @@ public class Appends {
     public enum Locking {
         /** It waits for the lock, and creates what is missing. */
         WAIT,
-        /** The same, and the messages are all that the call writes. They may be appended at once, so a refusal has to roll back. */
+        /** The same, and the call appends nothing else. The messages may be appended at once, so a refusal has to roll back. */
         WAIT_FOR_LAST_WRITE,
         /** It goes on without the partition, as a batch does. {@link PushState#holds} tells. */
         SKIP
@@ -79,15 +79,14 @@ public class Appends {
     }
 
     /**
-     * The same for a step whose transaction commits next. Some of its messages may be stored at once, so a refusal has to roll back.
+     * The same for a step outside a batch. Some of its messages may be stored at once, so a refusal has to roll back.
      *
      * @param unseen those of the messages whose outcome the caller does not learn, and that may take {@link Detours}
      */
-    public Supplier<PushState> lockOrDetour(Pipeline pipeline, Origin origin, UUID tenant, List<NewMessage> all, List<NewMessage> unseen,
-                                            Locking locking) {
+    public Supplier<PushState> lockOrDetour(Pipeline pipeline, Origin origin, UUID tenant, List<NewMessage> all, List<NewMessage> unseen) {
         List<NewMessage> chosen = detours.choose(pipeline, tenant, unseen);
         if (chosen.isEmpty()) {
-            return lock(pipeline, origin, tenant, all, locking);
+            return lock(pipeline, origin, tenant, all, Locking.WAIT_FOR_LAST_WRITE);
         }
         Supplier<List<NewMessage>> sent = detours.send(pipeline, chosen);
         Supplier<PushState> others = lockWithout(pipeline, origin, tenant, all, chosen);

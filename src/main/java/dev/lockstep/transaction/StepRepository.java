@@ -101,15 +101,15 @@ public class StepRepository extends PipelineRepository {
     /** Locks and loads a step that is applied next, or else rolled back. Some of its messages may be stored at once. */
     State begin(Pipeline pipeline, StepCall call) {
         if (!call.isOnePush()) {
-            return lockAndLoad(pipeline, call, () -> lockPartitions(pipeline, call, Locking.WAIT));
+            return lockAndLoad(pipeline, call, () -> lockPartitions(pipeline, call));
         }
-        Supplier<PushState> partition = lockPartitions(pipeline, call, Locking.WAIT_FOR_LAST_WRITE);
+        Supplier<PushState> partition = lockPartitions(pipeline, call);
         run(pipeline);
         return new State(null, null, null, List.of(), partition);
     }
 
-    private Supplier<PushState> lockPartitions(Pipeline pipeline, StepCall call, Locking locking) {
-        return appends.lockOrDetour(pipeline, call.origin(), call.tenant(), call.messages(), unseen(call), locking);
+    private Supplier<PushState> lockPartitions(Pipeline pipeline, StepCall call) {
+        return appends.lockOrDetour(pipeline, call.origin(), call.tenant(), call.messages(), unseen(call));
     }
 
     /** The history records the transactionIds that messages get. */
