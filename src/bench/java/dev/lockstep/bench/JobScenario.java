@@ -33,7 +33,8 @@ record JobScenario(String name, Side product, String against, Side other) implem
         Side single = bench -> new HandlerJobs(bench, "jobs_single", 0);
         return List.of(
             new JobScenario("jobs-ordered", ordered, ARTEMIS, peer("ArtemisJobs", 0)),
-            new JobScenario("jobs-queues", bench -> new HandlerJobs(bench, "jobs_queues", 0).toWorkQueue(), ARTEMIS, peer("ArtemisJobs", 0)),
+            new JobScenario("jobs-queues", bench -> new HandlerJobs(bench, "jobs_queues", 0).toWorkQueue(), ARTEMIS,
+                peer("ArtemisJobs", 0)),
             new JobScenario("jobs-1", single, SCHEDULER, peer("SchedulerJobs", 0)),
             new JobScenario("jobs-step", bench -> new HandlerJobs(bench, "jobs_step", 100), "one push", ordered),
             new JobScenario("jobs-16", bench -> new HandlerJobs(bench, "jobs_shared", 0), SCHEDULER, peer("SchedulerJobs", 0)),

@@ -3,7 +3,9 @@ package dev.lockstep.append;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.platform.database.Pipeline;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,4 +24,11 @@ public interface Detours {
 
     /** Adds the statements that store chosen messages. The result leaves out those whose queue has changed since the choice. */
     Supplier<List<NewMessage>> send(Pipeline pipeline, List<NewMessage> chosen);
+
+    /**
+     * Lets the commit of the current transaction return at once, for a worker that has other things to do.
+     *
+     * @return completes when that commit would have returned, if it succeeds; empty if no message is on a detour
+     */
+    Optional<CompletableFuture<?>> leaveTheWait();
 }

@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -32,11 +33,13 @@ public class DetourMover {
         new FailureLog(System.getLogger(DetourMover.class.getName()), "committed messages wait in the intake");
     /** Then a sender goes on. Its commit has succeeded, so it must not fail. */
     private static final long MAX_WAIT_SECONDS = 10;
+    /** A transaction costs about the same for one message as for many. */
+    private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(8);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long IDLE_SECONDS = 5;
 
     /** The messages of one transaction for one queue. */
-    private record Parcel(List<IntakeRow> rows, CompletableFuture<Boolean> appended) {
+    private record Parcel(List<IntakeRow> rows, boolean isUrgent, Runnable arrived) {
     }
 
     @Inject
@@ -67,26 +70,33 @@ public class DetourMover {
         return waiting.containsKey(queue);
     }
 
-    /** Returns when the committed rows are in their queues, or after a long wait. It throws nothing, and an interrupt does not end it. */
-    void awaitAppend(List<IntakeRow> rows) {
-        List<CompletableFuture<Boolean>> parcels = new ArrayList<>();
-        rows.stream().collect(Collectors.groupingBy(row -> Objects.requireNonNull(row.queue())))
-            .forEach((queue, some) -> parcels.add(add(queue, some).completeOnTimeout(false, MAX_WAIT_SECONDS, TimeUnit.SECONDS)));
-        parcels.forEach(CompletableFuture::join);
+    /**
+     * Takes committed rows. It throws nothing.
+     *
+     * @param isUrgent whether a thread waits for them
+     * @param appended is completed when they are in their queues, or after a long wait
+     */
+    void append(List<IntakeRow> rows, boolean isUrgent, CompletableFuture<Boolean> appended) {
+        Map<String, List<IntakeRow>> byQueue = rows.stream().collect(Collectors.groupingBy(row -> Objects.requireNonNull(row.queue())));
+        AtomicInteger left = new AtomicInteger(byQueue.size());
+        byQueue.forEach((queue, some) -> add(queue, new Parcel(some, isUrgent, () -> {
+            if (left.decrementAndGet() == 0) {
+                appended.complete(true);
+            }
+        })));
+        appended.completeOnTimeout(false, MAX_WAIT_SECONDS, TimeUnit.SECONDS);
     }
 
-    private synchronized CompletableFuture<Boolean> add(String queue, List<IntakeRow> rows) {
-        if (!isBusy(queue)) {
-            try {
+    private synchronized void add(String queue, Parcel parcel) {
+        try {
+            if (!isBusy(queue)) {
                 threads.execute(() -> moveAll(queue));
-            } catch (RuntimeException | Error e) {
-                FAILURES.add(queue, e);
-                return CompletableFuture.completedFuture(false);
             }
+            waiting.computeIfAbsent(queue, any -> new ArrayList<>()).add(parcel);
+        } catch (RuntimeException | Error e) {
+            FAILURES.add(queue, e);
+            parcel.arrived().run();
         }
-        Parcel parcel = new Parcel(rows, new CompletableFuture<>());
-        waiting.computeIfAbsent(queue, any -> new ArrayList<>()).add(parcel);
-        return parcel.appended();
     }
 
     private synchronized List<Parcel> next(String queue) {
@@ -99,13 +109,17 @@ public class DetourMover {
 
     private void moveAll(String queue) {
         for (List<Parcel> parcels = next(queue); !parcels.isEmpty(); parcels = next(queue)) {
+            long gatherUntil = System.nanoTime() + GATHER_NANOS;
             try {
                 IntakeBatches.of(parcels.stream().flatMap(parcel -> parcel.rows().stream()).toList(), lane -> 0)
                     .forEach(batch -> move(queue, batch));
             } catch (RuntimeException | Error e) {
                 FAILURES.add(queue, e);
             }
-            parcels.forEach(parcel -> parcel.appended().complete(true));
+            parcels.forEach(parcel -> parcel.arrived().run());
+            if (parcels.stream().noneMatch(Parcel::isUrgent)) {
+                LockSupport.parkNanos(gatherUntil - System.nanoTime());
+            }
         }
     }
 

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -65,6 +66,15 @@ public class DetourSending implements Detours {
         };
     }
 
+    @Override
+    public Optional<CompletableFuture<?>> leaveTheWait() {
+        if (transaction.getResource(this) instanceof Sender sender && !sender.rows.isEmpty()) {
+            sender.waits = false;
+            return Optional.of(sender.appended);
+        }
+        return Optional.empty();
+    }
+
     private Sender current() {
         if (transaction.getResource(this) instanceof Sender known) {
             return known;
@@ -80,8 +90,10 @@ public class DetourSending implements Detours {
         /** For each queue the version that allows a detour; empty to append at once. */
         private final Map<String, Optional<Version>> ways = new HashMap<>();
         private final List<IntakeRow> rows = new ArrayList<>();
-        private final Runnable arrive = Cell.bind(() -> mover.awaitAppend(rows));
+        private final Runnable arrive = Cell.bind(this::arrive);
         private final Runnable leave = Cell.bind(this::leave);
+        private final CompletableFuture<Boolean> appended = new CompletableFuture<>();
+        private boolean waits = true;
         private boolean mayWait;
 
         Optional<Version> wayTo(Pipeline pipeline, String queue) {
@@ -120,6 +132,14 @@ public class DetourSending implements Detours {
                 }
             } finally {
                 leave.run();
+            }
+        }
+
+        /** An interrupt does not end the wait. */
+        private void arrive() {
+            mover.append(rows, waits, appended);
+            if (waits) {
+                appended.join();
             }
         }
 

@@ -19,8 +19,8 @@ final class IntakeBatches {
     }
 
     /**
-     * One batch for most rows of an origin. A lane that has failed gets its own, so that it does not make the others fail again. Without a dedup window
-     * a repeated transactionId begins a new batch, because inside one it would count as a duplicate.
+     * One batch for most rows of an origin. A lane that has failed gets its own, so that it does not make the others fail again.
+     * Without a dedup window a repeated transactionId begins a new batch, because inside one it would count as a duplicate.
      */
     static List<List<IntakeRow>> of(List<IntakeRow> rows, ToIntFunction<Lane> failures) {
         List<List<IntakeRow>> batches = new ArrayList<>();

@@ -16,6 +16,7 @@ import dev.lockstep.transaction.StepRules;
 import dev.lockstep.transaction.StepService;
 import dev.lockstep.transaction.StepsAtCommit;
 import dev.lockstep.worker.spi.WorkerEvent.Kind;
+import jakarta.ejb.EJB;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
@@ -26,7 +27,7 @@ import java.util.function.Function;
 /** Gives what handlers of both modes do to {@link StepService}, which joins the current transaction or opens one. */
 @ApplicationScoped
 public class HandlerSettlementService implements ContextSteps {
-    @Inject
+    @EJB
     private StepService steps;
     @Inject
     private StepBatches batches;

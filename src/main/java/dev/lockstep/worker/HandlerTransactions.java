@@ -1,5 +1,6 @@
 package dev.lockstep.worker;
 
+import dev.lockstep.append.Detours;
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.hold.HeldMessages;
 import dev.lockstep.hold.LeaseService;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -53,6 +55,8 @@ public class HandlerTransactions {
     private NewTransactionService otherTransaction;
     @Inject
     private UncountedFailures uncounted;
+    @Inject
+    private Detours detours;
 
     /** Handles the first message in the current transaction, which has the key, and as many more as may share it. */
     Ended run(RunningHandler worker, Object key, HeldMessage first, Supplier<Optional<HeldMessage>> more) {
@@ -67,7 +71,7 @@ public class HandlerTransactions {
             last = call(worker, key, next.get());
             all.add(last);
         }
-        return finish(key, all, last);
+        return finish(worker, key, all, last);
     }
 
     private Handled call(RunningHandler worker, Object key, HeldMessage held) {
@@ -80,19 +84,22 @@ public class HandlerTransactions {
         return new Handled(call, isSpoilt ? call.spoilt(whyNotActive(call, key)) : returned);
     }
 
-    private Ended finish(Object key, List<Handled> all, Handled last) {
+    private Ended finish(RunningHandler worker, Object key, List<Handled> all, Handled last) {
         Disposition disposition = last.disposition();
+        Optional<CompletableFuture<?>> appended = Optional.empty();
         try {
             if (disposition.keepsWork()) {
                 settlements.complete(all);
+                appended = detours.leaveTheWait();
                 transaction.commit();
             }
         } catch (RuntimeException e) {
             disposition = last.call().dispositionOfStep(e);
         }
         if (disposition.keepsWork()) {
-            all.subList(0, all.size() - 1).forEach(one -> report(one.call(), one.disposition(), Kind.SUCCEEDED));
-            return new Ended(report(last.call(), disposition, Kind.SUCCEEDED), List.of());
+            Runnable reports = () -> all.forEach(one -> report(one.call(), one.disposition(), Kind.SUCCEEDED));
+            appended.ifPresentOrElse(condition -> worker.aftermath().after(condition, reports), reports);
+            return new Ended(whenMore(last.call()), List.of());
         }
         if (all.size() == 1) {
             return new Ended(undo(last.call(), key, disposition), List.of());
@@ -170,6 +177,10 @@ public class HandlerTransactions {
         if (outcome == Kind.RETRIED) {
             return Optional.of(Duration.ofMillis(disposition.delayMillis()));
         }
+        return whenMore(call);
+    }
+
+    private static Optional<Duration> whenMore(HandlerCall call) {
         return call.held().more() ? Optional.of(Duration.ZERO) : Optional.empty();
     }
 }

@@ -11,7 +11,7 @@ import dev.lockstep.worker.spi.WorkerEvent.Kind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -64,36 +64,45 @@ public class RegularMode {
         }
     }
 
-    /** Calls the handler with a message of the worker's stock. Returns the settlement, which has to run; empty if the stock is. */
-    Optional<Runnable> handleStock(RunningHandler worker) {
-        return worker.stock().take().map(held -> {
-            AtomicBoolean isReleased = new AtomicBoolean();
-            Hold hold = new Hold(() -> isReleased.get() || worker.stock().isLost(held), delayMillis -> {
-                isReleased.set(true);
-                release(held.lease(), List.of(held), delayMillis);
-            });
-            Runnable release = () -> hold.release().accept(0);
-            Runnable end = () -> {
-                worker.removeLease(release);
-                isReleased.set(true);
-                worker.stock().done(List.of(held));
-            };
-            worker.addLease(release);
-            try {
-                HandlerCall call = worker.call(held, hold.isLost(), null);
-                Disposition disposition = call.run();
-                return () -> {
-                    try {
-                        finish(worker, hold, call, disposition);
-                    } finally {
-                        end.run();
-                    }
-                };
-            } catch (RuntimeException | Error e) {
-                end.run();
-                throw e;
-            }
+    /** Handles a message of the worker's stock. Returns false if it has none. If more wait, the slot does not wait for the settlement. */
+    boolean handleStock(RunningHandler worker) {
+        HeldMessage held = worker.stock().take().orElse(null);
+        if (held == null) {
+            return false;
+        }
+        AtomicBoolean isOver = new AtomicBoolean();
+        Hold hold = new Hold(() -> isOver.get() || worker.stock().isLost(held), delayMillis -> {
+            isOver.set(true);
+            release(held.lease(), List.of(held), delayMillis);
         });
+        Runnable release = () -> hold.release().accept(0);
+        worker.addLease(release);
+        Runnable end = () -> {
+            isOver.set(true);
+            worker.removeLease(release);
+            worker.stock().done(List.of(held));
+        };
+        Handled handled;
+        try {
+            HandlerCall call = worker.call(held, hold.isLost(), null);
+            handled = new Handled(call, call.run());
+        } catch (RuntimeException | Error e) {
+            end.run();
+            throw e;
+        }
+        Runnable settlement = () -> {
+            try {
+                finish(worker, hold, handled.call(), handled.disposition());
+            } finally {
+                end.run();
+            }
+        };
+        if (worker.stock().size() > 0) {
+            worker.aftermath().after(CompletableFuture.completedFuture(true), settlement);
+        } else {
+            settlement.run();
+        }
+        return true;
     }
 
     /** Returns whether the rest of the lease can be handled. */

@@ -15,6 +15,8 @@ interface RunningHandler {
 
     Stock stock();
 
+    Aftermath aftermath();
+
     /** Whether the next message may be claimed. */
     boolean isWorking();
 

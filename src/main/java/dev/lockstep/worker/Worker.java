@@ -37,6 +37,7 @@ final class Worker implements RunningHandler {
     private final WorkQueue queue;
     private final Services services;
     private final Stock stock;
+    private final Aftermath aftermath;
     /** Null unless the handler selects its messages. */
     private final Picks picks;
     private final List<Slot> slots = new CopyOnWriteArrayList<>();
@@ -54,6 +55,7 @@ final class Worker implements RunningHandler {
         this.services = services;
         this.departure = new Departure(() -> DeploymentState.isIncomplete(handler.type()), System::nanoTime);
         this.stock = services.transactional().newStock();
+        this.aftermath = new Aftermath(services.threads()::execute, () -> plan().concurrency(), e -> FAILURES.add(plan.name(), e));
         this.picks = handler.handler() instanceof Selecting selecting ? new Picks(services.pulls(), plan, selecting.wanted()) : null;
         setConcurrency(plan);
     }
@@ -89,6 +91,11 @@ final class Worker implements RunningHandler {
     @Override
     public Stock stock() {
         return stock;
+    }
+
+    @Override
+    public Aftermath aftermath() {
+        return aftermath;
     }
 
     boolean isStarted() {
@@ -138,7 +145,7 @@ final class Worker implements RunningHandler {
     }
 
     boolean isIdle() {
-        return slots.stream().noneMatch(slot -> slot.state.get() == State.RUNNING);
+        return slots.stream().noneMatch(slot -> slot.state.get() == State.RUNNING) && aftermath.isDone();
     }
 
     @Override
@@ -179,7 +186,7 @@ final class Worker implements RunningHandler {
     }
 
     /** Handles one message, or one lease. Returns false if there is none. */
-    private boolean handleNext(Settlements settlements) {
+    private boolean handleNext() {
         if (picks != null) {
             return handlePicked();
         }
@@ -191,9 +198,7 @@ final class Worker implements RunningHandler {
         if (plan.leasesAhead() && queue.leasesAhead() || stock.size() > 0) {
             Optional<Long> partition = stock.isLow() ? queue.next() : Optional.empty();
             partition.flatMap(this::leaseAhead).ifPresent(ordered -> services.regular().handle(this, ordered));
-            Optional<Runnable> settlement = isWorking() ? services.regular().handleStock(this) : Optional.empty();
-            settlement.ifPresent(next -> settlements.run(next, stock.size() > 0));
-            return settlement.isPresent() || partition.isPresent();
+            return isWorking() && services.regular().handleStock(this) || partition.isPresent();
         }
         Optional<LeasedBatch> batch = queue.lease();
         wake(batch.filter(LeasedBatch::sharesMore).isPresent() ? 2 : 0);
@@ -299,9 +304,9 @@ final class Worker implements RunningHandler {
         private void run() {
             thread = Thread.currentThread();
             boolean wait = false;
-            try (Settlements settlements = new Settlements(services.threads()::execute)) {
+            try {
                 while (!wait && isWorking() && isWanted() && !queue.isClosed()) {
-                    wait = !handleNext(settlements);
+                    wait = !handleNext();
                 }
             } catch (RuntimeException | Error e) {
                 FAILURES.add(plan.name(), e);

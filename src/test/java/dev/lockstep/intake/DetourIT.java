@@ -96,7 +96,8 @@ class DetourIT {
 
     private static SqlSession lockPartition(TestQueue queue) {
         return SqlSession.open().run(
-            "select from lockstep.partition where queue_id = (select id from lockstep.queue where name = ?) for no key update", queue.name());
+            "select from lockstep.partition where queue_id = (select id from lockstep.queue where name = ?) for no key update",
+            queue.name());
     }
 
     private <T> FutureTask<T> start(Callable<T> work) {
@@ -190,6 +191,31 @@ class DetourIT {
 
         assertEquals(4, detours() - before);
         assertEquals(List.of("a", "b", "c"), waiting(queue));
+    }
+
+    @Test
+    void aHandlerGoesOnButHasNotSucceededUntilItsMessagesAreInTheQueue() throws Exception {
+        TestQueue queue = crowded("ordered", false);
+        TestQueue source = new TestQueue();
+        source.pushAll(List.of("a", "b", "c"));
+        try (SqlSession rival = lockPartition(queue)) {
+            HandlerRegistration handler = HandlerRegistration.start(DetourIT.class, Map.of("queue", source.name()), (message, context) -> {
+                context.push(Push.to(queue.name(), message.as(String.class)));
+                return HandlerResult.completed();
+            });
+            try (handler) {
+                await().until(() -> inIntake(queue) == 2);
+                assertEquals(0, succeeded(source));
+                rival.rollback();
+                await().until(() -> succeeded(source) == 3);
+                assertEquals(List.of("a", "b", "c"), waiting(queue));
+            }
+        }
+    }
+
+    private static long succeeded(TestQueue source) {
+        return Broker.ofTestServer().http().get("/api/v1/workers").json().findParents("queue").stream()
+            .filter(handler -> handler.get("queue").asText().equals(source.name())).findFirst().orElseThrow().get("handled").asLong();
     }
 
     @Test

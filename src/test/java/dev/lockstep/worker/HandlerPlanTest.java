@@ -134,7 +134,8 @@ class HandlerPlanTest {
     }
 
     private static HandlerPlan plan(Mode mode, int concurrency) {
-        return new HandlerPlan("h", "q", "g", true, mode, concurrency, 1, true, 0, 0, new HandlerPlan.RetryRule(0, 1, 0, List.of()), true, null);
+        return new HandlerPlan("h", "q", "g", true, mode, concurrency, 1, true, 0, 0, new HandlerPlan.RetryRule(0, 1, 0, List.of()), true,
+            null);
     }
 
     @Test

@@ -1,0 +1,68 @@
+package dev.lockstep.worker;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What is left to do for messages whose slots have gone on to the next: a settlement in regular mode, or the report of a transaction whose
+ * messages are on a detour. Both mostly wait for a commit.
+ */
+@NullMarked
+final class Aftermath {
+    private final Executor threads;
+    private final IntSupplier most;
+    private final Consumer<Throwable> failed;
+    private int pending;
+
+    /** @param most for how many messages something may be left */
+    Aftermath(Executor threads, IntSupplier most, Consumer<Throwable> failed) {
+        this.threads = threads;
+        this.most = most;
+        this.failed = failed;
+    }
+
+    /** Runs the rest in another thread, once the condition has completed. Waits while too much is left; an interrupt ends that. */
+    void after(CompletableFuture<?> condition, Runnable rest) {
+        enter();
+        condition.whenComplete((any, failure) -> {
+            try {
+                threads.execute(() -> run(rest));
+            } catch (RuntimeException | Error noThread) {
+                run(rest);
+            }
+        });
+    }
+
+    synchronized boolean isDone() {
+        return pending == 0;
+    }
+
+    private synchronized void enter() {
+        try {
+            while (pending >= most.getAsInt()) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        pending++;
+    }
+
+    private void run(Runnable rest) {
+        try {
+            rest.run();
+        } catch (RuntimeException | Error e) {
+            failed.accept(e);
+        } finally {
+            leave();
+        }
+    }
+
+    private synchronized void leave() {
+        pending--;
+        notifyAll();
+    }
+}
