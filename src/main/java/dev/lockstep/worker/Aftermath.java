@@ -25,6 +25,7 @@ final class Aftermath {
     }
 
     /** Runs the rest in another thread, once the condition has completed. Waits while too much is left; an interrupt ends that. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the action throws nothing
     void after(CompletableFuture<?> condition, Runnable rest) {
         enter();
         condition.whenComplete((any, failure) -> {
