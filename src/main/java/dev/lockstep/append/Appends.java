@@ -37,6 +37,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class Appends {
+    private static final PushState NOTHING_LOCKED = new PushState(Map.of(), Map.of());
+
     /** What the caller does if a partition is locked or missing. */
     public enum Locking {
         /** It waits for the lock, and creates what is missing. */
@@ -84,28 +86,34 @@ public class Appends {
      * @param unseen those of the messages whose outcome the caller does not learn, and that may take {@link Detours}
      */
     public Supplier<PushState> lockOrDetour(Pipeline pipeline, Origin origin, UUID tenant, List<NewMessage> all, List<NewMessage> unseen) {
-        List<NewMessage> chosen = detours.choose(pipeline, tenant, unseen);
+        List<NewMessage> chosen = detours.choose(pipeline, tenant, all, unseen);
         if (chosen.isEmpty()) {
             return lock(pipeline, origin, tenant, all, Locking.WAIT_FOR_LAST_WRITE);
         }
+        if (chosen.size() < all.size()) {
+            // first, so that the partitions of all others are locked by one statement
+            List<NewMessage> detoured = messages.runAlone(first -> detours.send(first, chosen)).get();
+            Supplier<PushState> others = lockWithout(pipeline, origin, tenant, all, detoured);
+            return () -> others.get().withDetoured(detoured);
+        }
         Supplier<List<NewMessage>> sent = detours.send(pipeline, chosen);
-        Supplier<PushState> others = lockWithout(pipeline, origin, tenant, all, chosen);
         return () -> {
             List<NewMessage> detoured = sent.get();
-            return (detoured.size() == chosen.size() ? others
-                : messages.runAlone(again -> lockWithout(again, origin, tenant, all, detoured))).get().withDetoured(detoured);
+            PushState others = detoured.size() == all.size() ? NOTHING_LOCKED
+                : messages.runAlone(again -> lockWithout(again, origin, tenant, all, detoured)).get();
+            return others.withDetoured(detoured);
         };
     }
 
     /** Adds the statements that take the locks which {@link #lockOrDetour} will need in this transaction. It stores nothing. */
     public Supplier<PushState> lockAhead(Pipeline pipeline, Origin origin, UUID tenant, List<NewMessage> all, List<NewMessage> unseen) {
-        return lockWithout(pipeline, origin, tenant, all, detours.choose(pipeline, tenant, unseen));
+        return lockWithout(pipeline, origin, tenant, all, detours.choose(pipeline, tenant, all, unseen));
     }
 
     private Supplier<PushState> lockWithout(Pipeline pipeline, Origin origin, UUID tenant, List<NewMessage> all, List<NewMessage> without) {
         List<NewMessage> rest = all.stream().filter(Predicate.not(Set.copyOf(without)::contains)).toList();
         if (rest.isEmpty()) {
-            return () -> new PushState(Map.of(), Map.of());
+            return () -> NOTHING_LOCKED;
         }
         pipeline.expectAnother();
         return lock(pipeline, origin, tenant, rest, Locking.WAIT);

@@ -11,24 +11,29 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * A way around the lock of a crowded work queue. Transactions that append to one partition commit one after the other. A message on a
- * detour is committed outside the partition, and appended together with others before that commit returns.
+ * detour is committed outside the partition, and then appended together with others. Somebody has to wait for that, so a transaction takes
+ * no detour unless one of the first two methods was called.
  */
 @NullMarked
 public interface Detours {
+    /** Allows them in a caller's transaction, if its commit can be made to wait. */
+    void allowForCaller();
+
     /**
-     * Which of these messages the current transaction should send on a detour. It gets the same answer for a queue each time.
+     * Allows them in a handler's transaction, whose commit does not wait.
+     *
+     * @return after a commit, what completes when the messages are in their queues; empty if none has taken a detour
+     */
+    Supplier<Optional<CompletableFuture<?>>> allowForWorker();
+
+    /**
+     * Which messages of a step should take a detour. A transaction gets the same answer for a queue each time.
      *
      * @param pipeline runs next
+     * @param unseen those of the messages whose outcome nobody learns
      */
-    List<NewMessage> choose(Pipeline pipeline, UUID tenant, List<NewMessage> candidates);
+    List<NewMessage> choose(Pipeline pipeline, UUID tenant, List<NewMessage> all, List<NewMessage> unseen);
 
     /** Adds the statements that store chosen messages. The result leaves out those whose queue has changed since the choice. */
     Supplier<List<NewMessage>> send(Pipeline pipeline, List<NewMessage> chosen);
-
-    /**
-     * Lets the commit of the current transaction return at once, for a worker that has other things to do.
-     *
-     * @return completes when that commit would have returned, if it succeeds; empty if no message is on a detour
-     */
-    Optional<CompletableFuture<?>> leaveTheWait();
 }

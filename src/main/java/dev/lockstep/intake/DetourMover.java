@@ -7,7 +7,9 @@ import dev.lockstep.platform.error.FailureLog;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +19,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -39,7 +40,7 @@ public class DetourMover {
     private static final long IDLE_SECONDS = 5;
 
     /** The messages of one transaction for one queue. */
-    private record Parcel(List<IntakeRow> rows, boolean isUrgent, Runnable arrived) {
+    private record Parcel(List<IntakeRow> rows, boolean isUrgent, CompletableFuture<Boolean> arrived) {
     }
 
     @Inject
@@ -50,7 +51,7 @@ public class DetourMover {
     private OwnThreads factory;
 
     /** What waits for the next transaction. A queue is in here as long as its thread runs. */
-    private final Map<String, List<Parcel>> waiting = new HashMap<>();
+    private final Map<String, Deque<Parcel>> waiting = new HashMap<>();
     private final ExecutorService threads =
         new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), this::thread);
 
@@ -74,35 +75,44 @@ public class DetourMover {
      * Takes committed rows. It throws nothing.
      *
      * @param isUrgent whether a thread waits for them
-     * @param appended is completed when they are in their queues, or after a long wait
+     * @return completes when they are in their queues or left to the job, or after a long wait
      */
-    void append(List<IntakeRow> rows, boolean isUrgent, CompletableFuture<Boolean> appended) {
-        Map<String, List<IntakeRow>> byQueue = rows.stream().collect(Collectors.groupingBy(row -> Objects.requireNonNull(row.queue())));
-        AtomicInteger left = new AtomicInteger(byQueue.size());
-        byQueue.forEach((queue, some) -> add(queue, new Parcel(some, isUrgent, () -> {
-            if (left.decrementAndGet() == 0) {
-                appended.complete(true);
-            }
-        })));
-        appended.completeOnTimeout(false, MAX_WAIT_SECONDS, TimeUnit.SECONDS);
+    CompletableFuture<?> append(List<IntakeRow> rows, boolean isUrgent) {
+        return CompletableFuture.allOf(rows.stream().collect(Collectors.groupingBy(row -> Objects.requireNonNull(row.queue()))).entrySet()
+            .stream().map(ofQueue -> add(ofQueue.getKey(), ofQueue.getValue(), isUrgent)).toArray(CompletableFuture<?>[]::new));
     }
 
-    private synchronized void add(String queue, Parcel parcel) {
+    /** Waits for the messages that are on their way to the queue now. */
+    void awaitEarlier(String queue) {
+        if (isBusy(queue)) {
+            add(queue, List.of(), true).join();
+        }
+    }
+
+    private synchronized CompletableFuture<Boolean> add(String queue, List<IntakeRow> rows, boolean isUrgent) {
+        Parcel parcel = new Parcel(rows, isUrgent, new CompletableFuture<>());
         try {
             if (!isBusy(queue)) {
                 threads.execute(() -> moveAll(queue));
             }
-            waiting.computeIfAbsent(queue, any -> new ArrayList<>()).add(parcel);
+            waiting.computeIfAbsent(queue, any -> new ArrayDeque<>()).add(parcel);
         } catch (RuntimeException | Error e) {
             FAILURES.add(queue, e);
-            parcel.arrived().run();
+            parcel.arrived().complete(false);
         }
+        return parcel.arrived().completeOnTimeout(false, MAX_WAIT_SECONDS, TimeUnit.SECONDS);
     }
 
+    /** Empty if nothing waits. Then the queue's thread has to end. */
     private synchronized List<Parcel> next(String queue) {
-        List<Parcel> parcels = Objects.requireNonNull(waiting.remove(queue));
-        if (!parcels.isEmpty()) {
-            waiting.put(queue, new ArrayList<>());
+        Deque<Parcel> line = Objects.requireNonNull(waiting.get(queue));
+        List<Parcel> parcels = new ArrayList<>();
+        for (int rows = 0; rows < IntakeRepository.MAX_ROWS && !line.isEmpty(); ) {
+            rows += line.getFirst().rows().size();
+            parcels.add(line.removeFirst());
+        }
+        if (parcels.isEmpty()) {
+            waiting.remove(queue);
         }
         return parcels;
     }
@@ -116,7 +126,7 @@ public class DetourMover {
             } catch (RuntimeException | Error e) {
                 FAILURES.add(queue, e);
             }
-            parcels.forEach(parcel -> parcel.arrived().run());
+            parcels.forEach(parcel -> parcel.arrived().complete(true));
             if (parcels.stream().noneMatch(Parcel::isUrgent)) {
                 LockSupport.parkNanos(gatherUntil - System.nanoTime());
             }

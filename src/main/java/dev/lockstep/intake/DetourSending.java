@@ -4,8 +4,11 @@ import dev.lockstep.append.Detours;
 import dev.lockstep.message.FastAppendRepository;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.platform.cell.Cell;
+import dev.lockstep.platform.database.AfterRelease;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Planner;
+import dev.lockstep.platform.maintenance.Switch;
+import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.upgrade.OlderNodes;
 import dev.lockstep.queue.QueueVersionRepository;
@@ -19,17 +22,21 @@ import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** Decides for each transaction which of its messages take the detour through the intake, and makes its commit wait for their append. */
+/** Decides for each transaction which of its messages take the detour through the intake, and hands them to the mover after its commit. */
 @NullMarked
 @ApplicationScoped
 public class DetourSending implements Detours {
@@ -38,84 +45,105 @@ public class DetourSending implements Detours {
     @Inject
     private DetourMover mover;
     @Inject
-    private DetourConnections connections;
+    private AfterRelease afterRelease;
     @Inject
     private QueueVersionRepository queues;
     @Inject
     private OlderNodes olderNodes;
+    @Inject
+    private Switches switches;
     @Inject
     private Planner planner;
     @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
     private TransactionSynchronizationRegistry transaction;
 
     @Override
-    public List<NewMessage> choose(Pipeline pipeline, UUID tenant, List<NewMessage> candidates) {
-        return candidates.stream().filter(message -> message.partition().equals(Push.DEFAULT_PARTITION) && !message.isDelayed()
-            && tenant.equals(Caller.DEFAULT_TENANT) && current().wayTo(pipeline, message.queue()).isPresent()).toList();
+    public void allowForCaller() {
+        Sender sender = new Sender();
+        if (transaction.getResource(this) == null && afterRelease.run(sender::awaitForCaller)) {
+            transaction.putResource(this, sender);
+        }
+    }
+
+    @Override
+    public Supplier<Optional<CompletableFuture<?>>> allowForWorker() {
+        Sender sender = transaction.getResource(this) instanceof Sender ofCaller ? ofCaller : new Sender();
+        transaction.putResource(this, sender);
+        sender.isWorker = true;
+        return () -> Optional.ofNullable(sender.appended);
+    }
+
+    @Override
+    public List<NewMessage> choose(Pipeline pipeline, UUID tenant, List<NewMessage> all, List<NewMessage> unseen) {
+        if (unseen.isEmpty() || !tenant.equals(Caller.DEFAULT_TENANT) || !(transaction.getResource(this) instanceof Sender sender)) {
+            return List.of();
+        }
+        // a message that is appended at once must not overtake the others of its step
+        Set<String> direct = unseen.size() == all.size() ? Set.of() : all.stream().filter(DetourSending::fits)
+            .filter(Predicate.not(Set.copyOf(unseen)::contains)).map(NewMessage::queue).collect(Collectors.toSet());
+        return unseen.stream().filter(message -> fits(message) && sender.takesDetour(pipeline, message.queue(), direct)).toList();
+    }
+
+    private static boolean fits(NewMessage message) {
+        return message.partition().equals(Push.DEFAULT_PARTITION) && !message.isDelayed();
     }
 
     @Override
     public Supplier<List<NewMessage>> send(Pipeline pipeline, List<NewMessage> chosen) {
-        Sender sender = current();
+        Sender sender = (Sender) transaction.getResource(this);
         Map<String, Supplier<List<IntakeRow>>> stored = new HashMap<>();
         chosen.stream().collect(Collectors.groupingBy(NewMessage::queue)).forEach((queue, messages) ->
-            stored.put(queue, IntakeRepository.addDetours(pipeline, sender.wayTo(pipeline, queue).orElseThrow(), messages)));
+            stored.put(queue, IntakeRepository.addDetours(pipeline, Objects.requireNonNull(sender.detours.get(queue)), messages)));
         return () -> {
             stored.forEach((queue, rows) -> sender.note(queue, rows.get()));
-            return chosen.stream().filter(message -> Objects.requireNonNull(sender.ways.get(message.queue())).isPresent()).toList();
+            return chosen.stream().filter(message -> sender.detours.containsKey(message.queue())).toList();
         };
     }
 
-    @Override
-    public Optional<CompletableFuture<?>> leaveTheWait() {
-        if (transaction.getResource(this) instanceof Sender sender && !sender.rows.isEmpty()) {
-            sender.waits = false;
-            return Optional.of(sender.appended);
-        }
-        return Optional.empty();
-    }
-
-    private Sender current() {
-        if (transaction.getResource(this) instanceof Sender known) {
-            return known;
-        }
-        Sender sender = new Sender();
-        transaction.registerInterposedSynchronization(sender);
-        transaction.putResource(this, sender);
-        return sender;
-    }
-
-    /** A transaction that sends to queues, by detours or not. */
+    /** A transaction that may take detours. */
     private final class Sender implements Synchronization {
-        /** For each queue the version that allows a detour; empty to append at once. */
-        private final Map<String, Optional<Version>> ways = new HashMap<>();
+        /** The queues that it has sent to, by detours or not. */
+        private final Set<String> joined = new HashSet<>();
+        /** The queues to which it takes the detour, with the version that allows it. */
+        private final Map<String, Version> detours = new HashMap<>();
         private final List<IntakeRow> rows = new ArrayList<>();
-        private final Runnable arrive = Cell.bind(this::arrive);
+        private final Runnable handOver = Cell.bind(this::handOver);
         private final Runnable leave = Cell.bind(this::leave);
-        private final CompletableFuture<Boolean> appended = new CompletableFuture<>();
-        private boolean waits = true;
-        private boolean mayWait;
+        private boolean isWorker;
+        private @Nullable CompletableFuture<?> appended;
 
-        Optional<Version> wayTo(Pipeline pipeline, String queue) {
-            return ways.computeIfAbsent(queue, any -> crowds.join(queue) || mover.isBusy(queue) ? detour(pipeline, queue)
-                : Optional.empty());
+        boolean takesDetour(Pipeline pipeline, String queue, Set<String> direct) {
+            if (joined.isEmpty()) {
+                transaction.registerInterposedSynchronization(this);
+            }
+            if (joined.add(queue) && (crowds.join(queue) || mover.isBusy(queue)) && !direct.contains(queue)) {
+                versionForDetour(pipeline, queue).ifPresentOrElse(version -> detours.put(queue, version), () -> stayBehind(queue));
+            }
+            return detours.containsKey(queue);
         }
 
-        private Optional<Version> detour(Pipeline pipeline, String queue) {
-            if (!planner.prefersFunctions() || olderNodes.mayBeRunning()) {
+        /** The history records the transactionIds that messages get, and older nodes do not read the intake. */
+        private Optional<Version> versionForDetour(Pipeline pipeline, String queue) {
+            if (!planner.prefersFunctions() || switches.isOn(Switch.RECORD_STEPS) || olderNodes.mayBeRunning()) {
                 return Optional.empty();
             }
             queues.renew(pipeline, Caller.DEFAULT_TENANT, queue);
-            Optional<Version> version = queues.lastSeen(Caller.DEFAULT_TENANT, queue)
+            return queues.lastSeen(Caller.DEFAULT_TENANT, queue)
                 .filter(seen -> !seen.isOrdered() && FastAppendRepository.knows(seen.setOptions()));
-            mayWait = mayWait || (version.isPresent() && connections.reserve());
-            return mayWait ? version : Optional.empty();
         }
 
         void note(String queue, List<IntakeRow> stored) {
             rows.addAll(stored);
             if (stored.isEmpty()) {
-                ways.put(queue, Optional.empty());
+                detours.remove(queue);
+                stayBehind(queue);
+            }
+        }
+
+        /** When detours to a queue end, earlier messages of a worker may still be on their way. */
+        private void stayBehind(String queue) {
+            if (isWorker) {
+                mover.awaitEarlier(queue);
             }
         }
 
@@ -126,27 +154,24 @@ public class DetourSending implements Detours {
 
         @Override
         public void afterCompletion(int status) {
-            try {
-                if (status == Status.STATUS_COMMITTED && !rows.isEmpty()) {
-                    arrive.run();
-                }
-            } finally {
-                leave.run();
+            if (status == Status.STATUS_COMMITTED && !rows.isEmpty()) {
+                handOver.run();
             }
+            leave.run();
         }
 
-        /** An interrupt does not end the wait. */
-        private void arrive() {
-            mover.append(rows, waits, appended);
-            if (waits) {
-                appended.join();
-            }
+        private void handOver() {
+            appended = mover.append(rows, !isWorker);
         }
 
         private void leave() {
-            ways.keySet().forEach(crowds::leave);
-            if (mayWait) {
-                connections.free();
+            joined.forEach(crowds::leave);
+        }
+
+        /** An interrupt does not end the wait. */
+        void awaitForCaller() {
+            if (appended != null && !isWorker) {
+                appended.join();
             }
         }
     }

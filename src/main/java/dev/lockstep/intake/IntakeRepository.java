@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class IntakeRepository extends PipelineRepository {
     /** Rows of one transaction. */
-    private static final int MAX_ROWS = 1000;
+    static final int MAX_ROWS = 1000;
     /** Bytes of one transaction, unless a single row has more. */
     private static final long MAX_BYTES = 8L * 1024 * 1024;
 

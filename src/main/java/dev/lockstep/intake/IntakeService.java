@@ -18,11 +18,12 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** Takes rows from the intake. Those of a deleted queue only go. */
@@ -78,8 +79,9 @@ public class IntakeService {
 
     /** A queue that the lock has created again is not the one that the rows were meant for. */
     private void append(Pipeline writing, List<IntakeRow> rows, List<NewMessage> messages, PushState state) {
-        Set<Long> meant = rows.stream().map(IntakeRow::queueId).collect(Collectors.toSet());
-        if (!state.partitions().values().stream().allMatch(partition -> meant.contains(partition.queueId()))) {
+        Map<String, Long> locked = new HashMap<>();
+        state.partitions().forEach((name, partition) -> locked.put(name.queue(), partition.queueId()));
+        if (rows.stream().anyMatch(row -> locked.getOrDefault(row.queue(), row.queueId()) != row.queueId())) {
             throw queueIsGone();
         }
         appends.write(writing, rows.get(0).origin(), Caller.DEFAULT_TENANT, List.of(messages), state);

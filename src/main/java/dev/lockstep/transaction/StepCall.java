@@ -76,10 +76,10 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
      * of a transactionId can be told only inside its step.
      */
     List<NewMessage> unseen() {
-        if (held().isEmpty()) {
-            return isAtCommit ? messages.stream().filter(message -> message.transactionId() == null).toList() : List.of();
+        if (!held().isEmpty() && !NewMessage.repeatAnId(messages)) {
+            return messages;
         }
-        return NewMessage.repeatAnId(messages) ? List.of() : messages;
+        return isAtCommit || !held().isEmpty() ? messages.stream().filter(message -> message.transactionId() == null).toList() : List.of();
     }
 
     Origin origin() {

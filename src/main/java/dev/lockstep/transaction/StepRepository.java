@@ -67,8 +67,6 @@ public class StepRepository extends PipelineRepository {
     @Inject
     private GroupRepository groups;
     @Inject
-    private StepHistoryRepository history;
-    @Inject
     private Settings settings;
 
     /** The ids that the names of a position stand for; null if there is no such queue or partition. */
@@ -109,19 +107,14 @@ public class StepRepository extends PipelineRepository {
     }
 
     private Supplier<PushState> lockPartitions(Pipeline pipeline, StepCall call) {
-        return appends.lockOrDetour(pipeline, call.origin(), call.tenant(), call.messages(), unseen(call));
-    }
-
-    /** The history records the transactionIds that messages get. */
-    private List<NewMessage> unseen(StepCall call) {
-        return history.isOn() ? List.of() : call.unseen();
+        return appends.lockOrDetour(pipeline, call.origin(), call.tenant(), call.messages(), call.unseen());
     }
 
     /** Only takes the locks of a step. */
     void lock(StepCall call) {
         Pipeline pipeline = new Pipeline();
         State state = lockAndLoad(pipeline, call,
-            () -> appends.lockAhead(pipeline, call.origin(), call.tenant(), call.messages(), unseen(call)));
+            () -> appends.lockAhead(pipeline, call.origin(), call.tenant(), call.messages(), call.unseen()));
         if (!call.messages().isEmpty()) {
             state.pushes();
         }

@@ -1,5 +1,6 @@
 package dev.lockstep.transaction;
 
+import dev.lockstep.append.Detours;
 import dev.lockstep.kv.KvKey;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.platform.database.BeforeCommit;
@@ -30,6 +31,8 @@ public class StepsAtCommit {
     @Inject
     private StepService steps;
     @Inject
+    private Detours detours;
+    @Inject
     private Planner planner;
     @Inject
     private BeforeCommit beforeCommit;
@@ -40,6 +43,7 @@ public class StepsAtCommit {
         List<StepCall> waiting = waiting();
         if (waiting.isEmpty()) {
             transaction.putResource(this, new Waiting(waiting));
+            detours.allowForCaller();
             // twice, so that it runs behind persistence contexts that join later: their writes may wait for locks
             beforeCommit.run(() -> beforeCommit.run(this::applyAtCommit));
         }

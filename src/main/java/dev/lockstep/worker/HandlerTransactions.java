@@ -89,9 +89,10 @@ public class HandlerTransactions {
         Optional<CompletableFuture<?>> appended = Optional.empty();
         try {
             if (disposition.keepsWork()) {
+                Supplier<Optional<CompletableFuture<?>>> detoured = detours.allowForWorker();
                 settlements.complete(all);
-                appended = detours.leaveTheWait();
                 transaction.commit();
+                appended = detoured.get();
             }
         } catch (RuntimeException e) {
             disposition = last.call().dispositionOfStep(e);

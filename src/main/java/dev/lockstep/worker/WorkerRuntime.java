@@ -141,7 +141,7 @@ public class WorkerRuntime extends HandlerHost {
     }
 
     private void requirePool(Stream<HandlerPlan> plans) {
-        HandlerPlan.requirePool(plans.toList(), connections.size());
+        HandlerPlan.requirePool(plans.toList(), connections.use().map(ConnectionPool.Use::max).orElseGet(() -> (int) settings.number(Setting.POOL_MAX)));
     }
 
     @Override

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.platform.OwnThreads;
+import dev.lockstep.platform.metrics.ConnectionPool;
 import dev.lockstep.step.Expiry;
 import dev.lockstep.step.Lockstep;
 import dev.lockstep.step.Push;
@@ -20,10 +21,13 @@ import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.worker.spi.HandlerRegistration;
 import dev.lockstep.worker.spi.HandlerResult;
+import jakarta.annotation.Resource;
 import jakarta.inject.Inject;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.UserTransaction;
+import java.sql.Connection;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,9 +36,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Transactions in the server that send to a crowded work queue. */
@@ -48,12 +54,21 @@ class DetourIT {
     private Crowds crowds;
     @Inject
     private OwnThreads threads;
+    @Inject
+    private ConnectionPool connections;
+    @Resource(lookup = "java:/jdbc/lockstep")
+    private DataSource pool;
 
     private final TestDatabase database = TestDatabase.ofTestServer();
 
     @Deployment
     static WebArchive war() {
         return LockstepArchive.with();
+    }
+
+    @BeforeEach
+    void recordNoSteps() {
+        Broker.ofTestServer().http().post("/api/v1/system/steps", Map.of("enabled", false));
     }
 
     /** An empty queue that the node has seen. */
@@ -169,9 +184,10 @@ class DetourIT {
         TestQueue queue = crowded("ordered", false);
         Push named = Push.to(queue.name(), 1).transactionId("own");
 
-        assertFalse(send(named));
+        assertFalse(send(Push.to(queue.name(), 0), named));
 
         assertEquals("duplicate", refusal(() -> send(named)));
+        assertEquals(List.of("0", "1"), waiting(queue));
     }
 
     @Test
@@ -213,6 +229,27 @@ class DetourIT {
         }
     }
 
+    @Test
+    void aHandlerDoesNotOvertakeItsMessagesWhenDetoursEnd() throws Exception {
+        TestQueue queue = crowded("ordered", false);
+        TestQueue source = new TestQueue();
+        source.push("a");
+        HandlerRegistration handler = HandlerRegistration.start(DetourIT.class, Map.of("queue", source.name()), (message, context) -> {
+            if (message.as(String.class).equals("c")) {
+                queue.configure("maxBacklog", 1000);
+            }
+            context.push(Push.to(queue.name(), message.as(String.class)));
+            return HandlerResult.completed();
+        });
+        try (handler; SqlSession stopped = SqlSession.open().stopMovers()) {
+            await().until(() -> succeeded(source) == 1);
+            source.pushAll(List.of("b", "c", "d"));
+            await().until(() -> succeeded(source) == 4);
+            stopped.rollback();
+        }
+        assertEquals(List.of("a", "b", "c", "d"), waiting(queue));
+    }
+
     private static long succeeded(TestQueue source) {
         return Broker.ofTestServer().http().get("/api/v1/workers").json().findParents("queue").stream()
             .filter(handler -> handler.get("queue").asText().equals(source.name())).findFirst().orElseThrow().get("handled").asLong();
@@ -232,6 +269,15 @@ class DetourIT {
     }
 
     @Test
+    void aRecordedStepTakesNoDetour() throws Exception {
+        TestQueue queue = crowded("ordered", false);
+        Broker.ofTestServer().http().post("/api/v1/system/steps", Map.of("enabled", true));
+        assertFalse(send(Push.to(queue.name(), 1)));
+        recordNoSteps();
+        assertTrue(send(Push.to(queue.name(), 2)));
+    }
+
+    @Test
     void aQueueThatWasDeletedIsCreatedAgain() throws Exception {
         TestQueue queue = crowded("ordered", false);
         Broker.ofTestServer().http().delete("/api/v1/resources/queues/" + queue.name());
@@ -242,25 +288,41 @@ class DetourIT {
     }
 
     @Test
-    void moreSendersThanConnectionsLeaveSomeForTheAppend() throws Exception {
-        TestQueue queue = known("ordered", false);
+    void aSenderThatWaitsLeavesItsConnectionToTheAppend() throws Exception {
+        TestQueue queue = crowded("ordered", false);
+        List<Connection> taken = new ArrayList<>();
+        try {
+            // the listener for notifications has one too
+            while (taken.size() < connections.use().orElseThrow().max() - 4) {
+                taken.add(pool.getConnection());
+            }
+            sendFromManyThreads(queue);
+        } finally {
+            for (Connection connection : taken) {
+                connection.close();
+            }
+        }
+    }
+
+    private void sendFromManyThreads(TestQueue queue) throws Exception {
         String stored = "select count(*) from lockstep.message m join lockstep.partition p on p.id = m.partition_id"
             + " join lockstep.queue q on q.id = p.queue_id where q.name = ? and m.payload = ?";
 
-        List<FutureTask<Long>> senders = IntStream.range(0, 48).mapToObj(sender -> start(() -> {
+        List<FutureTask<Boolean>> senders = IntStream.range(0, 8).mapToObj(sender -> start(() -> {
             for (int i = 0; i < 10; i++) {
                 transaction.begin();
                 lockstep.applyAtCommit(new Step().push(queue.name(), 100 * sender + i));
                 transaction.commit();
+                assertEquals(1, database.number(stored, queue.name(), Integer.toString(100 * sender + i)));
             }
-            return database.number(stored, queue.name(), Integer.toString(100 * sender + 9));
+            return true;
         })).toList();
 
-        for (FutureTask<Long> sender : senders) {
-            assertEquals(1, sender.get());
+        for (FutureTask<Boolean> sender : senders) {
+            assertTrue(sender.get());
         }
         List<Integer> all = waiting(queue).stream().map(Integer::valueOf).toList();
-        IntStream.range(0, 48).forEach(sender -> assertEquals(IntStream.range(0, 10).mapToObj(i -> 100 * sender + i).toList(),
+        IntStream.range(0, 8).forEach(sender -> assertEquals(IntStream.range(0, 10).mapToObj(i -> 100 * sender + i).toList(),
             all.stream().filter(number -> number / 100 == sender).toList()));
     }
 

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.intake.Crowds;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.maintenance.Switch;
+import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.queue.QueueVersionRepository;
 import dev.lockstep.step.Json;
@@ -34,9 +36,14 @@ public class CrowdedSender {
     private HandlerSqlRepository repository;
     @Inject
     private Transactions transactions;
+    @Inject
+    private Switches switches;
 
     /** Returns when the handler's commit has. */
     boolean push(String queue, JsonNode items) throws ReflectiveOperationException, InterruptedException {
+        if (switches.isOn(Switch.RECORD_STEPS)) {
+            switches.set(Map.of(Switch.RECORD_STEPS, false));
+        }
         PipelineRepository sql = repository;
         transactions.call(() -> sql.runAlone(pipeline -> {
             versions.renew(pipeline, Caller.DEFAULT_TENANT, queue);

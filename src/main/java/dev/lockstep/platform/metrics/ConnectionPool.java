@@ -1,8 +1,6 @@
 package dev.lockstep.platform.metrics;
 
 import dev.lockstep.platform.cell.ServerWide;
-import dev.lockstep.platform.configuration.Setting;
-import dev.lockstep.platform.configuration.Settings;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
@@ -24,8 +22,6 @@ public class ConnectionPool {
 
     @Inject
     private Metrics metrics;
-    @Inject
-    private Settings settings;
 
     /**
      * The connections at one moment.
@@ -48,11 +44,6 @@ public class ConnectionPool {
     private void gauge(String state, ToIntFunction<Use> value) {
         metrics.gauge("lockstep.pool.connections", "Database connections of the pool",
             () -> use().<Number>map(value::applyAsInt).orElse(Double.NaN), "state", state);
-    }
-
-    /** The size of the pool; what the settings say if the server does not report it. */
-    public int size() {
-        return use().map(Use::max).orElseGet(() -> (int) settings.number(Setting.POOL_MAX));
     }
 
     /** Returns nothing if the server does not report it. */
