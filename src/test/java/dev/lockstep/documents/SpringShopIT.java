@@ -98,12 +98,12 @@ class SpringShopIT {
         customers.shutdown();
         assertTrue(customers.awaitTermination(LIMIT.toSeconds(), TimeUnit.SECONDS));
         await(() -> database.number("select count(*) from shop_order where id not in (select order_id from shop_receipt)") == 0
-            && pending("payments") + pending("receipts") == 0);
+            && pending("spring-payments") + pending("spring-receipts") == 0);
         assertTrue(database.texts("select id from shop_order").containsAll(confirmed));
         assertEquals(List.of(), database.texts("select id from shop_order where paid <> total"));
         assertEquals(database.texts("select id from shop_order order by 1"),
             database.texts("select order_id from shop_receipt order by 1"));
-        for (String queue : List.of("payments", "receipts")) {
+        for (String queue : List.of("spring-payments", "spring-receipts")) {
             assertEquals("[]", lockstep.http().get("/api/v1/dlq?queue=" + queue).json().get("messages").toString());
         }
         await(() -> health().equals("UP"));

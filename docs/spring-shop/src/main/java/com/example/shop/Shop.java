@@ -23,17 +23,17 @@ public class Shop {
     @Transactional
     public ShopOrder place(String customer, BigDecimal total) {
         ShopOrder order = orders.save(new ShopOrder(customer, total));
-        lockstep.push("payments", new Payment(order.getId(), total), push -> push.partition(customer));
+        lockstep.push("spring-payments", new Payment(order.getId(), total), push -> push.partition(customer));
         return order;
     }
 
-    @LockstepListener(queue = "payments", group = "shop", concurrency = "4")
+    @LockstepListener(queue = "spring-payments", group = "shop", concurrency = "4")
     void pay(Payment payment) {
         orders.findById(payment.orderId()).orElseThrow().pay(payment.amount());
-        lockstep.push("receipts", payment);
+        lockstep.push("spring-receipts", payment);
     }
 
-    @LockstepListener(queue = "receipts", group = "shop", concurrency = "2")
+    @LockstepListener(queue = "spring-receipts", group = "shop", concurrency = "2")
     void writeReceipt(Payment payment) {
         jdbc.sql("insert into shop_receipt (order_id, amount) values (?, ?)").params(payment.orderId(), payment.amount()).update();
     }

@@ -5,7 +5,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
 @SpringBootApplication
-@QueueDefinition(name = "receipts", options = {"ordered=false", "retryLimit=10"})
+@QueueDefinition(name = "spring-receipts", options = {"ordered=false", "retryLimit=10"})
 public class ShopApplication {
     public static void main(String[] arguments) {
         SpringApplication.run(ShopApplication.class, arguments);

@@ -55,7 +55,7 @@ class ShopTest {
         UUID next = shop.place("bob", BigDecimal.TEN).getId();
 
         await().untilAsserted(() -> assertThat(receipts(next)).hasSize(1));
-        assertThat(LOCKSTEP.tested().pushed("payments")).filteredOn(message -> message.partition().equals("bob")).hasSize(1);
+        assertThat(LOCKSTEP.tested().pushed("spring-payments")).filteredOn(message -> message.partition().equals("bob")).hasSize(1);
     }
 
     private List<BigDecimal> receipts(UUID order) {
