@@ -288,7 +288,8 @@
         <test.unit.phase>none</test.unit.phase>
         <test.includes>
           ExampleStepIT, HttpCasesIT, TransactionBoundaryIT, JavaCallerIT, TransactionalOutcomesIT, HandlerTransactionsIT,
-          RegularModeIT, IdempotencyIT, DeliveryCapIT, StepHistoryIT, HandlerStepIT, HandlerWorkQueuesIT, AtCommitIT
+          RegularModeIT, IdempotencyIT, DeliveryCapIT, StepHistoryIT, HandlerStepIT, HandlerWorkQueuesIT, AtCommitIT,
+          RegularLeaseAheadIT
         </test.includes>
       </properties>
       <dependencies>

@@ -41,7 +41,8 @@ final class Aftermath {
         return pending == 0;
     }
 
-    private synchronized void enter() {
+    /** Waits as {@link #after} does, for a slot that does its rest itself. So the work of a single slot stays in its order. */
+    synchronized void awaitRoom() {
         try {
             while (pending >= most.getAsInt()) {
                 wait();
@@ -49,6 +50,10 @@ final class Aftermath {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private synchronized void enter() {
+        awaitRoom();
         pending++;
     }
 

@@ -48,6 +48,7 @@ public class RegularMode {
         Runnable release = () -> hold.release().accept(0);
         worker.addLease(release);
         try {
+            worker.aftermath().awaitRoom();
             List<HeldMessage> messages = batch.messages();
             int handled = 0;
             boolean leased = true;
@@ -100,6 +101,7 @@ public class RegularMode {
         if (worker.stock().size() > 0) {
             worker.aftermath().after(CompletableFuture.completedFuture(true), settlement);
         } else {
+            worker.aftermath().awaitRoom();
             settlement.run();
         }
         return true;
