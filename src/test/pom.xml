@@ -289,7 +289,7 @@
         <test.includes>
           ExampleStepIT, HttpCasesIT, TransactionBoundaryIT, JavaCallerIT, TransactionalOutcomesIT, HandlerTransactionsIT,
           RegularModeIT, IdempotencyIT, DeliveryCapIT, StepHistoryIT, HandlerStepIT, HandlerWorkQueuesIT, AtCommitIT,
-          RegularLeaseAheadIT, DetourIT
+          RegularLeaseAheadIT, HandlerDetourIT
         </test.includes>
       </properties>
       <dependencies>

@@ -5,27 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.platform.OwnThreads;
 import dev.lockstep.platform.metrics.ConnectionPool;
 import dev.lockstep.step.Expiry;
-import dev.lockstep.step.Lockstep;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.SqlSession;
-import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
-import dev.lockstep.worker.spi.HandlerRegistration;
-import dev.lockstep.worker.spi.HandlerResult;
 import jakarta.annotation.Resource;
 import jakarta.inject.Inject;
 import jakarta.transaction.RollbackException;
-import jakarta.transaction.UserTransaction;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,19 +35,11 @@ import javax.sql.DataSource;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInfo;
 
-/** Transactions in the server that send to a crowded work queue. */
+/** Callers that send to a crowded work queue. They take detours on WildFly alone. */
 @ArquillianTest
-class DetourIT {
-    @Inject
-    private Lockstep lockstep;
-    @Inject
-    private UserTransaction transaction;
-    @Inject
-    private Crowds crowds;
+class DetourIT extends AbstractDetourIT {
     @Inject
     private OwnThreads threads;
     @Inject
@@ -61,75 +47,15 @@ class DetourIT {
     @Resource(lookup = "java:comp/env/jdbc/lockstep")
     private DataSource pool;
 
-    private final TestDatabase database = TestDatabase.ofTestServer();
-
     @Deployment
     static WebArchive war() {
         return LockstepArchive.with();
-    }
-
-    @BeforeEach
-    void callersNeedWildFly(TestInfo test) {
-        assumeTrue(test.getDisplayName().contains("Handler") || connections.use().isPresent(), "only handlers take detours here");
-    }
-
-    @BeforeEach
-    void recordNoSteps() {
-        Broker.ofTestServer().http().post("/api/v1/system/steps", Map.of("enabled", false));
-    }
-
-    /** An empty queue that the node has seen. */
-    private TestQueue known(Object... options) throws Exception {
-        TestQueue queue = new TestQueue(options);
-        send(Push.to(queue.name(), "first"));
-        queue.pop("autoAck", true);
-        return queue;
-    }
-
-    /** The same with two senders that never end. */
-    private TestQueue crowded(Object... options) throws Exception {
-        TestQueue queue = known(options);
-        crowds.join(queue.name());
-        crowds.join(queue.name());
-        return queue;
-    }
-
-    private boolean send(Push... pushes) throws Exception {
-        return commit(Stream.of(pushes).map(push -> new Step().push(push)).toArray(Step[]::new));
-    }
-
-    /** Returns whether the transaction has used the intake. */
-    private boolean commit(Step... steps) throws Exception {
-        long before = detours();
-        transaction.begin();
-        Stream.of(steps).forEach(lockstep::applyAtCommit);
-        transaction.commit();
-        return detours() > before;
-    }
-
-    private long detours() {
-        return database.number("select coalesce(pg_sequence_last_value('lockstep.intake_id_seq'), 0)");
-    }
-
-    private long inIntake(TestQueue queue) {
-        return database.number("select count(*) from lockstep.intake i join lockstep.queue q on q.id = i.queue_id where q.name = ?",
-            queue.name());
-    }
-
-    private static SqlSession lockPartition(TestQueue queue) {
-        return SqlSession.open().run(
-            "select from lockstep.partition where queue_id = (select id from lockstep.queue where name = ?) for no key update",
-            queue.name());
     }
 
     private <T> FutureTask<T> start(Callable<T> work) {
         FutureTask<T> task = new FutureTask<>(work);
         threads.newThread(task).start();
         return task;
-    }
-
-    private static List<String> waiting(TestQueue queue) {
-        return queue.pop("batch", 1000, "autoAck", true).stream().map(message -> message.get("data").asText()).toList();
     }
 
     private static String refusal(Callable<?> commit) {
@@ -195,71 +121,6 @@ class DetourIT {
 
         assertEquals("duplicate", refusal(() -> send(named)));
         assertEquals(List.of("0", "1"), waiting(queue));
-    }
-
-    @Test
-    void theDuplicatesOfAHandlerAreSkipped() throws Exception {
-        TestQueue queue = crowded("ordered", false);
-        TestQueue source = new TestQueue();
-        source.pushAll(List.of("a", "b", "a", "c"));
-        long before = detours();
-
-        HandlerRegistration handler = HandlerRegistration.start(DetourIT.class, Map.of("queue", source.name()), (message, context) -> {
-            context.push(Push.to(queue.name(), message.as(String.class)).transactionId(message.as(String.class)));
-            return HandlerResult.completed();
-        });
-        try (handler) {
-            await().until(() -> source.depth("__QUEUE_MODE__") == 0);
-        }
-
-        assertEquals(4, detours() - before);
-        assertEquals(List.of("a", "b", "c"), waiting(queue));
-    }
-
-    @Test
-    void aHandlerGoesOnButHasNotSucceededUntilItsMessagesAreInTheQueue() throws Exception {
-        TestQueue queue = crowded("ordered", false);
-        TestQueue source = new TestQueue();
-        source.pushAll(List.of("a", "b", "c"));
-        try (SqlSession rival = lockPartition(queue)) {
-            HandlerRegistration handler = HandlerRegistration.start(DetourIT.class, Map.of("queue", source.name()), (message, context) -> {
-                context.push(Push.to(queue.name(), message.as(String.class)));
-                return HandlerResult.completed();
-            });
-            try (handler) {
-                await().until(() -> inIntake(queue) == 2);
-                assertEquals(0, succeeded(source));
-                rival.rollback();
-                await().until(() -> succeeded(source) == 3);
-                assertEquals(List.of("a", "b", "c"), waiting(queue));
-            }
-        }
-    }
-
-    @Test
-    void aHandlerDoesNotOvertakeItsMessagesWhenDetoursEnd() throws Exception {
-        TestQueue queue = crowded("ordered", false);
-        TestQueue source = new TestQueue();
-        source.push("a");
-        HandlerRegistration handler = HandlerRegistration.start(DetourIT.class, Map.of("queue", source.name()), (message, context) -> {
-            if (message.as(String.class).equals("c")) {
-                queue.configure("maxBacklog", 1000);
-            }
-            context.push(Push.to(queue.name(), message.as(String.class)));
-            return HandlerResult.completed();
-        });
-        try (handler; SqlSession stopped = SqlSession.open().stopMovers()) {
-            await().until(() -> succeeded(source) == 1);
-            source.pushAll(List.of("b", "c", "d"));
-            await().until(() -> succeeded(source) == 4);
-            stopped.rollback();
-        }
-        assertEquals(List.of("a", "b", "c", "d"), waiting(queue));
-    }
-
-    private static long succeeded(TestQueue source) {
-        return Broker.ofTestServer().http().get("/api/v1/workers").json().findParents("queue").stream()
-            .filter(handler -> handler.get("queue").asText().equals(source.name())).findFirst().orElseThrow().get("handled").asLong();
     }
 
     @Test

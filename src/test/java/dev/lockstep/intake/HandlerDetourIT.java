@@ -1,0 +1,92 @@
+package dev.lockstep.intake;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.lockstep.step.Push;
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.SqlSession;
+import dev.lockstep.testing.TestQueue;
+import dev.lockstep.worker.spi.HandlerRegistration;
+import dev.lockstep.worker.spi.HandlerResult;
+import java.util.List;
+import java.util.Map;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Test;
+
+/** Handlers that send to a crowded work queue. */
+@ArquillianTest
+class HandlerDetourIT extends AbstractDetourIT {
+    @Deployment
+    static WebArchive war() {
+        return LockstepArchive.with();
+    }
+
+    @Test
+    void theDuplicatesOfAHandlerAreSkipped() throws Exception {
+        TestQueue queue = crowded("ordered", false);
+        TestQueue source = new TestQueue();
+        source.pushAll(List.of("a", "b", "a", "c"));
+        long before = detours();
+
+        HandlerRegistration handler = HandlerRegistration.start(getClass(), Map.of("queue", source.name()), (message, context) -> {
+            context.push(Push.to(queue.name(), message.as(String.class)).transactionId(message.as(String.class)));
+            return HandlerResult.completed();
+        });
+        try (handler) {
+            await().until(() -> source.depth("__QUEUE_MODE__") == 0);
+        }
+
+        assertEquals(4, detours() - before);
+        assertEquals(List.of("a", "b", "c"), waiting(queue));
+    }
+
+    @Test
+    void aHandlerGoesOnButHasNotSucceededUntilItsMessagesAreInTheQueue() throws Exception {
+        TestQueue queue = crowded("ordered", false);
+        TestQueue source = new TestQueue();
+        source.pushAll(List.of("a", "b", "c"));
+        try (SqlSession rival = lockPartition(queue)) {
+            HandlerRegistration handler = HandlerRegistration.start(getClass(), Map.of("queue", source.name()), (message, context) -> {
+                context.push(Push.to(queue.name(), message.as(String.class)));
+                return HandlerResult.completed();
+            });
+            try (handler) {
+                await().until(() -> inIntake(queue) == 2);
+                assertEquals(0, succeeded(source));
+                rival.rollback();
+                await().until(() -> succeeded(source) == 3);
+                assertEquals(List.of("a", "b", "c"), waiting(queue));
+            }
+        }
+    }
+
+    @Test
+    void aHandlerDoesNotOvertakeItsMessagesWhenDetoursEnd() throws Exception {
+        TestQueue queue = crowded("ordered", false);
+        TestQueue source = new TestQueue();
+        source.push("a");
+        HandlerRegistration handler = HandlerRegistration.start(getClass(), Map.of("queue", source.name()), (message, context) -> {
+            if (message.as(String.class).equals("c")) {
+                queue.configure("maxBacklog", 1000);
+            }
+            context.push(Push.to(queue.name(), message.as(String.class)));
+            return HandlerResult.completed();
+        });
+        try (handler; SqlSession stopped = SqlSession.open().stopMovers()) {
+            await().until(() -> succeeded(source) == 1);
+            source.pushAll(List.of("b", "c", "d"));
+            await().until(() -> succeeded(source) == 4);
+            stopped.rollback();
+        }
+        assertEquals(List.of("a", "b", "c", "d"), waiting(queue));
+    }
+
+    private static long succeeded(TestQueue source) {
+        return Broker.ofTestServer().http().get("/api/v1/workers").json().findParents("queue").stream()
+            .filter(handler -> handler.get("queue").asText().equals(source.name())).findFirst().orElseThrow().get("handled").asLong();
+    }
+}
