@@ -37,7 +37,18 @@ abstract class SetupCase {
                 log = management.log();
             }
         }
-        loggedBefore = (int) Files.size(log);
+        loggedBefore = logged().length();
+    }
+
+    /** The files that were rotated come first. */
+    private String logged() throws IOException {
+        StringBuilder all = new StringBuilder();
+        try (Stream<Path> files = Files.list(log.getParent())) {
+            for (Path file : files.filter(one -> one.toString().startsWith(log.toString()) && !one.equals(log)).sorted().toList()) {
+                all.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+            }
+        }
+        return all.append(Files.readString(log, StandardCharsets.ISO_8859_1)).toString();
     }
 
     void deploy(String... names) {
@@ -55,9 +66,9 @@ abstract class SetupCase {
 
     /** Whether one line has all these parts. */
     boolean isLogged(String... parts) throws IOException {
-        String all = Files.readString(log, StandardCharsets.ISO_8859_1);
-        // a shorter file has been rotated
-        return all.substring(all.length() < loggedBefore ? 0 : loggedBefore).lines()
+        String all = logged();
+        // shorter while a file is being rotated
+        return all.substring(Math.min(all.length(), loggedBefore)).lines()
             .anyMatch(line -> Stream.of(parts).allMatch(line::contains));
     }
 
