@@ -32,14 +32,15 @@ record JobScenario(String name, Side product, String against, Side other) implem
         Side ordered = bench -> new HandlerJobs(bench, "jobs_ordered", 100);
         Side single = bench -> new HandlerJobs(bench, "jobs_single", 0);
         return List.of(
-            new JobScenario("jobs-ordered", ordered, ARTEMIS, peer("ArtemisJobs", 0)),
-            new JobScenario("jobs-queues", bench -> new HandlerJobs(bench, "jobs_queues", 0).toWorkQueue(), ARTEMIS,
-                peer("ArtemisJobs", 0)),
             new JobScenario("jobs-1", single, SCHEDULER, peer("SchedulerJobs", 0)),
             new JobScenario("jobs-step", bench -> new HandlerJobs(bench, "jobs_step", 100), "one push", ordered),
             new JobScenario("jobs-16", bench -> new HandlerJobs(bench, "jobs_shared", 0), SCHEDULER, peer("SchedulerJobs", 0)),
             new JobScenario("jobs-20ms", bench -> new HandlerJobs(bench, "jobs_slow", 0), SCHEDULER, peer("SchedulerJobs", 20)),
             new JobScenario("jobs-20ms-regular", bench -> new HandlerJobs(bench, "jobs_regular", 0), SCHEDULER, peer("SchedulerJobs", 20)),
+            // late, because the server's compiler would still take CPU from a peer that needs all of it
+            new JobScenario("jobs-ordered", ordered, ARTEMIS, peer("ArtemisJobs", 0)),
+            new JobScenario("jobs-queues", bench -> new HandlerJobs(bench, "jobs_queues", 0).toWorkQueue(), ARTEMIS,
+                peer("ArtemisJobs", 0)),
             new JobScenario("jobs-spring", SpringJobs::new, SCHEDULER, peer("SchedulerJobs", 0)),
             new JobScenario("jobs-partitions", bench -> new HandlerJobs(bench, "jobs_scattered", Long.MAX_VALUE), "100 partitions",
                 ordered),
