@@ -129,7 +129,7 @@ class WorkQueueViewsIT {
 
         push(6, 40);
         pop("g", 40);
-        assertEquals(25, get("resources/partitions/" + partition).at("/groups/0/work/messages").size());
+        assertEquals(25, get("resources/partitions/" + partition).at("/groups/0").path("work").path("messages").size());
     }
 
     @Test
