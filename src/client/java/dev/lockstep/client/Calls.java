@@ -9,6 +9,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -25,30 +26,38 @@ final class Calls {
     private final AtomicInteger current = new AtomicInteger();
     private final Duration timeout;
     private final Supplier<String> token;
+    private final Supplier<String> traceparent;
     private final Duration patience;
     /** Keys of a client grow, so those of calls at one time are together in the server's index. */
     private final String keyPrefix = UUID.randomUUID() + "-";
     private final AtomicLong keys = new AtomicLong();
 
-    Calls(HttpClient http, List<URI> servers, Supplier<String> token, Duration timeout, Duration patience) {
+    Calls(HttpClient http, List<URI> servers, Supplier<String> token, Supplier<String> traceparent, Duration timeout, Duration patience) {
         this.http = http;
         this.servers = servers.stream().map(server -> server.toString().replaceFirst("/$", "")).toList();
         this.timeout = timeout;
         this.token = token;
+        this.traceparent = traceparent;
         this.patience = patience;
     }
 
     Calls with(Duration otherPatience) {
-        return new Calls(http, servers.stream().map(URI::create).toList(), token, timeout, otherPatience);
+        return new Calls(http, servers.stream().map(URI::create).toList(), token, traceparent, timeout, otherPatience);
     }
 
     Calls with(Supplier<String> otherToken) {
-        return new Calls(http, servers.stream().map(URI::create).toList(), otherToken, timeout, patience);
+        return new Calls(http, servers.stream().map(URI::create).toList(), otherToken, traceparent, timeout, patience);
     }
 
     /** For each server, calls that go to it alone, wait so long and are not repeated. */
     List<Calls> toEach(Duration limit) {
-        return servers.stream().map(server -> new Calls(http, List.of(URI.create(server)), token, limit, Duration.ZERO)).toList();
+        return servers.stream().map(server -> new Calls(http, List.of(URI.create(server)), token, traceparent, limit, Duration.ZERO))
+            .toList();
+    }
+
+    /** Of the trace that this thread is in, or null. */
+    String traceparent() {
+        return traceparent.get();
     }
 
     String server() {
@@ -82,18 +91,19 @@ final class Calls {
         return call;
     }
 
-    /** A POST that is not repeated. @param key its {@code Idempotency-Key}, or null */
-    HttpResponse<String> post(String path, String body, String key) throws IOException, InterruptedException {
-        return send("POST", path, body, key, Duration.ZERO);
+    /** A POST that is not repeated. */
+    HttpResponse<String> post(String path, String body, Map<String, String> headers) throws IOException, InterruptedException {
+        return send("POST", path, body, headers, Duration.ZERO);
     }
 
     /** Any call, likewise. @param wait for how long the server may hold it back */
-    HttpResponse<String> send(String method, String path, String body, String key, Duration wait) throws IOException, InterruptedException {
+    HttpResponse<String> send(String method, String path, String body, Map<String, String> headers, Duration wait)
+            throws IOException, InterruptedException {
         int server = current.get();
         HttpRequest.Builder request = request(server, path, wait).method(method, HttpRequest.BodyPublishers.ofString(body));
+        headers.forEach(request::header);
         try {
-            HttpResponse<String> response = http.send((key == null ? request : request.header("Idempotency-Key", key)).build(),
-                HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
             if (UNAVAILABLE.contains(response.statusCode())) {
                 leave(server);
             }

@@ -163,7 +163,8 @@ public final class Consumer implements RemoteLockstep.Consuming {
     /** Handles a message, and returns the next one if the call that settled it has brought one; otherwise null. */
     private JsonNode handle(JsonNode popped) {
         ReceivedMessage received = StepJson.received(popped);
-        Settlement.Host host = new Settlement.Host(this::submission, this::isClosing, this::awaitClosing, this::delayAfter);
+        Settlement.Host host = new Settlement.Host(this::submission, this::isClosing, this::awaitClosing, this::delayAfter,
+            subscription.observer());
         try (Lease lease = new Lease(calls, received.ack().leaseId(), subscription.leaseSeconds(), renewals)) {
             return first(handler.handle(new Settlement(host, received), lease, popped.path("receipt").textValue()).path("pop"));
         }

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A Lockstep server that is called over HTTP. Threads may share a client, and one for each server is enough.
@@ -38,10 +39,12 @@ import java.util.function.Supplier;
 public final class LockstepClient implements RemoteLockstep {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final Duration MAX_WAIT = Duration.ofSeconds(60);
+    private static final String STANDARD_SCHEMA = "lockstep";
 
     private final Calls calls;
     private final RepeatableCalls repeatable;
-    private final SqlFunctions sql;
+    /** Only the methods with SQL may touch {@link SqlFunctions}: the others work on a runtime without the module {@code java.sql}. */
+    private final String schema;
 
     /** Collects the settings of a client. */
     public static final class Builder {
@@ -50,7 +53,8 @@ public final class LockstepClient implements RemoteLockstep {
         private Duration timeout = Duration.ofSeconds(60);
         private Duration connectTimeout;
         private HttpClient http;
-        private SqlFunctions sql = SqlFunctions.STANDARD;
+        private String schema = STANDARD_SCHEMA;
+        private Supplier<@Nullable String> traceparent = () -> null;
 
         private Builder(List<URI> servers) {
             this.servers = servers;
@@ -86,7 +90,16 @@ public final class LockstepClient implements RemoteLockstep {
          * @throws IllegalArgumentException if the server's setting {@code lockstep.schema} could not have this value
          */
         public Builder schema(String name) {
-            sql = new SqlFunctions(name);
+            if (!name.matches("[a-z_][a-z0-9_]{0,62}")) {
+                throw new IllegalArgumentException("a schema has 1 to 63 of a-z, 0-9 and _, and begins with no digit, unlike " + name);
+            }
+            schema = name;
+            return this;
+        }
+
+        /** Asked on the caller's thread for the W3C {@code traceparent} of each step and push; null for none. */
+        public Builder traceparent(Supplier<@Nullable String> supplier) {
+            traceparent = Objects.requireNonNull(supplier);
             return this;
         }
 
@@ -99,7 +112,7 @@ public final class LockstepClient implements RemoteLockstep {
 
         /** @throws IllegalStateException if it has both an HTTP client and a connect timeout */
         public LockstepClient build() {
-            return new LockstepClient(calls(), sql);
+            return new LockstepClient(calls(), schema);
         }
 
         private Calls calls() {
@@ -108,7 +121,7 @@ public final class LockstepClient implements RemoteLockstep {
             }
             HttpClient used = http != null ? http : HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(Objects.requireNonNullElse(connectTimeout, Duration.ofSeconds(10))).build();
-            return new Calls(used, servers, token, timeout, Duration.ofSeconds(30));
+            return new Calls(used, servers, token, traceparent, timeout, Duration.ofSeconds(30));
         }
     }
 
@@ -132,12 +145,12 @@ public final class LockstepClient implements RemoteLockstep {
      * @param token asked before each call, so it may return a new token at any time; null for none
      */
     public LockstepClient(URI server, Supplier<String> token) {
-        this(builder(server).token(token).calls(), SqlFunctions.STANDARD);
+        this(builder(server).token(token).calls(), STANDARD_SCHEMA);
     }
 
-    private LockstepClient(Calls calls, SqlFunctions sql) {
+    private LockstepClient(Calls calls, String schema) {
         this.calls = calls;
-        this.sql = sql;
+        this.schema = schema;
         this.repeatable = new RepeatableCalls(calls);
     }
 
@@ -151,14 +164,15 @@ public final class LockstepClient implements RemoteLockstep {
         if (patience.isNegative()) {
             throw new IllegalArgumentException("the patience is zero or more, not " + patience);
         }
-        return new LockstepClient(calls.with(patience), sql);
+        return new LockstepClient(calls.with(patience), schema);
     }
 
     /**
      * Applies a step in a transaction of its own: all of it or nothing, and once. If the connection or the server fails, the call is
      * repeated for up to 30 seconds. If the step was applied before, the repetition returns its result.
      *
-     * @throws StepRefusedException if the step is invalid or conflicts with what is stored
+     * @throws StepRefusedException if the step is invalid or conflicts with what is stored. A full queue gives a
+     *     {@link QueueFullException}
      * @throws StepFailedException if there was no response in this time. If {@link StepFailedException#isOutcomeUnknown()} is true, the
      *     step may have been applied: repeat it with {@link StepFailedException#idempotencyKey()}.
      * @throws IllegalArgumentException if the step names a tenant or a producer: over HTTP the token decides both
@@ -196,13 +210,19 @@ public final class LockstepClient implements RemoteLockstep {
 
     @Override
     public Consuming consume(Subscription subscription, Transactor transactions, TransactionalHandler handler) {
+        SqlFunctions sql = new SqlFunctions(schema);
         sql.requireIn(transactions);
         return new Consumer(calls, subscription, new TransactionalHandling(sql, transactions, Objects.requireNonNull(handler)));
     }
 
     @Override
     public void push(Connection connection, Push message) throws SQLException {
-        sql.push(connection, message);
+        push(connection, message, calls.traceparent());
+    }
+
+    @Override
+    public void push(Connection connection, Push message, @Nullable String traceparent) throws SQLException {
+        new SqlFunctions(schema).push(connection, message, traceparent);
     }
 
     /**
@@ -243,7 +263,7 @@ public final class LockstepClient implements RemoteLockstep {
 
     /** A new client for the same server that sends another token. */
     public LockstepClient token(Supplier<String> token) {
-        return new LockstepClient(calls.with(Objects.requireNonNull(token)), sql);
+        return new LockstepClient(calls.with(Objects.requireNonNull(token)), schema);
     }
 
     @Override

@@ -65,10 +65,16 @@ public interface RemoteLockstep extends Lockstep {
      * server is not called. The queue must exist, and a duplicate is dropped without notice.
      *
      * @throws SQLException if the connection is in autocommit mode, or the database refuses the push. The latter aborts the transaction
+     * @throws SqlQueueFullException if that is because the queue or the storage is full
      * @throws IllegalArgumentException if the message has a trace id, which SQL cannot carry
      */
     default void push(Connection connection, Push message) throws SQLException {
         throw new UnsupportedOperationException("push");
+    }
+
+    /** The same in a trace. Consumers get its W3C {@code traceparent} with the message, unless that is null or malformed. */
+    default void push(Connection connection, Push message, @Nullable String traceparent) throws SQLException {
+        push(connection, message);
     }
 
     /**

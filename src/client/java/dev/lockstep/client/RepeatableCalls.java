@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -58,7 +59,7 @@ final class RepeatableCalls {
     /** Like {@link #send}, for a call whose repetition would get another answer. */
     JsonNode once(String method, String path, String body, Duration wait) {
         try {
-            return read(calls.send(method, path, body, null, wait));
+            return read(calls.send(method, path, body, Map.of(), wait));
         } catch (IOException e) {
             throw new CallFailedException(0, "unreachable", "no response from " + calls.server(), e);
         } catch (InterruptedException e) {

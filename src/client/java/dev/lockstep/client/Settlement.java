@@ -8,6 +8,8 @@ import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
@@ -35,11 +37,12 @@ final class Settlement {
      * @param submission of a step, and whether it may take the next message
      */
     record Host(BiFunction<Step, Boolean, Submission> submission, BooleanSupplier isClosing, LongConsumer awaitClosing,
-                IntFunction<Duration> delayAfter) {
+                IntFunction<Duration> delayAfter, ConsumerObserver observer) {
     }
 
     private final Host consumer;
     private final ReceivedMessage received;
+    private @Nullable Throwable lastCause;
 
     Settlement(Host consumer, ReceivedMessage received) {
         this.consumer = consumer;
@@ -73,7 +76,7 @@ final class Settlement {
 
     <T> @Nullable T call(Callable<T> handler) throws Exception {
         try {
-            return handler.call();
+            return consumer.observer().aroundCall(List.of(received), handler);
         } finally {
             // only the interrupt of close() may end the calls that follow
             if (Thread.interrupted() && isClosing()) {
@@ -84,6 +87,7 @@ final class Settlement {
 
     /** Logs a failure, and returns the ack that counts it. */
     Ack failed(@Nullable String error, @Nullable Throwable cause) {
+        lastCause = cause;
         LOG.log(Level.WARNING, "The handler of queue " + received.message().queue() + " failed for message "
             + received.message().transactionId() + (cause == null ? ": " + error : ""), cause);
         return received.ack().failed(error).delay(consumer.delayAfter().apply(received.attempt()));
@@ -101,12 +105,25 @@ final class Settlement {
 
     private JsonNode settle(Ack outcome, boolean takesNext) {
         try {
-            return commit(consumer.submission().apply(new Step().ack(outcome), takesNext));
+            JsonNode response = commit(consumer.submission().apply(new Step().ack(outcome), takesNext));
+            noteDeadLetter(outcome, response.at("/results/0"));
+            return response;
         } catch (StepRefusedException e) {
             if (e.reason() != StepRefusedException.Reason.REJECTED_ACK) {
                 throw e;
             }
             return leaseLost(e);
+        }
+    }
+
+    /** Tells the observer if the result of an ack says that it has made a dead letter. */
+    void noteDeadLetter(Ack outcome, JsonNode result) {
+        try {
+            if (result.path("dlq").asBoolean()) {
+                consumer.observer().onDeadLetter(received, Objects.toString(outcome.error(), ""), lastCause);
+            }
+        } catch (RuntimeException e) {
+            LOG.log(Level.WARNING, "The observer failed at the dead letter of " + subject(), e);
         }
     }
 

@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /** Calls Lockstep's functions {@code push} and {@code ack} in the application's transaction. */
 @NullMarked
 final class SqlFunctions {
-    static final SqlFunctions STANDARD = new SqlFunctions("lockstep");
+    /** To a statement that begins so, {@code push} answers LK005 instead of 0A000, which HikariCP takes for a broken connection. */
+    private static final String OF_CLIENT = "/* lockstep-client */ ";
 
     /**
      * A commit runs the query of a cursor {@code with hold}, and this one fails. So nobody can commit while the cursor is open, by JDBC or
@@ -40,20 +42,20 @@ final class SqlFunctions {
     private final String ack;
 
     SqlFunctions(String schema) {
-        if (!schema.matches("[a-z_][a-z0-9_]{0,62}")) {
-            throw new IllegalArgumentException("a schema has 1 to 63 of a-z, 0-9 and _, and begins with no digit, unlike " + schema);
-        }
         this.schema = schema;
-        this.push = "select \"" + schema + "\".push(?::text, ?::json, ?::text, ?::text, ?::jsonb)";
+        this.push = OF_CLIENT + "select \"" + schema + "\".push(?::text, ?::json, ?::text, ?::text, ?::jsonb)";
         this.ack = "select \"" + schema + "\".ack(?::text); " + GUARD;
     }
 
-    void push(Connection connection, Push message) throws SQLException {
+    void push(Connection connection, Push message, @Nullable String traceparent) throws SQLException {
         if (message.traceId() != null) {
             throw new IllegalArgumentException("a push in SQL cannot have a trace id; put it into a header");
         }
         ObjectNode options = ((ObjectNode) StepBody.of(new Step().push(message)).at("/operations/0"))
             .remove(List.of("type", "queue", "payload", "partition", "transactionId"));
+        if (traceparent != null) {
+            options.put("traceparent", traceparent);
+        }
         call(connection, push, message.queue(), message.payload().text(), message.partition(), message.transactionId(),
             options.isEmpty() ? null : options.toString());
     }
@@ -64,14 +66,34 @@ final class SqlFunctions {
     }
 
     /** Fails unless the transaction of {@link #ack} is still open, and able to commit. */
-    void allowCommit(Connection connection) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement("close lockstep_guard")) {
+    static void allowCommit(Connection connection, boolean commits) throws SQLException {
+        check(connection, commits ? "close lockstep_guard; commit" : "close lockstep_guard");
+    }
+
+    /** For a transaction without an ack, which may be one of any database. */
+    static Transactor.Ending unguarded(Connection connection) {
+        return new Transactor.Ending() {
+            @Override
+            public void allowCommit() throws SQLException {
+                check(connection, "select 1");
+            }
+
+            @Override
+            public void commit() throws SQLException {
+                allowCommit();
+                connection.commit();
+            }
+        };
+    }
+
+    private static void check(Connection connection, String sql) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
             statement.execute();
         } catch (SQLException e) {
             throw switch (Objects.toString(e.getSQLState())) {
                 case "34000" -> new SQLException("the handler has ended its transaction, which only its consumer may do", "2D000", e);
                 // the driver would answer a commit with success, and roll back
-                case "25P02" -> new SQLException("the handler went on after a failed statement had aborted its transaction", "25P02", e);
+                case "25P02" -> new SQLException("the work went on after a failed statement had aborted its transaction", "25P02", e);
                 default -> e;
             };
         }
@@ -126,6 +148,12 @@ final class SqlFunctions {
 
     private SQLException explained(Connection connection, SQLException failure) {
         String state = Objects.toString(failure.getSQLState());
+        if (state.equals(SqlQueueFullException.STATE)) {
+            return new SqlQueueFullException(Objects.toString(failure.getMessage()), failure);
+        }
+        if (state.equals("LK005") || state.equals("0A000")) {
+            return new SQLFeatureNotSupportedException(failure.getMessage(), "0A000", failure);
+        }
         if (state.equals("3F000") || state.equals("42883") || isOtherProduct(connection)) {
             return new SetUpException("this is not Lockstep's database: it has no functions push and ack in the schema " + schema
                 + ". Connect to the database of a current Lockstep, and name its schema", failure.getSQLState(), failure);

@@ -8,6 +8,9 @@ import dev.lockstep.step.StepRefusedException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +21,7 @@ final class Submission {
     private final Step step;
     private final String body;
     private final @Nullable String key;
+    private final Map<String, String> headers = new HashMap<>();
     /** The last failure after which the step may be committed. */
     private @Nullable StepFailedException unknown;
 
@@ -32,6 +36,8 @@ final class Submission {
         this.step = step;
         this.body = StepJson.body(step, pop).toString();
         this.key = key;
+        Optional.ofNullable(key).ifPresent(value -> headers.put("Idempotency-Key", value));
+        Optional.ofNullable(calls.traceparent()).ifPresent(value -> headers.put("traceparent", value));
     }
 
     /**
@@ -61,14 +67,15 @@ final class Submission {
         }
         // a refused token or route says nothing of an earlier call
         if (answer.isRefusal() && (unknown == null || answer.isAboutStep())) {
-            throw new StepRefusedException(answer.code(), answer.message(), StepJson.precondition(step, answer.body()));
+            throw answer.code().equals(QueueFullException.CODE) ? new QueueFullException(answer.message())
+                : new StepRefusedException(answer.code(), answer.message(), StepJson.precondition(step, answer.body()));
         }
         throw failure(answer.code(), answer.message(), answer.isUnknown(), null);
     }
 
     private StepAnswer answer() {
         try {
-            return StepAnswer.of(calls.post("/api/v1/transaction", body, key));
+            return StepAnswer.of(calls.post("/api/v1/transaction", body, headers));
         } catch (ConnectException | HttpConnectTimeoutException e) {
             throw failure("unreachable", "cannot connect to " + calls.server(), false, e);
         } catch (IOException e) {

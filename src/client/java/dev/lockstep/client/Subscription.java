@@ -17,14 +17,17 @@ import java.util.Objects;
  * @param firstDelay how long a message waits after its first attempt has failed; it doubles with each further one. Null leaves that to the
  *     queue's {@code retryBackoff}
  * @param maxDelay the longest wait
+ * @param observer surrounds the calls of the handler, and learns of dead letters
  */
 public record Subscription(String queue, String group, boolean fromStart, int concurrency, int leaseSeconds, String where,
-                           Duration firstDelay, Duration maxDelay) {
+                           Duration firstDelay, Duration maxDelay, ConsumerObserver observer) {
+    private static final ConsumerObserver LOGGING = new ConsumerObserver() { };
     private static final int MAX_PARTITIONS = 64;
 
     /** @throws IllegalArgumentException if a number is out of range, or the queue has no name */
     public Subscription {
         Objects.requireNonNull(group, "group");
+        Objects.requireNonNull(observer, "observer");
         if (queue == null || queue.isEmpty()) {
             throw new IllegalArgumentException("a subscription needs a queue");
         }
@@ -37,6 +40,12 @@ public record Subscription(String queue, String group, boolean fromStart, int co
                 && (firstDelay.isNegative() || firstDelay.compareTo(maxDelay) > 0 || maxDelay.compareTo(Ack.MAX_DELAY) > 0)) {
             throw new IllegalArgumentException("the delays are 0 to " + Ack.MAX_DELAY.toMillis() + " ms, and the first is not the longer");
         }
+    }
+
+    /** With an observer that logs dead letters. */
+    public Subscription(String queue, String group, boolean fromStart, int concurrency, int leaseSeconds, String where,
+                        Duration firstDelay, Duration maxDelay) {
+        this(queue, group, fromStart, concurrency, leaseSeconds, where, firstDelay, maxDelay, LOGGING);
     }
 
     /** Without a filter. A failed message waits a second at first, and a minute at most. */
@@ -57,32 +66,37 @@ public record Subscription(String queue, String group, boolean fromStart, int co
 
     /** The same, but a new group gets only messages that are pushed after its registration. */
     public Subscription fromNow() {
-        return new Subscription(queue, group, false, concurrency, leaseSeconds, where, firstDelay, maxDelay);
+        return new Subscription(queue, group, false, concurrency, leaseSeconds, where, firstDelay, maxDelay, observer);
     }
 
     /** The same with so many messages at once. */
     public Subscription concurrency(int messages) {
-        return new Subscription(queue, group, fromStart, messages, leaseSeconds, where, firstDelay, maxDelay);
+        return new Subscription(queue, group, fromStart, messages, leaseSeconds, where, firstDelay, maxDelay, observer);
     }
 
     /** The same with another lease. */
     public Subscription leaseSeconds(int seconds) {
-        return new Subscription(queue, group, fromStart, concurrency, seconds, where, firstDelay, maxDelay);
+        return new Subscription(queue, group, fromStart, concurrency, seconds, where, firstDelay, maxDelay, observer);
     }
 
     /** The same for a group that gets only the messages that match, such as {@code headers.region = 'north'}. */
     public Subscription where(String filter) {
-        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, filter, firstDelay, maxDelay);
+        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, filter, firstDelay, maxDelay, observer);
     }
 
     /** The same with other waits after a failure. */
     public Subscription backoff(Duration first, Duration longest) {
-        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, where, Objects.requireNonNull(first), longest);
+        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, where, Objects.requireNonNull(first), longest, observer);
     }
 
     /** The same, but a failed message waits as the queue's {@code retryBackoff} says, and not at all without one. */
     public Subscription backoffOfQueue() {
-        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, where, null, maxDelay);
+        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, where, null, maxDelay, observer);
+    }
+
+    /** The same with another observer. */
+    public Subscription observer(ConsumerObserver other) {
+        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, where, firstDelay, maxDelay, other);
     }
 
     Duration delayAfter(int attempt) {

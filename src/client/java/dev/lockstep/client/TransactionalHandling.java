@@ -71,7 +71,7 @@ final class TransactionalHandling implements Consumer.Handler {
     }
 
     /** The transactions for one lease. */
-    private final class Delivery {
+    private final class Delivery implements Transactor.Work {
         private final Settlement settlement;
         private final ReceivedMessage received;
         private final Lease lease;
@@ -91,7 +91,7 @@ final class TransactionalHandling implements Consumer.Handler {
         @Nullable JsonNode attempt() {
             isAcked = false;
             try {
-                transactions.transact(this::work);
+                transactions.transact(this);
                 return Settlement.NO_RESPONSE;
             } catch (Throwable e) {
                 lease.resume();
@@ -99,7 +99,13 @@ final class TransactionalHandling implements Consumer.Handler {
             }
         }
 
-        private void work(Connection connection) throws Exception {
+        @Override
+        public void run(Connection connection) throws Exception {
+            begin(connection).allowCommit();
+        }
+
+        @Override
+        public Transactor.Ending begin(Connection connection) throws Exception {
             lease.pause();
             sql.ack(connection, receipt);
             isAcked = true;
@@ -108,8 +114,19 @@ final class TransactionalHandling implements Consumer.Handler {
             if (result == null || result.kind() != HandlerResult.Kind.COMPLETED) {
                 throw new NotCompleted(result);
             }
-            sql.allowCommit(connection);
-            mayHaveCommitted = true;
+            return new Transactor.Ending() {
+                @Override
+                public void allowCommit() throws SQLException {
+                    SqlFunctions.allowCommit(connection, false);
+                    mayHaveCommitted = true;
+                }
+
+                @Override
+                public void commit() throws SQLException {
+                    mayHaveCommitted = true;
+                    SqlFunctions.allowCommit(connection, true);
+                }
+            };
         }
 
         private @Nullable HandlerResult call(Connection connection) throws Exception {
@@ -188,7 +205,6 @@ final class TransactionalHandling implements Consumer.Handler {
         }
 
         private Ack deadLetter(@Nullable String reason) {
-            Settlement.LOG.log(Level.WARNING, "The handler makes a dead letter of " + settlement.subject() + ": " + reason);
             return received.ack().deadLetter(reason);
         }
 

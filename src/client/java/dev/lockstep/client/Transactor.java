@@ -15,6 +15,27 @@ public interface Transactor {
     interface Work {
         /** Gets the transaction's connection to Lockstep's database. */
         void run(Connection connection) throws Exception;
+
+        /**
+         * The same as {@link #run}, for a framework that runs more SQL before its commit. Call one method of the result after that SQL.
+         * Until then the transaction of a consumer cannot commit.
+         */
+        default Ending begin(Connection connection) throws Exception {
+            run(connection);
+            return SqlFunctions.unguarded(connection);
+        }
+    }
+
+    /**
+     * The last statement of a transaction. PostgreSQL's driver reports the commit of an aborted transaction as a success, so this fails
+     * instead. Let its exception leave {@link #transact}.
+     */
+    interface Ending {
+        /** Checks that the transaction can commit, which is left to the caller. */
+        void allowCommit() throws SQLException;
+
+        /** Checks and commits, in one round trip for a consumer. A {@code commit} of the connection afterwards does nothing. */
+        void commit() throws SQLException;
     }
 
     /**
@@ -32,7 +53,8 @@ public interface Transactor {
                 boolean wasAutoCommit = connection.getAutoCommit();
                 connection.setAutoCommit(false);
                 try {
-                    work.run(connection);
+                    work.begin(connection).commit();
+                    // tells a pool that nothing is left to roll back
                     connection.commit();
                 } catch (Throwable failure) {
                     rollBack(connection, wasAutoCommit, failure);

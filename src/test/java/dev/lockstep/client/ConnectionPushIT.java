@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
+import dev.lockstep.step.Step;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
@@ -13,6 +14,7 @@ import dev.lockstep.worker.spi.Message;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -76,6 +78,39 @@ class ConnectionPushIT {
         queue.age(Duration.ofHours(2));
         Awaitility.await().until(() -> queue.pop().stream().noneMatch(message -> message.get("data").asText().equals("usual"))
             && queue.deadLetters().size() == 1);
+    }
+
+    @Test
+    void carriesATraceInSqlAndOverHttp() throws SQLException {
+        String trace = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b716920333";
+        LockstepClient traced = LockstepClient.builder(Gateway.SERVER).traceparent(() -> trace + "1-01").build().patience(Duration.ZERO);
+        traced.apply(new Step().push(queue.name(), 1));
+        traced.push(connection, Push.to(queue.name(), 2));
+        traced.push(connection, Push.to(queue.name(), 3), trace + "3-01");
+        client.push(connection, Push.to(queue.name(), 4), "malformed");
+        connection.commit();
+        queue.awaitStored(0, 1, 2, 3);
+        assertEquals(Arrays.asList(trace + "1-01", trace + "1-01", trace + "3-01", null), client
+            .pop(Subscription.to(queue.name(), "g"), 4, Duration.ZERO).stream().map(one -> one.message().traceparent()).toList());
+    }
+
+    @Test
+    void aFullQueueHasItsOwnExceptions() {
+        queue.push(1);
+        queue.configure("maxBacklog", 1);
+        Push more = Push.to(queue.name(), 2);
+        assertEquals("queue_full", assertThrows(QueueFullException.class, () -> client.apply(new Step().push(more))).code());
+        Awaitility.await().untilAsserted(() -> {
+            connection.rollback();
+            assertEquals("LK003", assertThrows(SqlQueueFullException.class, () -> client.push(connection, more)).getSQLState());
+        });
+    }
+
+    @Test
+    void aTransactorDoesNotTakeAnAbortedTransactionForCommitted() {
+        SQLException refusal = assertThrows(SQLException.class, () -> Transactor.of(TestDatabase.ofTestServer().dataSource())
+            .transact(own -> assertThrows(SQLException.class, () -> client.push(own, Push.to("no-such-queue", 1)))));
+        assertEquals("25P02", refusal.getSQLState());
     }
 
     @Test
