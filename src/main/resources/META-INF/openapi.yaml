@@ -3065,7 +3065,7 @@ components:
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Health'}
-          example: {status: healthy, engine: lockstep, version: 1.0.0, commit: 4bdeb47, dataFormat: 4}
+          example: {status: healthy, engine: lockstep, version: 1.1.0, commit: 4bdeb47, dataFormat: 5}
     Unhealthy:
       description: Its database does not answer
       content: {application/json: {schema: {$ref: '#/components/schemas/Health'}}}

@@ -1,8 +1,8 @@
 #!/bin/bash
 # write.sh URL FORMAT > format-FORMAT.sql: fills an empty server of a release, and dumps its database, which the PG… variables name.
 #
-# The server needs the tenancy header, the encryption key 0101…01, and a handler that archives the messages of the queue "archived".
-# From format 3 on, CLASSPATH names the release's JMS library and what that needs.
+# The server needs the tenancy header, the encryption key 0101…01, and the beans of WriteBeans.java in a WAR called write.war.
+# From format 3 on, CLASSPATH names the release's JMS library and what that needs. From format 4 on, SERVER_PID names the server's JVM.
 set -euo pipefail
 H=$1 FORMAT=$2 TENANT=00000000-0000-0000-0000-000000000001
 call() { curl -sS --fail-with-body -H "x-queen-tenant: $TENANT" -H 'Content-Type: application/json' "$H/$1" "${@:2}"; }
@@ -42,6 +42,9 @@ fi
 if [ "$FORMAT" -ge 3 ]; then
   source "$(dirname "$0")/write-format-3.sh"
 fi
+if [ "$FORMAT" -ge 4 ]; then
+  source "$(dirname "$0")/write-format-4.sh"
+fi
 post system/kv-timers '{"timersFire":false}'
 timer secrets due 1000
 timer orders tomorrow 86400000
@@ -52,6 +55,9 @@ if [ "$FORMAT" -ge 3 ]; then
 fi
 # until the counters of the queues have been sampled
 sleep 70
+if [ "$FORMAT" -ge 4 ]; then
+  leave_rows_in_the_intake >&2
+fi
 
 echo "-- written at $(psql -Atc 'select now()')"
 pg_dump --inserts --no-owner --no-privileges | grep -vE '^(--|\\|$)'

@@ -10,6 +10,7 @@ import dev.lockstep.platform.database.Planner;
 import dev.lockstep.platform.maintenance.Switch;
 import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.platform.security.Caller;
+import dev.lockstep.platform.upgrade.OlderFormat;
 import dev.lockstep.platform.upgrade.OlderNodes;
 import dev.lockstep.queue.QueueVersionRepository;
 import dev.lockstep.queue.QueueVersionRepository.Version;
@@ -122,9 +123,9 @@ public class DetourSending implements Detours {
             return detours.containsKey(queue);
         }
 
-        /** The history records the transactionIds that messages get, and older nodes do not read the intake. */
+        /** The history records the transactionIds that messages get, and nodes before format 4 do not read the intake. */
         private Optional<Version> versionForDetour(Pipeline pipeline, String queue) {
-            if (!planner.prefersFunctions() || switches.isOn(Switch.RECORD_STEPS) || olderNodes.mayBeRunning()) {
+            if (!planner.prefersFunctions() || switches.isOn(Switch.RECORD_STEPS) || olderNodes.mayBeRunning(OlderFormat.THREE)) {
                 return Optional.empty();
             }
             queues.renew(pipeline, Caller.DEFAULT_TENANT, queue);

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.platform.OwnThreads;
 import dev.lockstep.platform.metrics.ConnectionPool;
+import dev.lockstep.platform.upgrade.OlderFormat;
+import dev.lockstep.platform.upgrade.OlderNodes;
 import dev.lockstep.step.Expiry;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
@@ -44,6 +46,8 @@ class DetourIT extends AbstractDetourIT {
     private OwnThreads threads;
     @Inject
     private ConnectionPool connections;
+    @Inject
+    private OlderNodes olderNodes;
     @Resource(lookup = "java:comp/env/jdbc/lockstep")
     private DataSource pool;
 
@@ -143,6 +147,22 @@ class DetourIT extends AbstractDetourIT {
         assertFalse(send(Push.to(queue.name(), 1)));
         recordNoSteps();
         assertTrue(send(Push.to(queue.name(), 2)));
+    }
+
+    @Test
+    void onlyNodesThatDoNotReadTheIntakePreventDetours() throws Exception {
+        TestQueue queue = crowded("ordered", false);
+        for (OlderFormat format : OlderFormat.values()) {
+            // the heartbeats may turn the switch off at any time
+            await().until(() -> {
+                olderNodes.report(format, true);
+                try {
+                    return send(Push.to(queue.name(), 1)) == (format == OlderFormat.FOUR) && olderNodes.mayBeRunning(format);
+                } finally {
+                    olderNodes.report(format, false);
+                }
+            });
+        }
     }
 
     @Test

@@ -12,13 +12,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** A file of {@code src/test/resources/released}: what releases have offered, one thing in each line. */
-record Baseline(String name) {
+public record Baseline(String name) {
     List<String> lines() throws IOException {
         return Files.readAllLines(Path.of("src/test/resources/released", name));
     }
 
     /** Fails if something released is not offered. Writes the offer to {@code target/released}, as the baseline of the next release. */
-    void assertKeptBy(Collection<String> offer) throws IOException {
+    public void assertKeptBy(Collection<String> offer) throws IOException {
         Set<String> offered = new TreeSet<>(offer);
         Files.write(Files.createDirectories(Path.of("target/released")).resolve(name), offered);
         List<String> released = lines();

@@ -26,7 +26,7 @@ class ReleasedJavaTest {
     private static final String JMS = "dev.lockstep.jms";
     private static final List<Class<?>> TYPES = new ClassFileImporter()
         .importPackages("dev.lockstep.step", "dev.lockstep.queues", "dev.lockstep.worker.spi", "dev.lockstep.client",
-            "dev.lockstep.testkit", JMS).stream()
+            "dev.lockstep.testkit", "dev.lockstep.spring", JMS).stream()
         .filter(ReleasedJavaTest::isOfALibrary).<Class<?>>map(JavaClass::reflect).filter(ReleasedJavaTest::isVisible).toList();
 
     @Test
@@ -48,9 +48,14 @@ class ReleasedJavaTest {
         new Baseline("server-names.txt").assertKeptBy(ServerNames.offer());
     }
 
+    @Test
+    void keepsEveryPropertyAndBeanOfTheStarter() throws IOException {
+        new Baseline("starter-names.txt").assertKeptBy(StarterNames.offer());
+    }
+
     private static boolean isOfALibrary(JavaClass type) {
         String file = type.getName().replaceFirst("\\$.*", "").replace('.', '/') + ".java";
-        Stream<String> libraries = type.getPackageName().equals(JMS) ? Stream.of("jms") : Stream.of("api", "client", "testkit");
+        Stream<String> libraries = type.getPackageName().equals(JMS) ? Stream.of("jms") : Stream.of("api", "client", "testkit", "spring");
         return libraries.anyMatch(library -> Files.exists(Path.of("src", library, "java", file)));
     }
 

@@ -22,7 +22,9 @@ public enum Switch {
     /** Nodes of data format 2 may still be running. The nodes switch this themselves. */
     OLDER_NODES(false, null),
     /** The same for data format 3. */
-    FORMAT_3_NODES(false, null);
+    FORMAT_3_NODES(false, null),
+    /** The same for data format 4. */
+    FORMAT_4_NODES(false, null);
 
     private final boolean isOnByDefault;
     private final ErrorCode whenOff;

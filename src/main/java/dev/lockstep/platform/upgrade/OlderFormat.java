@@ -10,7 +10,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public enum OlderFormat {
     TWO(1, "", Switch.OLDER_NODES),
-    THREE(12, "3@", Switch.FORMAT_3_NODES);
+    THREE(12, "3@", Switch.FORMAT_3_NODES),
+    FOUR(20, "4@", Switch.FORMAT_4_NODES);
 
     private static final Pattern UUID = Pattern.compile("[0-9a-f-]{36}");
 

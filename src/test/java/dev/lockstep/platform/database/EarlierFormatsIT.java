@@ -43,9 +43,10 @@ class EarlierFormatsIT {
         assertEquals(42, database.number("select largest_message from " + schema + ".partition where name = 'failing'"));
     }
 
-    @Test
-    void keepsEveryValueOfEveryRowOfFormat3() {
-        Map<String, String> before = load(3);
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void keepsEveryValueOfEveryRowOfLaterFormats(int format) {
+        Map<String, String> before = load(format);
 
         start("lockstep");
 
@@ -138,7 +139,7 @@ class EarlierFormatsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, TWO, older_nodes", "3, THREE, format_3_nodes"})
+    @CsvSource({"2, TWO, older_nodes", "3, THREE, format_3_nodes", "4, FOUR, format_4_nodes"})
     void expectsOlderNodesOfTheFormatThatItMigratesFrom(int number, OlderFormat format, String switchName) throws SQLException {
         load(number);
         try (Connection ofOtherNode = database.open()) {

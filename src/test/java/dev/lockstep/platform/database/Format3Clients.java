@@ -77,7 +77,7 @@ final class Format3Clients {
         assertEquals(List.of(), popAll("later", ""));
         assertEquals("duplicate", push("later", "delayed"));
 
-        database.execute("update lockstep.delayed_message set due_at = now()");
+        database.execute("update lockstep.delayed_message set due_at = now() where transaction_id = 'delayed'");
         database.execute("update lockstep.timer set due_at = now(), deliver_at = now() where timer_key = 'call'");
 
         JsonNode delayed = awaitMessage("later");

@@ -22,6 +22,8 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server starts on the data of each release, and clients go on where they were. */
 class ReleasedDataIT {
@@ -67,31 +69,35 @@ class ReleasedDataIT {
         assertEquals(503, createWorkQueue());
     }
 
-    @Test
-    void opensFormat3() throws JMSException {
-        ReleasedData.load(3, database);
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void opensFormat(int format) throws JMSException {
+        ReleasedData.load(format, database);
         server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();
 
         StoredKeys.assertAllAreCounted(http, database);
         clientsGoOn();
         new Format3Clients(http, database).goOn();
         Format3Messaging.goOn(URI.create("http://localhost:" + server.httpPort()));
+        if (format >= 4) {
+            new Format4Clients(broker, database).goOn();
+        }
 
         assertFalse(attention(Map.of()).containsKey("older_nodes"));
         SOON.until(() -> {
-            database.execute("select pg_notify('lockstep', ?)", "3@" + UUID.randomUUID());
+            database.execute("select pg_notify('lockstep', ?)", format + "@" + UUID.randomUUID());
             return attention(Map.of()).containsKey("older_nodes");
         });
         assertEquals(200, createWorkQueue());
     }
 
-    /** Nodes of format 3 know work queues, those of format 2 do not. */
+    /** From format 3 on, nodes know work queues. */
     private int createWorkQueue() {
         return http.post("/api/v1/configure", Map.of("queue", "more-jobs", "options", Map.of("ordered", false))).status();
     }
 
     private void clientsGoOn() {
-        assertEquals(4, http.get("/health").json().get("dataFormat").asInt());
+        assertEquals(5, http.get("/health").json().get("dataFormat").asInt());
         timersAndBufferedPushesArriveDecrypted();
         theGroupKeepsPositionsLeasesAndRetries();
         keysKeepTheirVersions();

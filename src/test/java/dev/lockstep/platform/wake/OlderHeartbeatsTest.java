@@ -1,5 +1,6 @@
 package dev.lockstep.platform.wake;
 
+import static dev.lockstep.platform.upgrade.OlderFormat.FOUR;
 import static dev.lockstep.platform.upgrade.OlderFormat.THREE;
 import static dev.lockstep.platform.upgrade.OlderFormat.TWO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -25,17 +26,17 @@ class OlderHeartbeatsTest {
         assertEquals(Map.of(), reports);
 
         heartbeats.heard(current, SILENCE + 1);
-        assertEquals(Map.of(TWO, false, THREE, false), reports);
+        assertEquals(Map.of(TWO, false, THREE, false, FOUR, false), reports);
     }
 
     @ParameterizedTest
-    @CsvSource({"'', TWO, THREE", "3@, THREE, TWO"})
-    void anOlderNodeCountsForItsFormatAtOnceAndUntilItIsSilent(String prefix, OlderFormat format, OlderFormat other) {
+    @CsvSource({"'', TWO, THREE, FOUR", "3@, THREE, TWO, FOUR", "4@, FOUR, TWO, THREE"})
+    void anOlderNodeCountsForItsFormatAtOnceAndUntilItIsSilent(String prefix, OlderFormat format, OlderFormat other, OlderFormat third) {
         heartbeats.heard(prefix + UUID.randomUUID(), 2 * SILENCE);
         heartbeats.heard(current, 3 * SILENCE);
-        assertEquals(Map.of(format, true, other, false), reports);
+        assertEquals(Map.of(format, true, other, false, third, false), reports);
 
         heartbeats.heard(current, 3 * SILENCE + 1);
-        assertEquals(Map.of(format, false, other, false), reports);
+        assertEquals(Map.of(format, false, other, false, third, false), reports);
     }
 }
