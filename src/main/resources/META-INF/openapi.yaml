@@ -83,6 +83,7 @@ paths:
         - {$ref: '#/components/parameters/query.leaseSeconds'}
         - {$ref: '#/components/parameters/query.subscriptionMode'}
         - {$ref: '#/components/parameters/query.subscriptionFrom'}
+        - {name: perPartition, in: query, description: 'The most messages of an ordered partition, and one if it was delivered before', schema: {type: integer, minimum: 1}}
         - {name: autopilot, in: query, description: Whether the server chooses batch and partitions if they are left out, schema: {type: boolean}}
         - {$ref: '#/components/parameters/query.where'}
         - {$ref: '#/components/parameters/query.conflation'}
@@ -1584,6 +1585,7 @@ components:
             properties:
               consumerGroup: {type: string}
               leaseId: {type: string}
+              partitionId: {type: string, description: Only on this partition of the lease}
               offsets: {type: array, items: {type: integer}, minItems: 1}
           example: {consumerGroup: billing, leaseId: 0199c2f4-6b1e-7c3a-8000-00000000002a, offsets: [0]}
     PullTake:
@@ -3331,6 +3333,7 @@ components:
         conflationConflict: {type: boolean, description: Present if the pop asks for conflation and the group is registered without}
         filtered: {type: boolean, description: Present if the group has a filter}
         paused: {type: boolean, description: Present beside one of these while pops are in maintenance}
+        prefetch: {type: object, description: Present if the pop has perPartition, properties: {ordered: {type: boolean}, allowed: {type: boolean}, backlog: {type: integer}}}
         autopilot: {type: object, description: The sizes that were used, properties: {partitions: {type: integer}, batch: {type: integer}}}
     Message:
       type: object
@@ -3465,6 +3468,7 @@ components:
         consumerGroup: {type: string}
         batch: {type: integer, default: 200, minimum: 1}
         partitions: {type: integer, default: 1, minimum: 1, maximum: 64}
+        perPartition: {type: integer, minimum: 1}
         leaseSeconds: {type: integer}
         autoAck: {type: boolean, default: false}
         subscriptionMode: {type: string}

@@ -366,6 +366,10 @@ public final class ClaimDecision {
         }
         boolean again = candidate.attemptOffset() != null && candidate.attemptOffset() == start;
         int attempt = request.autoAck() || !again ? 1 : candidate.attemptCount() + 1;
+        if (request.perPartition() > 0) {
+            // the messages of a lease share their attempts
+            messages = Math.min(messages, attempt > 1 ? 1 : request.perPartition());
+        }
         Claim all = new Claim(candidate, start, last, first, attempt, leaseSeconds(candidate));
         if (candidate.filter() != null && !candidate.sieve().matches().contains(all.deliverFrom())) {
             // retention has removed the first match since it was found

@@ -30,9 +30,11 @@ import java.util.regex.Pattern;
  * @param subscription where the group starts if it is new
  * @param conflation whether the group, if it is new, is delivered only the newest message
  * @param where the stored form of the filter that the group must have; null for any or none
+ * @param perPartition the most messages of an ordered partition, and one if it was delivered before; 0 if the batch alone decides
  */
 public record PopRequest(int batch, int partitions, boolean waits, long timeoutMillis, String group, boolean autoAck,
-                         long leaseSeconds, Subscription subscription, boolean conflation, String where, Autopilot autopilot) {
+                         long leaseSeconds, Subscription subscription, boolean conflation, String where, Autopilot autopilot,
+                         int perPartition) {
     private static final Pattern INTEGER = Pattern.compile("[+-]?[0-9]{1,30}");
 
     /** Whether the client leaves sizes to the server. */
@@ -41,7 +43,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     /** A pop without a filter that says its sizes. */
     public PopRequest(int batch, int partitions, boolean waits, long timeoutMillis, String group, boolean autoAck, long leaseSeconds,
                       Subscription subscription, boolean conflation) {
-        this(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, null, Autopilot.OFF);
+        this(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, null, Autopilot.OFF, 0);
     }
 
     /**
@@ -55,7 +57,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     /** The parameters of all pops. Clients send namespace, task and autopilot unasked. */
     public static final KnownNames PARAMETERS = KnownNames.of("parameter of a pop", "batch", "partitions", "wait", "timeout", "consumerGroup",
             "autoAck", "commitOnDelivery", "leaseSeconds", "subscriptionMode", "subscriptionFrom", "conflation", "namespace", "task",
-            "autopilot", "where", "frames")
+            "autopilot", "where", "frames", "perPartition")
         .advising("the path names it: /api/v1/pop/queue/{queue}/partition/{partition}", "queue", "partition")
         .advising("use batch", "limit", "count", "max", "batchSize")
         .advising("use leaseSeconds", "leaseTime", "visibilityTimeout");
@@ -89,7 +91,8 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
             subscription(query, settings),
             flag(query, "conflation"),
             WhereParser.storedOrNull(where),
-            Autopilot.OFF);
+            Autopilot.OFF,
+            (int) number(query, "perPartition", 0, 1, Integer.MAX_VALUE));
     }
 
     /** A query parameter as it was sent, empty if it is absent. */
@@ -158,7 +161,8 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     }
 
     private PopRequest sized(int messages, int claimed, Autopilot by) {
-        return new PopRequest(messages, claimed, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where, by);
+        return new PopRequest(messages, claimed, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where, by,
+            perPartition);
     }
 
     /** Whether it may get the messages of a group with this filter, which is null for none. */
@@ -169,7 +173,8 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     /** The same request as a discovery makes it. */
     public PopRequest discovering() {
         long seconds = leaseSeconds > 0 ? leaseSeconds : DISCOVERY_LEASE_SECONDS;
-        return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, seconds, subscription, conflation, where, autopilot);
+        return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, seconds, subscription, conflation, where, autopilot,
+            perPartition);
     }
 
     /**
@@ -178,7 +183,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
      */
     public PopRequest waitingFrom(Instant start) {
         return subscription.mode() != SubscriptionMode.NEW ? this : new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck,
-            leaseSeconds, new Subscription(SubscriptionMode.NEW, start), conflation, where, autopilot);
+            leaseSeconds, new Subscription(SubscriptionMode.NEW, start), conflation, where, autopilot, perPartition);
     }
 
     /** Why the parameters contradict each other, null if they do not (contract section B.3). */

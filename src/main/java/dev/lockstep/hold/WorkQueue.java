@@ -51,7 +51,7 @@ public final class WorkQueue {
         public WorkQueue of(Caller caller, String queue, String group, Boolean fromStart, int batch, long leaseSeconds, String where) {
             Subscription subscription = new Subscription(mode(fromStart), null);
             PopRequest request = new PopRequest(batch, 1, true, 0, group, false, leaseSeconds, subscription, false, where,
-                PopRequest.Autopilot.OFF);
+                PopRequest.Autopilot.OFF, 0);
             return new WorkQueue(pops, waitingPops, indexes, caller, queue, request);
         }
 

@@ -1,7 +1,9 @@
 package dev.lockstep.pop;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.lockstep.claim.Claim;
 import dev.lockstep.claim.Delivery;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
@@ -20,7 +22,22 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record PopResponse(boolean success, String queue, @Nullable String partition, @Nullable String partitionId, String leaseId,
         String consumerGroup, List<PoppedMessage> messages, int partitionsClaimed, @JsonUnwrapped PopMarks marks,
-        @JsonIgnore Runnable release) implements WithMessages {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Prefetch prefetch, @JsonIgnore Runnable release) implements WithMessages {
+    /**
+     * What a consumer has to know that leases messages ahead. It asks with {@code perPartition}.
+     *
+     * @param allowed whether messages may wait in the consumer
+     * @param backlog of the first ordered partition, with the popped messages
+     */
+    public record Prefetch(boolean ordered, boolean allowed, long backlog) {
+        static Prefetch of(Delivery delivery) {
+            Claim first = delivery.claims().get(0);
+            boolean ordered = delivery.decision().shared() == null;
+            return new Prefetch(ordered, !first.candidate().rule().countsDeliveries(),
+                ordered ? first.candidate().nextOffset() - first.start() : 0);
+        }
+    }
+
     /** @param pops releases the messages if the client cannot be sent the response */
     public static PopResponse of(PopTarget target, PopRequest request, Delivery delivery, Pops pops) {
         return of(target, request, delivery, PopMarks.of(delivery.decision()), pops);
@@ -29,10 +46,11 @@ public record PopResponse(boolean success, String queue, @Nullable String partit
     static PopResponse of(PopTarget target, PopRequest request, Delivery delivery, PopMarks marks, Pops pops) {
         String queue = target.isDiscovery() ? "" : target.queue();
         if (delivery.isEmpty()) {
-            return new PopResponse(true, queue, null, null, "", request.group(), List.of(), 0, marks, () -> { });
+            return new PopResponse(true, queue, null, null, "", request.group(), List.of(), 0, marks, null, () -> { });
         }
         PoppedMessage first = delivery.messages().get(0);
         return new PopResponse(true, queue, first.partition(), first.partitionId(), delivery.leaseId(), request.group(),
-            delivery.messages(), delivery.claims().size(), marks, () -> pops.release(request, delivery));
+            delivery.messages(), delivery.claims().size(), marks, request.perPartition() > 0 ? Prefetch.of(delivery) : null,
+            () -> pops.release(request, delivery));
     }
 }

@@ -77,7 +77,7 @@ public class PullResource {
     }
 
     public record ReleaseBody(@Nullable String consumerGroup, @NotNull(message = "leaseId is required") String leaseId,
-            @NotNull(message = "offsets must be a list of numbers") List<Long> offsets) {
+            @NotNull(message = "offsets must be a list of numbers") List<Long> offsets, @Nullable String partitionId) {
     }
 
     public record Joined(String startAt) {
@@ -125,7 +125,8 @@ public class PullResource {
     @Path("release")
     public void release(byte[] body) {
         ReleaseBody request = requests.readKnown(body, ReleaseBody.class);
-        pulls.release(caller.get(), Objects.requireNonNullElse(request.consumerGroup(), ""), request.leaseId(), request.offsets());
+        pulls.release(caller.get(), Objects.requireNonNullElse(request.consumerGroup(), ""), request.leaseId(), request.partitionId(),
+            request.offsets());
     }
 
     @POST

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Pops that wait in their caller's thread, peeks, and takes of chosen messages. Must not be called inside a transaction. */
 @NullMarked
@@ -87,10 +88,13 @@ public class Pulls {
         return pops.attempt(caller, PopTarget.queue(queue), request(group, leaseSeconds).withBatch(most)).messages();
     }
 
-    /** Undoes the delivery of messages that still have this lease. */
-    public void release(Caller caller, String group, String leaseId, List<Long> offsets) {
+    /** Undoes the delivery of messages that still have this lease: on one of its partitions, or with null on all. */
+    public void release(Caller caller, String group, String leaseId, @Nullable String partitionId, List<Long> offsets) {
         require(!offsets.isEmpty() && offsets.stream().allMatch(one -> one != null && one >= 0), "offsets must be numbers from 0");
-        LeaseId lease = LeaseId.parse(leaseId).orElseThrow(() -> new Refusal(ErrorCode.BAD_REQUEST, "leaseId is none that a pop returns"));
+        LeaseId whole = LeaseId.parse(leaseId).orElseThrow(() -> new Refusal(ErrorCode.BAD_REQUEST, "leaseId is none that a pop returns"));
+        LeaseId lease = new LeaseId(whole.token(),
+            whole.partitionIds().stream().filter(id -> partitionId == null || partitionId.equals(id.toString())).toList());
+        require(!lease.partitionIds().isEmpty(), "partitionId is none of the lease");
         transactions.retry(() -> {
             leases.release(caller.tenant(), group.isEmpty() ? Ack.QUEUE_MODE : group, lease, offsets);
             return true;

@@ -97,7 +97,7 @@ public class QueuesService implements Queues {
     @Override
     public void release(List<Leased> messages) {
         messages.stream().findFirst().ifPresent(first -> call(first.head().queue(), first.ack().consumerGroup(), () -> {
-            pulls.release(Caller.ANONYMOUS, first.ack().consumerGroup(), first.ack().leaseId(),
+            pulls.release(Caller.ANONYMOUS, first.ack().consumerGroup(), first.ack().leaseId(), null,
                 messages.stream().map(one -> one.head().offset()).toList());
             return true;
         }));

@@ -103,7 +103,7 @@ public class TransactionResource {
             if (e.code().equals(ErrorCode.STORAGE_FULL.wireName())) {
                 return ErrorResponse.of(ErrorCode.STORAGE_FULL, e.getMessage());
             }
-            warnOfAckWithoutGroup(step, e);
+            warnOfAckWithoutGroup(step, body, e);
             StepResponse refused = StepResponse.refused(step, e);
             return e.code().equals(ErrorCode.QUEUE_FULL.wireName()) ? ErrorResponse.response(ErrorCode.QUEUE_FULL, refused) : ok(refused);
         } catch (RuntimeException e) {
@@ -114,11 +114,18 @@ public class TransactionResource {
         }
     }
 
-    private static void warnOfAckWithoutGroup(Step step, StepRefusedException refused) {
+    private static void warnOfAckWithoutGroup(Step step, byte[] body, StepRefusedException refused) {
         if (step != null && refused.code().equals(ErrorCode.REJECTED_ACK.wireName())
-            && step.operations().stream().anyMatch(part -> part instanceof Ack ack && ack.consumerGroup().equals(Ack.QUEUE_MODE))) {
+            && step.operations().stream().anyMatch(part -> part instanceof Ack ack && ack.consumerGroup().equals(Ack.QUEUE_MODE))
+            && !namesQueueMode(StepParser.body(body).fieldOrNull("operations"))) {
             Warnings.add(AckParser.WITHOUT_GROUP);
         }
+    }
+
+    /** Then the client has not forgotten its group. */
+    private static boolean namesQueueMode(JsonValue operations) {
+        return operations != null && operations.elements().stream().map(part -> part.fieldOrNull("consumerGroup"))
+            .anyMatch(group -> group != null && Ack.QUEUE_MODE.equals(group.stringOrNull()));
     }
 
     private Response commitAndPop(StepCall call, StepPop asked) {
