@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -23,7 +22,7 @@ final class Calls {
 
     private final HttpClient http;
     private final List<String> servers;
-    private final AtomicInteger current = new AtomicInteger();
+    private final AtomicInteger current;
     private final Duration timeout;
     private final Supplier<String> token;
     private final Supplier<String> traceparent;
@@ -33,8 +32,15 @@ final class Calls {
     private final AtomicLong keys = new AtomicLong();
 
     Calls(HttpClient http, List<URI> servers, Supplier<String> token, Supplier<String> traceparent, Duration timeout, Duration patience) {
+        this(http, servers.stream().map(server -> server.toString().replaceFirst("/$", "")).toList(), new AtomicInteger(), token,
+            traceparent, timeout, patience);
+    }
+
+    private Calls(HttpClient http, List<String> servers, AtomicInteger current, Supplier<String> token, Supplier<String> traceparent,
+                  Duration timeout, Duration patience) {
         this.http = http;
-        this.servers = servers.stream().map(server -> server.toString().replaceFirst("/$", "")).toList();
+        this.servers = servers;
+        this.current = current;
         this.timeout = timeout;
         this.token = token;
         this.traceparent = traceparent;
@@ -42,11 +48,11 @@ final class Calls {
     }
 
     Calls with(Duration otherPatience) {
-        return new Calls(http, servers.stream().map(URI::create).toList(), token, traceparent, timeout, otherPatience);
+        return new Calls(http, servers, current, token, traceparent, timeout, otherPatience);
     }
 
     Calls with(Supplier<String> otherToken) {
-        return new Calls(http, servers.stream().map(URI::create).toList(), otherToken, traceparent, timeout, patience);
+        return new Calls(http, servers, current, otherToken, traceparent, timeout, patience);
     }
 
     /** For each server, calls that go to it alone, wait so long and are not repeated. */
@@ -76,19 +82,6 @@ final class Calls {
             Thread.currentThread().interrupt();
             return false;
         }
-    }
-
-    /** Starts a GET that the server may hold back for so long. To cancel the result cancels the call. */
-    CompletableFuture<HttpResponse<String>> get(String path, Duration wait) {
-        int server = current.get();
-        CompletableFuture<HttpResponse<String>> call = http.sendAsync(request(server, path, wait).GET().build(),
-            HttpResponse.BodyHandlers.ofString());
-        call.whenComplete((response, failure) -> {
-            if (failure == null ? UNAVAILABLE.contains(response.statusCode()) : failure.getCause() instanceof IOException) {
-                leave(server);
-            }
-        });
-        return call;
     }
 
     /** A POST that is not repeated. */

@@ -22,9 +22,14 @@ final class Failures {
         return hasState(failure, "LK002");
     }
 
+    /** An earlier statement of the transaction has failed. */
+    static boolean isAborted(Throwable failure) {
+        return hasState(failure, "25P02");
+    }
+
     /** A queue or the storage has no room for a push. */
     static boolean isFull(Throwable failure) {
-        return hasState(failure, "LK003");
+        return hasState(failure, SqlQueueFullException.STATE) || causes(failure).anyMatch(QueueFullException.class::isInstance);
     }
 
     /** A deadlock, or a conflict above READ COMMITTED. */

@@ -7,27 +7,40 @@ import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** One delivery of a message to a {@link StepHandler}, from its call until the message is settled. The consumer renews the lease. */
 @NullMarked
 final class Handling {
+    private final Host host;
     private final Settlement settlement;
     private final ReceivedMessage received;
     private final Ack ack;
     private final Conflicts conflicts;
 
-    Handling(Settlement settlement) {
-        this.settlement = settlement;
-        this.received = settlement.received();
+    private Handling(Host host, ReceivedMessage received) {
+        this.host = host;
+        this.settlement = new Settlement(host, received, true);
+        this.received = received;
         this.ack = received.ack();
         this.conflicts = new Conflicts(ack);
     }
 
-    /** Returns the response to the step that settled the message; missing if the lease was lost. */
-    JsonNode run(StepHandler handler) {
-        return settlement.repeat(() -> attempt(handler));
+    /** Handles the one message of a turn, and returns the pop of its step. */
+    static JsonNode run(Host host, Turn turn, StepHandler handler) {
+        Leased leased = turn.next();
+        if (leased == null) {
+            return Settlement.NO_RESPONSE;
+        }
+        Handling handling = new Handling(host, leased.received());
+        JsonNode response = handling.settlement.repeat(() -> handling.attempt(handler));
+        if (response == null) {
+            return Settlement.NO_RESPONSE;
+        }
+        turn.settled(List.of(leased));
+        return response.path("pop");
     }
 
     /** Returns null if the message is not settled, and the attempt does not count. */
@@ -35,10 +48,11 @@ final class Handling {
         Step step;
         Submission submission;
         try {
-            step = withAck(settlement.call(() -> handler.onMessage(received.message(), new Delivery(received.attempt(), ack))));
+            Delivery delivery = new Delivery(received.attempt(), ack);
+            step = withAck(host.call(List.of(received), () -> handler.onMessage(received.message(), delivery)));
             submission = settlement.submission(step);
         } catch (Throwable e) {
-            return fail(e.toString(), e);
+            return settlement.wasStopped(e) ? null : fail(e.toString(), e);
         }
         try {
             return settlement.commit(submission);

@@ -1,60 +1,86 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/** The lease of a message that a {@link Consumer} handles. It is renewed until it is closed. */
+/** The lease of the messages of one pop. Times are those of {@link System#nanoTime}. */
 @NullMarked
-final class Lease implements AutoCloseable {
-    private final RepeatableCalls calls;
+final class Lease {
+    /** What is not begun by then goes back, for other consumers. */
+    private static final long MAX_WAIT = TimeUnit.MILLISECONDS.toNanos(400);
+
+    private final Host host;
     private final String id;
-    private final int seconds;
-    private final ScheduledFuture<?> renewal;
-    private volatile boolean isPaused;
+    private final int size;
+    private final boolean isOrdered;
+    private final long length;
+    private final long poppedAt = System.nanoTime();
+    private volatile long renewedAt = poppedAt;
 
-    Lease(Calls calls, String id, int seconds, ScheduledExecutorService renewals) {
-        this.calls = new RepeatableCalls(calls);
+    Lease(Host host, String id, int size, boolean isOrdered) {
+        this.host = host;
         this.id = id;
-        this.seconds = seconds;
-        long third = TimeUnit.SECONDS.toMillis(seconds) / 3;
-        this.renewal = renewals.scheduleWithFixedDelay(this::renew, third, third, TimeUnit.MILLISECONDS);
+        this.size = size;
+        this.isOrdered = isOrdered;
+        this.length = TimeUnit.SECONDS.toNanos(host.subscription().leaseSeconds());
     }
 
-    /** Returns whether the server still knows the lease. */
+    /** How many messages the pop had. */
+    int size() {
+        return size;
+    }
+
+    /** Whether it covers partitions. On each, it ends with the first outcome other than success. */
+    boolean isOrdered() {
+        return isOrdered;
+    }
+
+    boolean isStale() {
+        return System.nanoTime() - poppedAt > MAX_WAIT;
+    }
+
+    /** Unless it is renewed. The server cannot do that for a message that a transaction has acked. */
+    long endsAt() {
+        return renewedAt + length;
+    }
+
+    /** Returns whether the server still knows the lease, for any of its messages. */
     boolean extend() {
-        String body = JsonNodeFactory.instance.objectNode().put("seconds", seconds).toString();
-        return calls.once("POST", "/api/v1/lease/" + Calls.encoded(id) + "/extend", body, Duration.ZERO).path("success").asBoolean();
+        long now = System.nanoTime();
+        String body = JsonNodeFactory.instance.objectNode().put("seconds", host.subscription().leaseSeconds()).toString();
+        boolean isKnown = host.briefCalls().once("POST", "/api/v1/lease/" + Calls.encoded(id) + "/extend", body, Duration.ZERO)
+            .path("success").asBoolean();
+        renewedAt = now;
+        return isKnown;
     }
 
-    private synchronized void renew() {
+    void renewIfDue() {
         try {
-            if (!isPaused) {
+            if (System.nanoTime() - renewedAt >= length / 3) {
                 extend();
             }
         } catch (RuntimeException e) {
-            // an exception would end the renewals
-            Settlement.LOG.log(System.Logger.Level.DEBUG, "a lease was not renewed; the next renewal may be in time", e);
+            Host.LOG.log(System.Logger.Level.DEBUG, "a lease was not renewed; the next renewal may be in time", e);
         }
     }
 
-    /**
-     * For the time in which a transaction has locked the message. That lock keeps it, and the server cannot renew under it.
-     * Returns when no renewal is under way, because above READ COMMITTED one would fail the ack.
-     */
-    synchronized void pause() {
-        isPaused = true;
+    /** Undoes the delivery, so that not even the number of the attempt rises. Of a partition, these must be all that are not settled. */
+    void giveBack(List<ReceivedMessage> messages) {
+        if (!isOrdered || messages.size() == size) {
+            host.briefCalls().post("/api/v1/pull/release", release(messages));
+        } else {
+            messages.stream().collect(Collectors.groupingBy(one -> one.message().partitionId())).forEach((partition, own) ->
+                host.briefCalls().post("/api/v1/pull/release", release(own).put("partitionId", partition.toString())));
+        }
     }
 
-    void resume() {
-        isPaused = false;
-    }
-
-    @Override
-    public void close() {
-        renewal.cancel(false);
+    private ObjectNode release(List<ReceivedMessage> messages) {
+        return JsonNodeFactory.instance.objectNode().put("consumerGroup", host.subscription().group()).put("leaseId", id)
+            .putPOJO("offsets", messages.stream().map(one -> one.message().offset()).toList());
     }
 }

@@ -182,7 +182,7 @@ public final class LockstepClient implements RemoteLockstep {
         // a step that only reads needs no key, and what it reads may be large
         boolean writes = !step.operations().isEmpty() || !step.timers().isEmpty() || !step.positions().isEmpty()
             || step.keys().stream().anyMatch(KeyOperation.Write.class::isInstance);
-        return StepJson.result(step, new Submission(calls, step, null, writes ? calls.newKey() : null).commit());
+        return submit(step, writes ? calls.newKey() : null);
     }
 
     /**
@@ -194,25 +194,47 @@ public final class LockstepClient implements RemoteLockstep {
      */
     @Override
     public StepResult apply(Step step, String key) {
-        return StepJson.result(step, new Submission(calls, step, null, Objects.requireNonNull(key)).commit());
+        return submit(step, Objects.requireNonNull(key));
+    }
+
+    private StepResult submit(Step step, String key) {
+        return StepJson.result(step, new Submission(calls, step, StepJson.body(step), key, calls.traceparent()).commit());
     }
 
     /**
      * Starts to handle the messages of a queue, until the consumer is closed.
      *
      * @param handler called by as many threads as the subscription says
+     * @throws IllegalArgumentException if the subscription has several messages for each transaction
      */
     @Override
     public Consumer consume(Subscription subscription, StepHandler handler) {
         Objects.requireNonNull(handler);
-        return new Consumer(calls, subscription, (settlement, lease, receipt) -> new Handling(settlement).run(handler));
+        if (subscription.messagesPerTransaction() > 1) {
+            throw new IllegalArgumentException("a step has one message: messagesPerTransaction needs a DataSource or a Transactor");
+        }
+        // each step takes the next message
+        Host host = new Host(calls, subscription.leaseAhead(false));
+        return new Consumer(host, false, turn -> Handling.run(host, turn, handler));
     }
 
     @Override
     public Consuming consume(Subscription subscription, Transactor transactions, TransactionalHandler handler) {
+        Objects.requireNonNull(handler);
+        return consume(subscription, transactions, (one, transaction) -> handler.onMessage(one.get(0), transaction), false);
+    }
+
+    @Override
+    public Consuming consumeLists(Subscription subscription, Transactor transactions, TransactionalListHandler handler) {
+        return consume(subscription, transactions, Objects.requireNonNull(handler), true);
+    }
+
+    private Consuming consume(Subscription subscription, Transactor transactions, TransactionalListHandler handler, boolean takesLists) {
         SqlFunctions sql = new SqlFunctions(schema);
         sql.requireIn(transactions);
-        return new Consumer(calls, subscription, new TransactionalHandling(sql, transactions, Objects.requireNonNull(handler)));
+        Host host = new Host(calls, subscription);
+        return new Consumer(host, takesLists,
+            new TransactionalHandling(new AckingTransaction.Plan(host, sql, transactions, handler, takesLists)));
     }
 
     @Override
@@ -247,8 +269,8 @@ public final class LockstepClient implements RemoteLockstep {
         if (most < 1 || wait.isNegative() || wait.compareTo(MAX_WAIT) > 0) {
             throw new IllegalArgumentException("a pop takes at least 1 message, and waits 0 to 60 seconds");
         }
-        return StepJson.stream(repeatable.send("GET", subscription.popPath(most, wait), "", wait).path("messages")).map(StepJson::received)
-            .toList();
+        return StepJson.stream(repeatable.send("GET", subscription.popPath(most, most, wait), "", wait).path("messages"))
+            .map(StepJson::received).toList();
     }
 
     @Override

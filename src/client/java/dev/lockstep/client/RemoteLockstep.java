@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All that a {@code LockstepClient} does. Let a service depend on this, so that its tests can replace the client. Methods other than
- * {@code apply}, {@code push} and {@code consume} throw a {@link CallFailedException}.
+ * {@code apply}, {@code push} and those that consume throw a {@link CallFailedException}.
  */
 @NullMarked
 public interface RemoteLockstep extends Lockstep {
@@ -58,6 +58,16 @@ public interface RemoteLockstep extends Lockstep {
     /** The same with the transactions of a framework. */
     default Consuming consume(Subscription subscription, Transactor transactions, TransactionalHandler handler) {
         throw new UnsupportedOperationException("consume");
+    }
+
+    /** Like {@code consume}, for a handler that gets all messages of a transaction in one call. */
+    default Consuming consumeLists(Subscription subscription, DataSource database, TransactionalListHandler handler) {
+        return consumeLists(subscription, Transactor.of(database), handler);
+    }
+
+    /** The same with the transactions of a framework. */
+    default Consuming consumeLists(Subscription subscription, Transactor transactions, TransactionalListHandler handler) {
+        throw new UnsupportedOperationException("consumeLists");
     }
 
     /**

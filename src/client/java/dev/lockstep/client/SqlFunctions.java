@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -40,11 +41,13 @@ final class SqlFunctions {
     private final String schema;
     private final String push;
     private final String ack;
+    private final String ackAll;
 
     SqlFunctions(String schema) {
         this.schema = schema;
         this.push = OF_CLIENT + "select \"" + schema + "\".push(?::text, ?::json, ?::text, ?::text, ?::jsonb)";
-        this.ack = "select \"" + schema + "\".ack(?::text); " + GUARD;
+        this.ack = "select \"" + schema + "\".ack(?::text)";
+        this.ackAll = "select \"" + schema + "\".ack(?::text[]::text)";
     }
 
     void push(Connection connection, Push message, @Nullable String traceparent) throws SQLException {
@@ -60,12 +63,25 @@ final class SqlFunctions {
             options.isEmpty() ? null : options.toString());
     }
 
-    /** Acks a message. From here on the transaction cannot commit until {@link #allowCommit}. */
-    void ack(Connection connection, String receipt) throws SQLException {
-        call(connection, ack, receipt);
+    /** Acks messages. From here on the transaction cannot commit until {@link #allowCommit}. */
+    void ackAndGuard(Connection connection, List<String> receipts) throws SQLException {
+        ack(connection, receipts, "; " + GUARD);
     }
 
-    /** Fails unless the transaction of {@link #ack} is still open, and able to commit. */
+    void ack(Connection connection, List<String> receipts) throws SQLException {
+        ack(connection, receipts, "");
+    }
+
+    private void ack(Connection connection, List<String> receipts, String then) throws SQLException {
+        if (receipts.size() == 1) {
+            call(connection, ack + then, receipts.get(0));
+        } else {
+            call(connection, ackAll + then, receipts.stream().map(one -> one.replace("\\", "\\\\").replace("\"", "\\\""))
+                .collect(Collectors.joining("\",\"", "{\"", "\"}")));
+        }
+    }
+
+    /** Fails unless the transaction of {@link #ackAndGuard} is still open, and able to commit. */
     static void allowCommit(Connection connection, boolean commits) throws SQLException {
         check(connection, commits ? "close lockstep_guard; commit" : "close lockstep_guard");
     }
@@ -109,7 +125,7 @@ final class SqlFunctions {
             if (Failures.causes(e).noneMatch(SQLException.class::isInstance)) {
                 throw e instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(e);
             }
-            Settlement.LOG.log(System.Logger.Level.WARNING, "The database of a consumer cannot be checked now: " + e, e);
+            Host.LOG.log(System.Logger.Level.WARNING, "The database of a consumer cannot be checked now: " + e, e);
         }
     }
 

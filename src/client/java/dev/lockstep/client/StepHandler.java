@@ -21,7 +21,8 @@ public interface StepHandler {
      *
      * @return what is committed together with the ack of the message; null for the ack alone. The consumer adds the ack, unless the step
      *     has one for this message.
-     * @throws Exception if the message is to be delivered again. After the queue's last retry it becomes a dead letter.
+     * @throws Exception if the message is to be delivered again. It becomes a dead letter after the queue's last retry, or at once if the
+     *     class of the exception or of a cause is annotated with {@code @DeadLettered}.
      */
     Step onMessage(Message message, Delivery delivery) throws Exception;
 }

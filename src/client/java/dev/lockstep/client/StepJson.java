@@ -25,13 +25,12 @@ final class StepJson {
     private StepJson() {
     }
 
-    /** @param pop of the step, or null */
-    static ObjectNode body(Step step, ObjectNode pop) {
+    /** @throws IllegalArgumentException if HTTP cannot express the step */
+    static ObjectNode body(Step step) {
         if (step.tenant() != null || step.producer() != null) {
             throw new IllegalArgumentException("the token decides the tenant and the producer of a step, not the step");
         }
-        ObjectNode body = StepBody.of(step);
-        return pop == null ? body : body.set("pop", pop);
+        return StepBody.of(step);
     }
 
     /** The result of a committed step. */

@@ -29,15 +29,18 @@ final class Submission {
      * Sends nothing yet.
      *
      * @param key the {@code Idempotency-Key}; null if the step writes nothing
-     * @throws IllegalArgumentException if HTTP cannot express the step
      */
-    Submission(Calls calls, Step step, @Nullable ObjectNode pop, @Nullable String key) {
+    Submission(Calls calls, Step step, ObjectNode body, @Nullable String key, @Nullable String traceparent) {
         this.calls = calls;
         this.step = step;
-        this.body = StepJson.body(step, pop).toString();
+        this.body = body.toString();
         this.key = key;
         Optional.ofNullable(key).ifPresent(value -> headers.put("Idempotency-Key", value));
-        Optional.ofNullable(calls.traceparent()).ifPresent(value -> headers.put("traceparent", value));
+        Optional.ofNullable(traceparent).ifPresent(value -> headers.put("traceparent", value));
+    }
+
+    Step step() {
+        return step;
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.lockstep.client;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.step.Ack;
 import java.time.Duration;
 import java.util.Objects;
@@ -18,9 +20,12 @@ import java.util.Objects;
  *     queue's {@code retryBackoff}
  * @param maxDelay the longest wait
  * @param observer surrounds the calls of the handler, and learns of dead letters
+ * @param messagesPerTransaction how many messages that already wait may share a transaction of the application, 1 to 1000
+ * @param leaseAhead whether a busy consumer with such transactions leases what it will get done soon
  */
 public record Subscription(String queue, String group, boolean fromStart, int concurrency, int leaseSeconds, String where,
-                           Duration firstDelay, Duration maxDelay, ConsumerObserver observer) {
+                           Duration firstDelay, Duration maxDelay, ConsumerObserver observer, int messagesPerTransaction,
+                           boolean leaseAhead) {
     private static final ConsumerObserver LOGGING = new ConsumerObserver() { };
     private static final int MAX_PARTITIONS = 64;
 
@@ -33,6 +38,7 @@ public record Subscription(String queue, String group, boolean fromStart, int co
         }
         require("concurrency", concurrency, 1000);
         require("leaseSeconds", leaseSeconds, 86_400);
+        require("messagesPerTransaction", messagesPerTransaction, 1000);
         if (!where.isBlank() && group.isEmpty()) {
             throw new IllegalArgumentException("a filter needs a group");
         }
@@ -42,10 +48,10 @@ public record Subscription(String queue, String group, boolean fromStart, int co
         }
     }
 
-    /** With an observer that logs dead letters. */
+    /** With an observer that logs dead letters, one message for each transaction, and leases ahead. */
     public Subscription(String queue, String group, boolean fromStart, int concurrency, int leaseSeconds, String where,
                         Duration firstDelay, Duration maxDelay) {
-        this(queue, group, fromStart, concurrency, leaseSeconds, where, firstDelay, maxDelay, LOGGING);
+        this(queue, group, fromStart, concurrency, leaseSeconds, where, firstDelay, maxDelay, LOGGING, 1, true);
     }
 
     /** Without a filter. A failed message waits a second at first, and a minute at most. */
@@ -66,37 +72,56 @@ public record Subscription(String queue, String group, boolean fromStart, int co
 
     /** The same, but a new group gets only messages that are pushed after its registration. */
     public Subscription fromNow() {
-        return new Subscription(queue, group, false, concurrency, leaseSeconds, where, firstDelay, maxDelay, observer);
+        return new Subscription(queue, group, false, concurrency, leaseSeconds, where, firstDelay, maxDelay, observer,
+            messagesPerTransaction, leaseAhead);
     }
 
     /** The same with so many messages at once. */
     public Subscription concurrency(int messages) {
-        return new Subscription(queue, group, fromStart, messages, leaseSeconds, where, firstDelay, maxDelay, observer);
+        return new Subscription(queue, group, fromStart, messages, leaseSeconds, where, firstDelay, maxDelay, observer,
+            messagesPerTransaction, leaseAhead);
     }
 
     /** The same with another lease. */
     public Subscription leaseSeconds(int seconds) {
-        return new Subscription(queue, group, fromStart, concurrency, seconds, where, firstDelay, maxDelay, observer);
+        return new Subscription(queue, group, fromStart, concurrency, seconds, where, firstDelay, maxDelay, observer,
+            messagesPerTransaction, leaseAhead);
     }
 
     /** The same for a group that gets only the messages that match, such as {@code headers.region = 'north'}. */
     public Subscription where(String filter) {
-        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, filter, firstDelay, maxDelay, observer);
+        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, filter, firstDelay, maxDelay, observer,
+            messagesPerTransaction, leaseAhead);
     }
 
     /** The same with other waits after a failure. */
     public Subscription backoff(Duration first, Duration longest) {
-        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, where, Objects.requireNonNull(first), longest, observer);
+        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, where, Objects.requireNonNull(first), longest, observer,
+            messagesPerTransaction, leaseAhead);
     }
 
     /** The same, but a failed message waits as the queue's {@code retryBackoff} says, and not at all without one. */
     public Subscription backoffOfQueue() {
-        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, where, null, maxDelay, observer);
+        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, where, null, maxDelay, observer,
+            messagesPerTransaction, leaseAhead);
     }
 
     /** The same with another observer. */
     public Subscription observer(ConsumerObserver other) {
-        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, where, firstDelay, maxDelay, other);
+        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, where, firstDelay, maxDelay, other,
+            messagesPerTransaction, leaseAhead);
+    }
+
+    /** The same with up to so many messages in a transaction. If one fails, each gets its own, and that costs no attempt. */
+    public Subscription messagesPerTransaction(int messages) {
+        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, where, firstDelay, maxDelay, observer, messages,
+            leaseAhead);
+    }
+
+    /** The same, but with false a consumer leases only what its idle threads begin at once. */
+    public Subscription leaseAhead(boolean isOn) {
+        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, where, firstDelay, maxDelay, observer,
+            messagesPerTransaction, isOn);
     }
 
     Duration delayAfter(int attempt) {
@@ -104,12 +129,18 @@ public record Subscription(String queue, String group, boolean fromStart, int co
             : Duration.ofMillis((long) Math.min(Math.scalb((double) firstDelay.toMillis(), attempt - 1), (double) maxDelay.toMillis()));
     }
 
-    String mode() {
+    private String mode() {
         return fromStart ? "all" : "new";
     }
 
-    String popPath(int batch, Duration wait) {
-        return "/api/v1/pop/queue/" + Calls.encoded(queue) + "?batch=" + batch + "&partitions=" + Math.min(batch, MAX_PARTITIONS)
+    /** The field {@code pop} of a step that takes the next message. */
+    ObjectNode popOfStep() {
+        return JsonNodeFactory.instance.objectNode().put("queue", queue).put("consumerGroup", group).put("batch", 1).put("perPartition", 1)
+            .put("leaseSeconds", leaseSeconds).put("subscriptionMode", mode()).put("where", where.isBlank() ? null : where);
+    }
+
+    String popPath(int batch, int partitions, Duration wait) {
+        return "/api/v1/pop/queue/" + Calls.encoded(queue) + "?batch=" + batch + "&partitions=" + Math.min(partitions, MAX_PARTITIONS)
             + (wait.isZero() ? "" : "&wait=true&timeout=" + wait.toMillis()) + "&leaseSeconds=" + leaseSeconds
             + "&subscriptionMode=" + mode() + "&consumerGroup=" + Calls.encoded(group)
             + (where.isBlank() ? "" : "&where=" + Calls.encoded(where));

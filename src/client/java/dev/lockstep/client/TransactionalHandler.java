@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 @FunctionalInterface
 public interface TransactionalHandler {
     /**
-     * The transaction of one message.
+     * The transaction of a call.
      *
      * @param connection for the handler's SQL and pushes. Only the consumer may commit or roll back
      * @param attempt how often the message has been delivered, starting at 1

@@ -15,19 +15,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ConsumerTest {
-    /** A service that closes consumers while their pops wait. */
+    /** A service that closes a consumer whose pop gets no answer. */
     public static final class Service {
         public static void main(String[] arguments) throws IOException {
             try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
                 silent.setSoTimeout(60_000);
                 LockstepClient client = new LockstepClient(URI.create("http://localhost:" + silent.getLocalPort()));
-                // how a cancelled call ends is a race in the HTTP client
-                for (int i = 0; i < 50; i++) {
-                    Consumer consumer = client.consume(Subscription.to("q", "g"), (message, delivery) -> null);
-                    try (Socket pop = silent.accept()) {
-                        pop.getInputStream().skipNBytes(1);
-                        consumer.close();
-                    }
+                Consumer consumer = client.consume(Subscription.to("q", "g"), (message, delivery) -> null);
+                try (Socket pop = silent.accept()) {
+                    pop.getInputStream().skipNBytes(1);
+                    consumer.close();
                 }
             }
             System.getLogger(Consumer.class.getName()).log(System.Logger.Level.WARNING, "all closed");

@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 
 /** A proxy in front of the test server, which may answer steps in its place. */
 final class Gateway implements AutoCloseable {
@@ -31,11 +32,21 @@ final class Gateway implements AutoCloseable {
 
     /** @param answers for each step by its number, from 0; null for the answer of the server */
     Gateway(IntFunction<Answer> answers) throws IOException {
+        this(answers, UnaryOperator.identity());
+    }
+
+    /** @param responses sees and may change what the server answers to any call */
+    Gateway(IntFunction<Answer> answers, UnaryOperator<Answer> responses) throws IOException {
+        this(answers, responses, UnaryOperator.identity());
+    }
+
+    /** @param paths changes the path and query of a call */
+    Gateway(IntFunction<Answer> answers, UnaryOperator<Answer> responses, UnaryOperator<String> paths) throws IOException {
         proxy.setExecutor(threads);
         proxy.createContext("/", exchange -> {
             try (exchange) {
                 Answer own = exchange.getRequestURI().getPath().endsWith("/transaction") ? answers.apply(steps.getAndIncrement()) : null;
-                Answer real = own == null || own.forwards() ? forward(exchange) : null;
+                Answer real = own == null || own.forwards() ? responses.apply(forward(exchange, paths)) : null;
                 Answer answer = own == null ? real : own;
                 byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
                 exchange.sendResponseHeaders(answer.status(), body.length == 0 ? -1 : body.length);
@@ -47,8 +58,8 @@ final class Gateway implements AutoCloseable {
         proxy.start();
     }
 
-    private Answer forward(HttpExchange exchange) throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(SERVER.resolve(exchange.getRequestURI().toString()))
+    private Answer forward(HttpExchange exchange, UnaryOperator<String> paths) throws IOException, InterruptedException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(SERVER.resolve(paths.apply(exchange.getRequestURI().toString())))
             .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(exchange.getRequestBody().readAllBytes()));
         exchange.getRequestHeaders().getOrDefault("Idempotency-Key", List.of()).forEach(key -> request.header("Idempotency-Key", key));
         HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());

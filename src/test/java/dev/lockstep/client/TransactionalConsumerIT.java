@@ -6,71 +6,35 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.client.RemoteLockstep.Consuming;
 import dev.lockstep.client.TransactionalHandler.Transaction;
 import dev.lockstep.step.Push;
-import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.LockstepArchive;
-import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.worker.spi.HandlerResult;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** Each call of a handler writes its message's payload into a table, so the table shows which calls were committed. */
 @ArquillianTest
 @RunAsClient
-class TransactionalConsumerIT {
-    private static final HandlerResult DONE = HandlerResult.completed();
-
-    private final LockstepClient client = new LockstepClient(Gateway.SERVER);
-    private final TestDatabase database = TestDatabase.ofTestServer();
-    private final HikariDataSource pool = new HikariDataSource();
-    private final String table = Broker.unique("work").replace('-', '_');
-    private final AtomicInteger calls = new AtomicInteger();
-    private final List<Consuming> consumers = new ArrayList<>();
-    private TestQueue queue;
-    private Subscription subscription;
-
+class TransactionalConsumerIT extends ConsumerFixture {
     @Deployment(testable = false)
     static WebArchive war() {
         return LockstepArchive.with();
-    }
-
-    @BeforeEach
-    void prepare() {
-        queue = new TestQueue("retryLimit", 1);
-        subscription = Subscription.to(queue.name(), "g").backoff(Duration.ZERO, Duration.ZERO);
-        pool.setDataSource(database.dataSource());
-        pool.setMinimumIdle(0);
-        database.execute("create table " + table + " (payload text)");
-    }
-
-    @AfterEach
-    void stop() {
-        consumers.forEach(Consuming::close);
-        pool.close();
-        database.execute("drop table " + table);
     }
 
     @ParameterizedTest
@@ -365,48 +329,5 @@ class TransactionalConsumerIT {
         assertEquals(interrupts ? List.of() : List.of("1"), rows());
         assertEquals(interrupts ? 2 : 1, queue.depth("g"));
         assertDead();
-    }
-
-    private Consuming consume(TransactionalHandler handler) {
-        return consume(Transactor.of(pool), handler);
-    }
-
-    private Consuming consume(Transactor transactions, TransactionalHandler handler) {
-        Consuming consumer = client.consume(subscription, transactions, (message, transaction) -> {
-            execute(transaction, "insert into " + table + " values ('" + message.payload() + "')");
-            calls.incrementAndGet();
-            return handler.onMessage(message, transaction);
-        });
-        consumers.add(consumer);
-        return consumer;
-    }
-
-    private static void execute(Transaction transaction, String sql) throws SQLException {
-        try (Statement statement = transaction.connection().createStatement()) {
-            statement.execute(sql);
-        }
-    }
-
-    private boolean cursorHas(String condition) {
-        return database.number("select count(*) from lockstep.cursor c join lockstep.partition p on p.id = c.partition_id"
-            + " join lockstep.queue q on q.id = p.queue_id where q.name = ? and c." + condition, queue.name()) == 1;
-    }
-
-    private List<String> rows() {
-        return database.texts("select payload from " + table + " order by payload collate \"C\"");
-    }
-
-    /** Waits until all messages are settled, and checks what was committed. */
-    private void awaitRows(String... payloads) {
-        await().until(() -> queue.depth("g") == 0);
-        assertEquals(List.of(payloads), rows());
-    }
-
-    private void assertDead(String... reasons) {
-        List<String> errors = client.deadLetters(queue.name(), 100, 0).stream().map(FailedMessage::error).toList();
-        assertEquals(reasons.length, errors.size(), errors::toString);
-        for (String reason : reasons) {
-            assertTrue(errors.stream().anyMatch(error -> error.contains(reason)), reason + " in " + errors);
-        }
     }
 }

@@ -7,10 +7,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/**
- * Marks an exception that makes the message a dead letter at once, because another attempt would fail too. The client's
- * {@code StepHandler} ignores it.
- */
+/** Marks an exception that makes the message a dead letter at once, because another attempt would fail too. */
 @Documented
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)

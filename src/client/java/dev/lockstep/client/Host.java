@@ -1,0 +1,67 @@
+package dev.lockstep.client;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** What the parts of one consumer have in common. */
+@NullMarked
+final class Host {
+    static final System.Logger LOG = System.getLogger("dev.lockstep.client.Consumer");
+
+    private final Calls calls;
+    private final Subscription subscription;
+    private final RepeatableCalls briefCalls;
+    private final CountDownLatch closing = new CountDownLatch(1);
+
+    Host(Calls calls, Subscription subscription) {
+        this.calls = calls;
+        this.subscription = subscription;
+        this.briefCalls = new RepeatableCalls(calls.with(Duration.ofSeconds(2)));
+    }
+
+    Calls calls() {
+        return calls;
+    }
+
+    /** For calls whose failure does no more harm than the end of a lease. */
+    RepeatableCalls briefCalls() {
+        return briefCalls;
+    }
+
+    Subscription subscription() {
+        return subscription;
+    }
+
+    /** Calls the handler, under the eyes of the observer. */
+    <T> @Nullable T call(List<ReceivedMessage> messages, Callable<T> handler) throws Exception {
+        try {
+            return subscription.observer().aroundCall(messages, handler);
+        } finally {
+            // only the interrupt of a stop may end the calls that follow
+            if (Thread.interrupted() && isClosing()) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    void close() {
+        closing.countDown();
+    }
+
+    boolean isClosing() {
+        return closing.getCount() == 0;
+    }
+
+    void awaitClosing(long millis) {
+        try {
+            closing.await(millis, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            // only a consumer that is closing interrupts
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package dev.lockstep.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.worker.spi.Message;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The messages of one pop.
+ *
+ * @param prefetch null if the server is too old for the parameter {@code perPartition}
+ */
+@NullMarked
+record Popped(Lease lease, List<Leased> messages, @Nullable Prefetch prefetch) {
+    /**
+     * What the server says of the queue.
+     *
+     * @param allowed false if it has limits or {@code maxDeliveries}
+     * @param backlog of the first ordered partition, with the popped messages
+     */
+    record Prefetch(boolean ordered, boolean allowed, long backlog) {
+    }
+
+    /** Empty if the response has no messages. */
+    static Optional<Popped> of(Host host, JsonNode response) {
+        JsonNode all = response.path("messages");
+        if (all.isEmpty()) {
+            return Optional.empty();
+        }
+        JsonNode mark = response.path("prefetch");
+        Prefetch prefetch = mark.isMissingNode() ? null
+            : new Prefetch(mark.path("ordered").asBoolean(), mark.path("allowed").asBoolean(), mark.path("backlog").asLong());
+        Lease lease = new Lease(host, all.get(0).path("leaseId").asText(), all.size(), prefetch != null && prefetch.ordered());
+        return Optional.of(new Popped(lease,
+            StepJson.stream(all).map(one -> new Leased(StepJson.received(one), one.path("receipt").textValue(), lease)).toList(),
+            prefetch));
+    }
+
+    /**
+     * Each list is for one thread, in its order: the messages of an ordered partition, or those of a work queue that have one
+     * transactionId, because a failure that names it means the oldest.
+     */
+    List<List<Leased>> runs() {
+        Map<Object, List<Leased>> runs = new LinkedHashMap<>();
+        for (Leased one : messages) {
+            Message message = one.received().message();
+            runs.computeIfAbsent(lease.isOrdered() ? message.partitionId() : message.transactionId(), any -> new ArrayList<>()).add(one);
+        }
+        runs.values().forEach(run -> run.sort(Comparator.comparingLong(one -> one.received().message().offset())));
+        return List.copyOf(runs.values());
+    }
+}
