@@ -72,6 +72,8 @@ enum Action {
     private static void work(History history) {
         if (history.consumers == History.Consumers.POPS) {
             history.popper.work();
+        } else if (history.consumers.areOfClient()) {
+            new ClientRun(history, history.anyGroup()).work();
         } else {
             new HandlerRun(history, history.anyGroup()).work();
         }

@@ -49,7 +49,7 @@ final class HandlerRun {
         try {
             for (int count = 1; runs; count++) {
                 require(!call.isEmpty(), "the handler of %s is not called%n%s", group, history.model());
-                call = answer(Got.of(call), count == 1, count == calls, completesAll ? Ack.COMPLETED : anyResult());
+                call = answer(Got.of(call), count == 1, count == calls, completesAll ? Ack.COMPLETED : anyResult(history));
             }
         } finally {
             if (runs) {
@@ -65,7 +65,7 @@ final class HandlerRun {
     }
 
     /** A handler that fails names its delay, and one that gives a message back cannot. */
-    private Ack anyResult() {
+    static Ack anyResult(History history) {
         Ack ack = history.dice.percent(25) ? Ack.COMPLETED : history.popper.anyAck();
         return switch (ack.status()) {
             case FAILED -> new Ack(Status.FAILED, ack.delay() == null ? 0 : ack.delay(), "");
@@ -90,7 +90,7 @@ final class HandlerRun {
         if (isLast && history.dice.percent(60)) {
             history.dice.among(holdsLock ? WITHOUT_LOCKS : UNDER_A_LEASE).run(history);
         }
-        history.tell(model -> finish(model, got, lease, result));
+        history.tell(model -> finish(model, group, got, lease, result));
         return send(result, !isLast && history.hasWork(group));
     }
 
@@ -101,7 +101,7 @@ final class HandlerRun {
     private JsonNode overtake(Got got, Lease lease, Ack result, boolean holdsLock) {
         history.tell(model -> {
             if (holdsLock && (result.status() == Status.COMPLETED || model.either())) {
-                finish(model, got, lease, result);
+                finish(model, group, got, lease, result);
             }
         });
         Runnable action = history.dice.percent(70) ? () -> Action.seek(history, group, null) : () -> Action.PURGE.run(history);
@@ -118,13 +118,13 @@ final class HandlerRun {
             boolean isNextAgain = reader.first() != null && reader.first().offset() == got.offset();
             if (holdsLock && result.status() != Status.COMPLETED && isNextAgain && model.either()) {
                 reader.pops.deliver(List.of(new Got(got.partition(), got.offset(), got.id(), got.number(), 1)), lease, false);
-                finish(model, got, lease, result);
+                finish(model, group, got, lease, result);
             }
         });
         return next;
     }
 
-    private void finish(Model model, Got got, Lease lease, Ack result) {
+    static void finish(Model model, String group, Got got, Lease lease, Ack result) {
         if (model.reader(group, got.partition()).acks.finish(got.offset(), lease, result) && result.status() == Status.COMPLETED) {
             model.work.add(group + "/" + got.partition() + "/" + got.offset());
         }

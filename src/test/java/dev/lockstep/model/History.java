@@ -19,7 +19,13 @@ import java.util.stream.Stream;
  */
 final class History {
     /** Who consumes, beside pops. */
-    enum Consumers { POPS, TRANSACTIONAL, REGULAR }
+    enum Consumers {
+        POPS, TRANSACTIONAL, REGULAR, CLIENT, CLIENT_SHARING_TRANSACTIONS;
+
+        boolean areOfClient() {
+            return compareTo(CLIENT) >= 0;
+        }
+    }
 
     enum Feature { DELAYS, PRIORITIES, EXPIRY, REPEATED_IDS }
 
@@ -104,7 +110,9 @@ final class History {
         tell(model -> model.delayedProcessing = 0);
         pass(4);
         for (String group : model().groups) {
-            if (consumers != Consumers.POPS) {
+            if (consumers.areOfClient()) {
+                new ClientRun(this, group).drain();
+            } else if (consumers != Consumers.POPS) {
                 new HandlerRun(this, group).drain();
             }
             model().partitions.keySet().forEach(partition -> popper.drain(group, partition));

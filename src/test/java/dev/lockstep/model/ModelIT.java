@@ -47,6 +47,16 @@ class ModelIT {
         compare(Consumers.REGULAR, false);
     }
 
+    @Test
+    void theClient() throws Exception {
+        compare(Consumers.CLIENT, true);
+    }
+
+    @Test
+    void theClientWithSeveralMessagesInATransaction() throws Exception {
+        compare(Consumers.CLIENT_SHARING_TRANSACTIONS, true);
+    }
+
     private static void compare(Consumers consumers, boolean withFunctions) throws InterruptedException, ExecutionException {
         List<String> failures = Histories.failures(consumers, withFunctions);
         failures.forEach(System.out::println);

@@ -35,8 +35,8 @@ import java.util.stream.Stream;
 /**
  * A random history of a bank. Transfers come over HTTP, in SQL, from a Java caller and from the client. Each passes a transactional
  * handler with a cached entity, a work queue with shared transactions, a regular handler, the client's consumer and a worker that commits
- * over HTTP or in SQL, while {@link Disturbances} happen. Nothing may be lost, done twice or out of order.
- * {@code -Dhistory.seed} repeats the choices of a run, and {@code -Dhistory.rounds} makes it long.
+ * over HTTP or in SQL, while {@link Disturbances} happen and {@link Bookkeepers} read along. Nothing may be lost, done twice or out of
+ * order. {@code -Dhistory.seed} repeats the choices of a run, and {@code -Dhistory.rounds} makes it long.
  */
 public final class BankHistory {
     private static final List<String> QUEUES = List.of("transfers", "credits", "statements", "audits", "fees");
@@ -77,16 +77,16 @@ public final class BankHistory {
             return new Step().key(KeyOperation.increment("stated", debit.account(), debit.amount(), Expiry.NEVER))
                 .push(Push.to("audits", debit).partition(debit.account()));
         });
-        try (statements) {
+        try (statements; Bookkeepers books = new Bookkeepers(client, database)) {
             for (int round = 0; round < Integer.getInteger("history.rounds", 1); round++) {
-                play(round == 0, meanwhile);
+                play(round == 0, meanwhile, books);
             }
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError("with -Dhistory.seed=" + seed + ": " + e.getMessage(), e);
         }
     }
 
-    private void play(boolean allHaveRetention, IntConsumer meanwhile) {
+    private void play(boolean allHaveRetention, IntConsumer meanwhile, Bookkeepers books) {
         QUEUES.forEach(queue -> disturbances.configure(queue, Map.of("retryLimit", 100, "leaseTime", 3,
             "retentionEnabled", random.nextBoolean() || allHaveRetention, "completedRetentionSeconds", 1)));
         List<String> accounts = Stream.generate(() -> banks.get(0).open(BALANCE)).limit(ACCOUNTS).toList();
@@ -110,7 +110,8 @@ public final class BankHistory {
         String ledger = Broker.unique("ledger");
         ScriptedMessages.await().until(() -> !audit(ledger));
         List<JsonNode> audited = broker.drain(ledger);
-        accounts.forEach(account -> check(account, transfers.stream().filter(debit -> debit.account().equals(account)).toList(), audited));
+        accounts.forEach(account -> check(account, transfers.stream().filter(debit -> debit.account().equals(account)).toList(), audited,
+            books));
     }
 
     private <T> T pick(List<T> all) {
@@ -204,12 +205,13 @@ public final class BankHistory {
             .until(() -> database.number("select log_start from lockstep.partition where name = ?", queue) > 0);
     }
 
-    private void check(String account, List<Debit> ordered, List<JsonNode> audited) {
+    private void check(String account, List<Debit> ordered, List<JsonNode> audited, Bookkeepers books) {
         List<Debit> done = ordered.stream().filter(debit -> KEPT.contains(debit.endings().get(debit.endings().size() - 1))).toList();
         List<String> ids = done.stream().map(Debit::id).toList();
         long sum = done.stream().mapToLong(Debit::amount).sum();
         assertEquals(ids, database.texts("select debit from bank_entry where account = ? order by id", account), "entries");
         assertEquals(ids.stream().sorted().toList(), database.texts("select debit from bank_fee where account = ? order by 1", account));
+        books.check(account, ids);
         banks.forEach(bank -> bank.assertBalance(BALANCE - sum, account));
         for (String total : List.of("debited", "credited", "stated", "charged")) {
             assertEquals(sum, broker.key(total, account).path("value").asLong(), total);
