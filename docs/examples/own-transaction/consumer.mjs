@@ -15,10 +15,12 @@ async function call(path, body) {
   return JSON.parse(text || '{}');
 }
 
+// With perPartition, a message that has failed comes alone, so the others do not share its attempts.
+const pop = '/api/v1/pop/queue/orders?consumerGroup=billing&subscriptionMode=all&batch=50&partitions=50&perPartition=50&wait=true';
 const db = new pg.Client();
 await db.connect();
 for (;;) {
-  const { messages = [] } = await call('/api/v1/pop/queue/orders?consumerGroup=billing&subscriptionMode=all&batch=1&wait=true');
+  const { messages = [] } = await call(pop);
   for (const { receipt, data: order, transactionId, partitionId, leaseId, consumerGroup } of messages) {
     try {
       await db.query('begin');
@@ -27,7 +29,7 @@ for (;;) {
       await db.query("select lockstep.push('receipts', $1)", [JSON.stringify({ order: order.id })]);
       await db.query('commit');
     } catch (error) {
-      // The rollback comes first, because it frees the message. After LK002 the message belongs to another consumer.
+      // The rollback comes first, because it frees the message. LK002 means that its lease has ended, as after an earlier failure.
       await db.query('rollback');
       if (error.code === 'LK002') continue;
       await call('/api/v1/ack', { transactionId, partitionId, leaseId, consumerGroup, status: 'failed', error: error.message });

@@ -11,6 +11,8 @@ import psycopg
 from psycopg.types.json import Json
 
 SERVER = os.environ.get("LOCKSTEP_URL", "http://localhost:6632")
+# With perPartition, a message that has failed comes alone, so the others do not share its attempts.
+POP = "/api/v1/pop/queue/orders?consumerGroup=billing&subscriptionMode=all&batch=50&partitions=50&perPartition=50&wait=true"
 HEADERS = {"Content-Type": "application/json"}
 if "LOCKSTEP_TOKEN" in os.environ:
     HEADERS["Authorization"] = "Bearer " + os.environ["LOCKSTEP_TOKEN"]
@@ -31,7 +33,7 @@ def handle(db, message):
     except Exception as error:
         if db.broken:
             raise
-        # The rollback has freed the message. After LK002 the message belongs to another consumer.
+        # The rollback has freed the message. LK002 means that its lease has ended, as after an earlier failure.
         if getattr(error, "sqlstate", None) != "LK002":
             ack = {name: message[name] for name in ("transactionId", "partitionId", "leaseId", "consumerGroup")}
             call("/api/v1/ack", {**ack, "status": "failed", "error": str(error)})
@@ -39,5 +41,5 @@ def handle(db, message):
 
 with psycopg.connect(autocommit=True) as connection:
     while True:
-        for popped in call("/api/v1/pop/queue/orders?consumerGroup=billing&subscriptionMode=all&batch=1&wait=true").get("messages", []):
+        for popped in call(POP).get("messages", []):
             handle(connection, popped)
