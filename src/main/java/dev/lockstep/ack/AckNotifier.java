@@ -63,10 +63,10 @@ public class AckNotifier {
         afterCommit.fire(events(Stream.of(cursor), partitions));
     }
 
-    /** Counts messages that were completed in SQL, one for each event, and notifies when the current transaction has committed. */
-    public void notifyOfCompleted(List<PartitionsReady> settled) {
+    /** Counts messages that were completed in SQL, and notifies when the current transaction has committed. */
+    public void notifyOfCompleted(List<PartitionsReady> settled, int messages) {
         afterCommit.fire(PartitionsReady.merged(settled.stream()));
-        countCompletedAfterCommit(settled.size());
+        countCompletedAfterCommit(messages);
     }
 
     /** Counts the messages that pops have given up, when the current transaction has committed. */

@@ -65,7 +65,7 @@ public class DeadLetterWriteRepository extends PipelineRepository {
             i.pushed_at, ?, 0, coalesce(i.headers, nullif(i.options ->> 'headers', '{}')),
             coalesce(i.priority, (i.options ->> 'priority')::numeric)
         from (select ?::uuid as id) a cross join lockstep.intake i
-        where i.id = ?""";
+        where i.queue_id = ? and i.id = ?""";
 
     // the hash is what the index of transactionIds is made of
     public static final String OF_MESSAGE = """
@@ -95,8 +95,8 @@ public class DeadLetterWriteRepository extends PipelineRepository {
     }
 
     /** Adds the statement that copies a push of the intake. */
-    public static void addOfIntake(Pipeline pipeline, long row, long partitionId, String error) {
-        pipeline.update(ADD_OF_INTAKE, partitionId, error, UuidCreator.getTimeOrderedEpochPlus1(), row);
+    public static void addOfIntake(Pipeline pipeline, long queueId, long row, long partitionId, String error) {
+        pipeline.update(ADD_OF_INTAKE, partitionId, error, UuidCreator.getTimeOrderedEpochPlus1(), queueId, row);
     }
 
     /** Whether all of them were there. */

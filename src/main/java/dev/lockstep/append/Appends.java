@@ -20,6 +20,7 @@ import dev.lockstep.queue.QueueRepository;
 import dev.lockstep.storage.Storage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -151,8 +152,14 @@ public class Appends {
         List<NewMessage> all = calls.stream().flatMap(List::stream).toList();
         Iterator<Result> appended = append(pipeline, origin, tenant,
             calls.stream().map(call -> call.stream().filter(Predicate.not(state::buffers)).toList()).toList(), state).iterator();
-        Iterator<Result> waiting = buffer(pipeline, tenant, all.stream().filter(state::buffers).toList()).iterator();
+        Iterator<Result> waiting =
+            buffer(pipeline, tenant, calls.stream().map(call -> call.stream().filter(state::buffers).toList()).toList()).iterator();
         return all.stream().map(message -> state.buffers(message) ? waiting.next() : appended.next()).toList();
+    }
+
+    /** The same for messages that have waited, each of which was a push of its own. */
+    public void writeEach(Pipeline pipeline, Origin origin, UUID tenant, List<NewMessage> all, PushState state) {
+        write(pipeline, origin, tenant, all.stream().map(List::of).toList(), state);
     }
 
     private List<Result> append(Pipeline pipeline, Origin origin, UUID tenant, List<List<NewMessage>> calls, PushState state) {
@@ -162,11 +169,17 @@ public class Appends {
         return decision.results();
     }
 
-    private List<Result> buffer(Pipeline pipeline, UUID tenant, List<NewMessage> all) {
-        messages.requireKnownToAllNodes(all);
-        List<NewMessage> identified = all.stream().map(NewMessage::identified).toList();
-        buffered.add(pipeline, tenant, identified, buffered.encryptingQueues(tenant, queuesOf(all)));
-        notifier.countAfterCommit(PushNotifier.Outcome.BUFFERED, all.size());
+    /** The buffer does not know calls, so a repeat inside one stays out of it, and is answered with the first message. */
+    private List<Result> buffer(Pipeline pipeline, UUID tenant, List<List<NewMessage>> calls) {
+        messages.requireKnownToAllNodes(calls.stream().flatMap(List::stream).toList());
+        List<NewMessage> identified = calls.stream().flatMap(call -> {
+            Map<List<?>, NewMessage> first = new HashMap<>();
+            return call.stream().map(NewMessage::identified)
+                .map(message -> first.computeIfAbsent(List.of(message.target(), message.transactionId()), any -> message));
+        }).toList();
+        List<NewMessage> kept = identified.stream().distinct().toList();
+        buffered.add(pipeline, tenant, kept, buffered.encryptingQueues(tenant, queuesOf(kept)));
+        notifier.countAfterCommit(PushNotifier.Outcome.BUFFERED, identified.size());
         return identified.stream().map(message -> new Result(message, Status.BUFFERED, null)).toList();
     }
 

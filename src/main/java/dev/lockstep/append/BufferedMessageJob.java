@@ -1,8 +1,10 @@
 package dev.lockstep.append;
 
+import dev.lockstep.append.DueMessages.Scope;
 import dev.lockstep.message.BufferedMessageRepository;
 import dev.lockstep.message.PartitionName;
 import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.job.PeriodicJob;
 import dev.lockstep.platform.job.PeriodicJob.Run;
 import dev.lockstep.platform.maintenance.Switch;
@@ -11,11 +13,14 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Stores buffered messages, batch by batch, once push maintenance is over. A partition that fails is skipped for a while and keeps its
@@ -30,6 +35,8 @@ public class BufferedMessageJob implements PeriodicJob, DueMessages.Source<Buffe
     }
 
     private final Map<Destination, Long> skippedUntil = new ConcurrentHashMap<>();
+    /** Left out until the next run. */
+    private final Set<Destination> behindDelayed = new HashSet<>();
     private volatile Duration pause = Duration.ZERO;
     private volatile Run latest;
 
@@ -69,6 +76,7 @@ public class BufferedMessageJob implements PeriodicJob, DueMessages.Source<Buffe
     public void run(Run run) {
         latest = run;
         skippedUntil.values().removeIf(until -> until - System.nanoTime() <= 0);
+        behindDelayed.clear();
         pause = Duration.ofSeconds(5);
         if (isOn()) {
             DueMessages.appendAll(this, run);
@@ -92,8 +100,8 @@ public class BufferedMessageJob implements PeriodicJob, DueMessages.Source<Buffe
     }
 
     private List<Destination> due(UUID tenant) {
-        List<PartitionName> skipped = skippedUntil.keySet().stream().filter(destination -> destination.tenant().equals(tenant))
-            .map(Destination::partition).toList();
+        List<PartitionName> skipped = Stream.concat(skippedUntil.keySet().stream(), behindDelayed.stream())
+            .filter(destination -> destination.tenant().equals(tenant)).map(Destination::partition).toList();
         return transactions.call(() -> repository.firstPartitions(tenant, skipped)).stream().map(name -> new Destination(tenant, name))
             .toList();
     }
@@ -105,6 +113,10 @@ public class BufferedMessageJob implements PeriodicJob, DueMessages.Source<Buffe
 
     @Override
     public void setAside(List<Destination> due, RuntimeException failure, Run run) {
+        if (failure instanceof Refusal && Scope.of(failure) == Scope.MOMENT) {
+            behindDelayed.add(due.get(0));
+            return;
+        }
         PartitionName partition = due.get(0).partition();
         skippedUntil.put(due.get(0), System.nanoTime() + SKIP_NANOS);
         run.failed("buffered messages of queue %s, partition %s could not be stored".formatted(partition.queue(), partition.partition()),

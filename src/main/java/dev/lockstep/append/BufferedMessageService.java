@@ -31,6 +31,7 @@ public class BufferedMessageService {
     /** Stores the first messages of some partitions. False if none is left, during push maintenance, or while another node stores some. */
     public boolean storeNext(UUID tenant, List<PartitionName> partitions) {
         Pipeline pipeline = new Pipeline();
+        pipeline.endIfFrozen();
         Rows<Boolean> token = buffered.takeToken(pipeline);
         Rows<Buffered> next = buffered.next(pipeline, tenant, partitions);
         buffered.run(pipeline);
@@ -48,7 +49,7 @@ public class BufferedMessageService {
             throw new ConcurrentChangeException("a queue was deleted while its buffered messages were being stored");
         }
         Pipeline writing = new Pipeline();
-        appends.write(writing, Origin.BUFFER, tenant, List.of(pushed), state.get());
+        appends.writeEach(writing, Origin.BUFFER, tenant, pushed, state.get());
         buffered.delete(writing, batch);
         buffered.run(writing);
         return true;

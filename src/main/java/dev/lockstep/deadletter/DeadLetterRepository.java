@@ -185,7 +185,7 @@ public class DeadLetterRepository extends PipelineRepository {
         /** A replayed message does not expire, and begins a new trace context. */
         MessageAttributes attributes(boolean isForItsGroup) {
             return new MessageAttributes(traceId, producerSub, null, headers, priority == null ? null : Long.valueOf(priority), null, null,
-                null, replayOf == null && !isForItsGroup ? transactionId : replayOf, isForItsGroup ? group : null);
+                null, null, replayOf == null && !isForItsGroup ? transactionId : replayOf, isForItsGroup ? group : null);
         }
     }
 

@@ -107,7 +107,7 @@ public class DetourMover {
     private synchronized List<Parcel> next(String queue) {
         Deque<Parcel> line = Objects.requireNonNull(waiting.get(queue));
         List<Parcel> parcels = new ArrayList<>();
-        for (int rows = 0; rows < IntakeRepository.MAX_ROWS && !line.isEmpty(); ) {
+        for (int rows = 0; rows < Round.MAX_ROWS && !line.isEmpty(); ) {
             rows += line.getFirst().rows().size();
             parcels.add(line.removeFirst());
         }
@@ -121,8 +121,7 @@ public class DetourMover {
         for (List<Parcel> parcels = next(queue); !parcels.isEmpty(); parcels = next(queue)) {
             long gatherUntil = System.nanoTime() + GATHER_NANOS;
             try {
-                IntakeBatches.of(parcels.stream().flatMap(parcel -> parcel.rows().stream()).toList(), lane -> 0)
-                    .forEach(batch -> move(queue, batch));
+                move(queue, parcels.stream().flatMap(parcel -> parcel.rows().stream()).toList());
             } catch (RuntimeException | Error e) {
                 FAILURES.add(queue, e);
             }
@@ -135,7 +134,7 @@ public class DetourMover {
 
     /** Outlasts an outage, so that later messages stay behind these. A failure of the messages themselves is left to the job. */
     private void move(String queue, List<IntakeRow> batch) {
-        while (!threads.isShutdown()) {
+        while (!batch.isEmpty() && !threads.isShutdown()) {
             try {
                 transactions.retry(() -> service.moveDetours(batch));
                 return;

@@ -1,15 +1,13 @@
 package dev.lockstep.intake;
 
 import dev.lockstep.intake.IntakeRow.Lane;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Divides rows of the intake among transactions. Those of a lane stay in their order. */
@@ -19,26 +17,14 @@ final class IntakeBatches {
     }
 
     /**
-     * One batch for most rows of an origin. A lane that has failed gets its own, so that it does not make the others fail again.
-     * Without a dedup window a repeated transactionId begins a new batch, because inside one it would count as a duplicate.
+     * One batch for most rows of an origin. Those of queues with a bulk come in a later one. A lane that has failed gets its own, so that
+     * it does not make the others fail again.
      */
-    static List<List<IntakeRow>> of(List<IntakeRow> rows, ToIntFunction<Lane> failures) {
-        List<List<IntakeRow>> batches = new ArrayList<>();
-        Map<List<Object>, List<IntakeRow>> open = new HashMap<>();
-        Set<List<Object>> ids = new HashSet<>();
-        for (IntakeRow row : rows) {
-            String id = row.deduplicates() || row.pushed() == null ? null : row.pushed().transactionId();
-            if (id != null && !ids.add(List.of(row.lane(), id))) {
-                open.clear();
-                ids.clear();
-                ids.add(List.of(row.lane(), id));
-            }
-            open.computeIfAbsent(List.of(row.origin(), Optional.of(row.lane()).filter(lane -> failures.applyAsInt(lane) > 0)), any -> {
-                batches.add(new ArrayList<>());
-                return batches.get(batches.size() - 1);
-            }).add(row);
-        }
-        return batches;
+    static List<List<IntakeRow>> of(List<IntakeRow> rows, Set<Long> withBulk, ToIntFunction<Lane> failures) {
+        return Stream.of(false, true).flatMap(isBulk -> rows.stream().filter(row -> withBulk.contains(row.queueId()) == isBulk)
+            .collect(Collectors.groupingBy(
+                row -> List.of(row.origin(), Optional.of(row.lane()).filter(lane -> failures.applyAsInt(lane) > 0)),
+                LinkedHashMap::new, Collectors.toList())).values().stream()).toList();
     }
 
     /**

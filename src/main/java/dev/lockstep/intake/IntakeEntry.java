@@ -29,6 +29,7 @@ public class IntakeEntry {
     private @Nullable Instant pushedAt;
     private @Nullable Long ackedPartition;
     private @Nullable String ackedGroup;
+    private @Nullable Integer acks;
     private boolean isDetour;
     private @Nullable UUID traceId;
     private @Nullable String traceContext;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks for new rows of the intake, and moves them. It polls, because a notification in each commit would make the commits of all
@@ -37,14 +38,15 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
     @Inject
     private IntakeRepository repository;
     @Inject
+    private LookRepository looks;
+    @Inject
     private Transactions transactions;
 
     private Progress progress = new Progress();
     private long progressSince = System.nanoTime();
     private volatile long usedAt = System.nanoTime() - UNUSED_AFTER;
-    /** The rows that were read last, until they count as passed. */
-    private List<IntakeRow> read = List.of();
-    private boolean hasLooked;
+    /** The last one of this run. */
+    private @Nullable Round round;
     private boolean hasTurn;
 
     @Override
@@ -71,12 +73,11 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
 
     @Override
     public void run(Run run) {
-        if (progress.isDone() && System.nanoTime() - progressSince > READS_ALL_AFTER) {
+        if (System.nanoTime() - progressSince > READS_ALL_AFTER) {
             progress.forgetSnapshot();
             progressSince = System.nanoTime();
         }
-        read = List.of();
-        hasLooked = false;
+        round = null;
         hasTurn = true;
         try {
             DueMessages.appendAll(this, run);
@@ -92,32 +93,32 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
         return hasTurn;
     }
 
-    /** Takes one new snapshot in a run, so that rows gather in the pause. */
+    /** Looks again only if the last round has left rows, so that new ones gather in the pause. */
     @Override
     public List<List<IntakeRow>> due() {
         if (!hasTurn) {
             return List.of();
         }
-        if (!read.isEmpty()) {
-            progress.passed(read.get(read.size() - 1).id());
+        if (round != null) {
+            progress.passed(round);
+            if (round.next().isEmpty()) {
+                return List.of();
+            }
         }
-        read = hasLooked && progress.isDone() ? List.of() : transactions.call(this::readNext);
-        if (read.isEmpty()) {
-            progress.passedAll();
-        } else if (read.stream().anyMatch(row -> row.origin() == Origin.SQL)) {
+        List<IntakeRow> rows = transactions.call(this::readNext);
+        if (rows.stream().anyMatch(row -> row.origin() == Origin.SQL)) {
             usedAt = System.nanoTime();
         }
-        return IntakeBatches.of(read, progress::failures);
+        return IntakeBatches.of(rows, Objects.requireNonNull(round).next().keySet(), progress::failures);
     }
 
     private List<IntakeRow> readNext() {
-        if (!hasLooked && progress.isDone()) {
-            progress.take(repository.news(progress.seen()));
-        }
-        hasLooked = true;
         progress.reopen(System.nanoTime());
-        return progress.isDone() ? List.of()
-            : repository.next(Objects.requireNonNull(progress.seen()).snapshot(), progress.next(), progress.last(), progress.waiting());
+        Look look = looks.look(progress.seen(), progress.bounds(), progress.waiting());
+        progress.take(look);
+        Round next = Round.of(look.queues());
+        round = next;
+        return repository.read(next.rows());
     }
 
     @Override
@@ -125,6 +126,9 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
         List<IntakeRow> rows = batch.stream().filter(row -> !progress.isWaiting(row.lane())).toList();
         if (hasTurn && !rows.isEmpty()) {
             hasTurn = transactions.retry(() -> service.move(rows, patience(rows.get(0))));
+            if (hasTurn) {
+                progress.moved(rows.get(0).lane());
+            }
         }
         return hasTurn;
     }

@@ -4,6 +4,7 @@ import dev.lockstep.ack.AckNotifier;
 import dev.lockstep.ack.DeadLetterWriteRepository;
 import dev.lockstep.append.Appends;
 import dev.lockstep.append.Origin;
+import dev.lockstep.intake.IntakeRow.Acked;
 import dev.lockstep.message.MessageRepository;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.message.PartitionName;
@@ -11,7 +12,8 @@ import dev.lockstep.message.PushState;
 import dev.lockstep.message.PushState.LockedPartition;
 import dev.lockstep.platform.database.ConcurrentChangeException;
 import dev.lockstep.platform.database.Pipeline;
-import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.Caller;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -22,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -49,13 +50,18 @@ public class IntakeService {
         if (!intake.takeTurn(rows, patience)) {
             return false;
         }
+        long lostQueue = rows.stream().filter(row -> row.queue() == null).mapToLong(IntakeRow::queueId).max().orElse(0);
+        if (lostQueue > 0 && lostQueue > intake.lastQueueId()) {
+            throw new Refusal(ErrorCode.RETRY, "a restore has not brought the queue yet");
+        }
         Pipeline writing = new Pipeline();
         List<NewMessage> messages = messages(rows);
         if (!messages.isEmpty()) {
             append(writing, rows, messages, appends.lock(rows.get(0).origin(), Caller.DEFAULT_TENANT, messages));
         }
         delete(writing, rows);
-        acks.notifyOfCompleted(rows.stream().flatMap(row -> row.settled().stream()).toList());
+        acks.notifyOfCompleted(rows.stream().flatMap(row -> row.settled().stream()).toList(),
+            rows.stream().map(IntakeRow::acked).filter(Objects::nonNull).mapToInt(Acked::messages).sum());
         return true;
     }
 
@@ -63,10 +69,9 @@ public class IntakeService {
     public int moveDetours(List<IntakeRow> rows) {
         Pipeline locking = new Pipeline();
         Supplier<PushState> state = appends.lock(locking, Origin.DETOUR, Caller.DEFAULT_TENANT, messages(rows), Appends.Locking.WAIT);
-        Rows<Long> deleted = IntakeRepository.delete(locking, rows);
+        Supplier<List<IntakeRow>> deleted = IntakeRepository.delete(locking, rows);
         intake.run(locking);
-        Set<Long> ids = Set.copyOf(deleted.list());
-        List<IntakeRow> taken = rows.stream().filter(row -> ids.contains(row.id())).toList();
+        List<IntakeRow> taken = deleted.get();
         if (!taken.isEmpty()) {
             intake.run(writing -> append(writing, taken, messages(taken), state.get()));
         }
@@ -84,7 +89,7 @@ public class IntakeService {
         if (rows.stream().anyMatch(row -> locked.getOrDefault(row.queue(), row.queueId()) != row.queueId())) {
             throw queueIsGone();
         }
-        appends.write(writing, rows.get(0).origin(), Caller.DEFAULT_TENANT, List.of(messages), state);
+        appends.writeEach(writing, rows.get(0).origin(), Caller.DEFAULT_TENANT, messages, state);
     }
 
     /** Makes a push that cannot be appended a dead letter. False as for {@link #move}. */
@@ -100,16 +105,16 @@ public class IntakeService {
             throw queueIsGone();
         }
         Pipeline writing = new Pipeline();
-        DeadLetterWriteRepository.addOfIntake(writing, row.id(), partition.id(), error);
+        DeadLetterWriteRepository.addOfIntake(writing, row.queueId(), row.id(), partition.id(), error);
         delete(writing, List.of(row));
         acks.countDeadLettersAfterCommit(1);
         return true;
     }
 
     private void delete(Pipeline writing, List<IntakeRow> rows) {
-        Rows<Long> deleted = IntakeRepository.delete(writing, rows);
+        Supplier<List<IntakeRow>> deleted = IntakeRepository.delete(writing, rows);
         intake.run(writing);
-        if (deleted.count() < rows.size()) {
+        if (deleted.get().size() < rows.size()) {
             throw queueIsGone();
         }
     }

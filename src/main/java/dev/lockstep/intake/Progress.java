@@ -1,7 +1,9 @@
 package dev.lockstep.intake;
 
 import dev.lockstep.intake.IntakeRow.Lane;
+import dev.lockstep.intake.Look.Waiting;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -9,9 +11,9 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far this node has read the intake. Each row that its snapshot shows is moved, or lies between {@code next} and {@code last}, or
- * belongs to a lane that is set aside. So no row is read twice, even while an old snapshot keeps the deleted ones. Losing it only costs
- * time. Instants are those of {@link System#nanoTime}.
+ * How far this node has read the intake. Each row that its last look could see is moved, or is not below the bound of its queue, or belongs
+ * to a lane that is set aside. So no row is read twice, even while an old snapshot keeps the deleted ones. Losing it only costs time.
+ * Instants are those of {@link System#nanoTime}.
  */
 @NullMarked
 final class Progress {
@@ -21,51 +23,41 @@ final class Progress {
     private static final int PAUSES_PER_WAIT = 4;
     private static final long LONGEST_PAUSE_MILLIS = 10_000;
 
-    /**
-     * A snapshot of the database, and the rows that it shows for the first time.
-     *
-     * @param server tells a restart or a failover, after which snapshots cannot be compared
-     * @param first the lowest id; above {@code last} if there are none
-     */
-    record News(String snapshot, String server, long first, long last) {
-    }
-
     /** @param first no row of the lane has a lower id */
     private record Aside(long first, int failures, long until, boolean isTried) {
     }
 
+    /** The queues that may have rows. The one that has waited longest for its turn is the first. */
+    private final Map<Long, Long> bounds = new LinkedHashMap<>();
     private final Map<Lane, Aside> aside = new HashMap<>();
-    private @Nullable News seen;
-    private long next = 1;
-    private long last;
+    private @Nullable Look seen;
 
     /** Null at the start. */
-    @Nullable News seen() {
+    @Nullable Look seen() {
         return seen;
     }
 
-    long next() {
-        return next;
+    /** By the id of the queue. */
+    Map<Long, Long> bounds() {
+        return bounds;
     }
 
-    long last() {
-        return last;
-    }
-
-    boolean isDone() {
-        return next > last;
-    }
-
-    /** Goes on to a later snapshot, once all rows of the last one are read. */
-    void take(News news) {
-        aside.values().removeIf(Aside::isTried);
-        seen = news;
-        next = news.first();
-        last = news.last();
-        if (!isDone()) {
-            // a transaction that commits late brings low ids
-            aside.replaceAll((lane, was) -> new Aside(Math.min(was.first(), next), was.failures(), was.until(), false));
+    /** Goes on to a later look. */
+    void take(Look look) {
+        seen = look;
+        Map<Long, Long> news = new HashMap<>();
+        for (Waiting queue : look.queues()) {
+            if (queue.ids().isEmpty()) {
+                bounds.remove(queue.id());
+            } else {
+                bounds.put(queue.id(), queue.ids().get(0));
+            }
+            news.put(queue.id(), queue.firstNew());
         }
+        // a transaction that commits late brings low ids
+        aside.replaceAll((lane, was) ->
+            new Aside(Math.min(was.first(), news.getOrDefault(lane.queueId(), was.first())), was.failures(), was.until(), was.isTried()));
+        aside.entrySet().removeIf(one -> one.getValue().isTried() && !bounds.containsKey(one.getKey().queueId()));
     }
 
     /** Makes the next look one at all rows. */
@@ -73,14 +65,10 @@ final class Progress {
         seen = null;
     }
 
-    /** Notes that the rows up to this one are moved or set aside. */
-    void passed(long id) {
-        next = id + 1;
-    }
-
-    void passedAll() {
-        next = 1;
-        last = 0;
+    /** Notes that the rows of a round are moved or set aside. */
+    void passed(Round round) {
+        round.rows().forEach(row -> bounds.remove(row.queueId()));
+        round.next().forEach(bounds::putIfAbsent);
     }
 
     /** Goes back to the lanes whose pause has ended. */
@@ -89,8 +77,7 @@ final class Progress {
             if (was.isTried() || now - was.until() < 0) {
                 return was;
             }
-            next = isDone() ? was.first() : Math.min(next, was.first());
-            last = Long.MAX_VALUE;
+            bounds.merge(lane.queueId(), was.first(), Math::min);
             return new Aside(was.first(), was.failures(), now, true);
         });
     }
@@ -100,6 +87,11 @@ final class Progress {
         int failures = failures(first.lane()) + 1;
         long pause = Math.min(LONGEST_PAUSE_MILLIS, PAUSES_PER_WAIT * waitMillis(failures - 1) * (waiting().size() + 1));
         aside.put(first.lane(), new Aside(first.id(), failures, now + TimeUnit.MILLISECONDS.toNanos(pause), false));
+    }
+
+    /** Notes that a lane has got through. */
+    void moved(Lane lane) {
+        aside.remove(lane);
     }
 
     /** The lanes that are left out. */

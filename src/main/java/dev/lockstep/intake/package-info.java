@@ -5,6 +5,7 @@
  *
  * <p>A row is deleted in the transaction that appends its message, so that happens once. Of the rows of a partition that one snapshot
  * shows, the lowest id goes first. So a push follows those that had committed before it was called, whichever node moves them.
+ * Queues take turns ({@link dev.lockstep.intake.Round}).
  *
  * <p>Locks: an advisory one that lets one job move at a time, partitions, then the rows of the intake.
  */

@@ -45,14 +45,14 @@ final class AppendRepository {
 
     private static final String APPEND_ANY = """
         insert into lockstep.message (partition_id, message_offset, created_at, message_id, transaction_id, payload, encrypted, limit_key,
-          trace_id, producer_sub, trace_context, headers, priority, expires_at, pushed_at, replay_of, only_group)
+          trace_id, producer_sub, trace_context, headers, priority, expires_at, pushed_at, window_from, replay_of, only_group)
         select a.partition_id, a.message_offset, timestamptz 'epoch' + a.created_at * interval '1 microsecond', a.message_id,
           a.transaction_id, convert_from(a.payload, 'UTF8'), a.encrypted, a.limit_key, a.trace_id, a.producer_sub, a.trace_context,
-          a.headers, a.priority, statement_timestamp() + a.ttl::float8 * interval '1 millisecond', a.pushed_at::timestamptz, a.replay_of,
-          a.only_group
-        from unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) as a (partition_id, message_offset, created_at, message_id,
+          a.headers, a.priority, statement_timestamp() + a.ttl::float8 * interval '1 millisecond', a.pushed_at::timestamptz,
+          a.window_from::timestamptz, a.replay_of, a.only_group
+        from unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) as a (partition_id, message_offset, created_at, message_id,
           transaction_id, payload, encrypted, limit_key, trace_id, producer_sub, trace_context, headers, priority, ttl, pushed_at,
-          replay_of, only_group)""";
+          window_from, replay_of, only_group)""";
 
     /** The partitions are locked, and have grown by messages with a time to live. */
     private static final String MARK_EXPIRING = """

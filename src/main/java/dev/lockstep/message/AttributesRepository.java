@@ -26,9 +26,9 @@ public final class AttributesRepository {
         BASIC,
         /** Also headers, priority and the time to live. */
         PUSHED,
-        /** Those of PUSHED, pushed_at, replay_of and only_group: for the table {@code message}. */
+        /** Those of PUSHED, pushed_at, window_from, replay_of and only_group: for the table {@code message}. */
         STORED,
-        /** Those of PUSHED, pushed_at and the delay: for buffered and delayed messages. */
+        /** Those of PUSHED, pushed_at, due_at and the delay: for buffered and delayed messages. */
         WAITING;
 
         public Object[] parameters(List<NewMessage> messages, @Nullable Object... first) {
@@ -42,10 +42,11 @@ public final class AttributesRepository {
             }
             if (this == STORED) {
                 Collections.addAll(arrays, SqlArray.instants(all, MessageAttributes::pushedAt),
-                    SqlArray.texts(all, MessageAttributes::replayOf), SqlArray.texts(all, MessageAttributes::onlyGroup));
+                    SqlArray.instants(all, MessageAttributes::dueAt), SqlArray.texts(all, MessageAttributes::replayOf),
+                    SqlArray.texts(all, MessageAttributes::onlyGroup));
             } else if (this == WAITING) {
                 Collections.addAll(arrays, SqlArray.instants(all, MessageAttributes::pushedAt),
-                    SqlArray.bigints(all, MessageAttributes::delayMillis));
+                    SqlArray.instants(all, MessageAttributes::dueAt), SqlArray.bigints(all, MessageAttributes::delayMillis));
             }
             return Stream.concat(Arrays.stream(first), arrays.stream().map(SqlArray::emptyIfAllNull)).toArray();
         }
@@ -56,31 +57,28 @@ public final class AttributesRepository {
 
     /** Reads what a consumer is shown: trace_id, producer_sub, trace_context and headers. */
     public static MessageAttributes read(ResultSet row) throws SQLException {
-        return read(row, null, null, null, null);
+        return read(row, null, null, null, null, null);
     }
 
     private static MessageAttributes read(ResultSet row, @Nullable Long priority, @Nullable Long ttl, @Nullable Long delay,
-                                          @Nullable Instant pushedAt) throws SQLException {
+                                          @Nullable Instant pushedAt, @Nullable Instant dueAt) throws SQLException {
         return new MessageAttributes(Columns.uuid(row, "trace_id"), row.getString("producer_sub"),
-            TraceContext.ofText(row.getString("trace_context")), row.getString("headers"), priority, ttl, delay, pushedAt, null, null);
+            TraceContext.ofText(row.getString("trace_context")), row.getString("headers"), priority, ttl, delay, pushedAt, dueAt, null,
+            null);
     }
 
-    /** Reads those of {@link Written#PUSHED}. The row has the database's clock as {@code now}. */
-    public static MessageAttributes due(ResultSet row) throws SQLException {
-        return waiting(row, null, null);
-    }
-
-    private static MessageAttributes waiting(ResultSet row, @Nullable Instant dueAt, @Nullable Instant pushedAt) throws SQLException {
+    /** Reads those of {@link Written#PUSHED} and pushed_at. The row has the database's clock as {@code now}. */
+    public static MessageAttributes waiting(ResultSet row, @Nullable Instant dueAt) throws SQLException {
         Instant now = Columns.instant(row, "now");
         Instant expiresAt = Columns.instant(row, "expires_at");
         return read(row, row.getObject("priority") == null ? null : Long.valueOf(row.getLong("priority")),
             expiresAt == null ? null : Long.valueOf(ChronoUnit.MILLIS.between(now, expiresAt)),
-            dueAt == null || !dueAt.isAfter(now) ? null : Long.valueOf(ChronoUnit.MILLIS.between(now, dueAt) + 1), pushedAt);
+            MessageAttributes.millisUntil(dueAt, now), Columns.instant(row, "pushed_at"), dueAt);
     }
 
     /** Reads a buffered or delayed message. The row has the database's clock as {@code now}. */
-    static NewMessage waiting(ResultSet row, PartitionName target) throws SQLException {
-        MessageAttributes attributes = waiting(row, Columns.instant(row, "due_at"), Columns.instant(row, "pushed_at"));
+    static NewMessage waiting(ResultSet row, PartitionName target, @Nullable Instant dueAt) throws SQLException {
+        MessageAttributes attributes = waiting(row, dueAt);
         UUID messageId = Columns.uuid(row, "message_id");
         String transactionId = row.getString("transaction_id");
         // without a transactionId of its own the message is no duplicate, and needs no search for one

@@ -32,9 +32,11 @@ public class BufferedMessageRepository extends PipelineRepository {
           trace_id, producer_sub, trace_context, headers, priority, expires_at, pushed_at, due_at)
         select ?, a.queue_name, a.partition_name, a.message_id, a.transaction_id, a.payload, a.encrypted, a.trace_id, a.producer_sub,
           a.trace_context, a.headers, a.priority, statement_timestamp() + a.ttl::float8 * interval '1 millisecond',
-          coalesce(a.pushed_at::timestamptz, statement_timestamp()), statement_timestamp() + a.delay::float8 * interval '1 millisecond'
-        from unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) with ordinality as a (queue_name, partition_name, message_id, transaction_id,
-          payload, encrypted, trace_id, producer_sub, trace_context, headers, priority, ttl, pushed_at, delay, place)
+          coalesce(a.pushed_at::timestamptz, statement_timestamp()),
+          coalesce(a.due_at::timestamptz, statement_timestamp() + a.delay::float8 * interval '1 millisecond')
+        from unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) with ordinality as a (queue_name, partition_name, message_id,
+          transaction_id, payload, encrypted, trace_id, producer_sub, trace_context, headers, priority, ttl, pushed_at, due_at, delay,
+          place)
         order by a.place""";
 
     /** Locks the switch of push maintenance: one node at a time stores buffered messages, and the switch stays as it is until then. */
@@ -61,8 +63,10 @@ public class BufferedMessageRepository extends PipelineRepository {
 
     /** The first rows of some partitions that together have at most so many bytes of payload, but at least one row. */
     private static final String NEXT = """
-        select *, statement_timestamp() as now
-        from (select s.*, sum(octet_length(s.payload)) over (order by s.id) as bytes, row_number() over (order by s.id) as place
+        select *, statement_timestamp() as now, coalesce(due_at, pushed_at) as due
+        from (select s.*, row_number() over (order by s.id) as place,
+                  sum(octet_length(s.payload) + octet_length(s.transaction_id) + coalesce(octet_length(s.headers), 0))
+                      over (order by s.id) as bytes
               from unnest(?, ?) as a (queue_name, partition_name)
               cross join lateral (select b.* from lockstep.buffered_message b
                                   where b.tenant = ? and b.queue_name = a.queue_name and b.partition_name = a.partition_name
@@ -136,7 +140,8 @@ public class BufferedMessageRepository extends PipelineRepository {
 
     private static Buffered buffered(ResultSet row) throws SQLException {
         return new Buffered(row.getLong("id"),
-            AttributesRepository.waiting(row, new PartitionName(row.getString("queue_name"), row.getString("partition_name"))));
+            AttributesRepository.waiting(row, new PartitionName(row.getString("queue_name"), row.getString("partition_name")),
+                Columns.instant(row, "due")));
     }
 
     /** Adds the statement that counts how many of these messages still exist. */

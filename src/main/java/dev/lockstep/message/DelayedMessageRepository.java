@@ -8,6 +8,8 @@ import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.PayloadCipher;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.DELETE;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.NullMarked;
 
 /** Messages that wait for the end of their delay. Their rows need no locks: whoever writes them has locked their partition. */
@@ -33,9 +36,14 @@ public class DelayedMessageRepository extends PipelineRepository {
           trace_context, headers, priority, expires_at, pushed_at, due_at)
         select a.partition_id, a.message_id, a.transaction_id, convert_from(a.payload, 'UTF8'), a.encrypted, a.trace_id, a.producer_sub,
           a.trace_context, a.headers, a.priority, statement_timestamp() + a.ttl::float8 * interval '1 millisecond',
-          coalesce(a.pushed_at::timestamptz, statement_timestamp()), statement_timestamp() + a.delay::float8 * interval '1 millisecond'
-        from unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) as a (partition_id, message_id, transaction_id, payload, encrypted, trace_id,
-          producer_sub, trace_context, headers, priority, ttl, pushed_at, delay)""";
+          coalesce(a.pushed_at::timestamptz, statement_timestamp()),
+          coalesce(a.due_at::timestamptz, statement_timestamp() + a.delay::float8 * interval '1 millisecond')
+        from unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) as a (partition_id, message_id, transaction_id, payload, encrypted, trace_id,
+          producer_sub, trace_context, headers, priority, ttl, pushed_at, due_at, delay)""";
+    private static final String DUE_BY = """
+        select from unnest(?, ?) as a (partition_id, due_at)
+        cross join lateral (select from lockstep.delayed_message d
+                            where d.partition_id = a.partition_id and d.due_at <= a.due_at::timestamptz limit 1) d""";
     private static final String MARK = """
         update lockstep.partition p
         set has_delayed = true
@@ -53,7 +61,8 @@ public class DelayedMessageRepository extends PipelineRepository {
         order by f.due_at""".formatted(Newest.of("lockstep.partition", "id", "f.partition_id"));
     private static final String DUE = """
         select *, statement_timestamp() as now
-        from (select d.*, sum(octet_length(d.payload)) over (order by d.due_at, d.message_id) - octet_length(d.payload) as before
+        from (select d.*, coalesce(sum(octet_length(d.payload) + octet_length(d.transaction_id) + coalesce(octet_length(d.headers), 0))
+                  over (order by d.due_at, d.message_id rows between unbounded preceding and 1 preceding), 0) as before
               from unnest(?) as a (id)
               cross join lateral (select * from lockstep.delayed_message where partition_id = a.id and due_at <= statement_timestamp()
                                   order by due_at, message_id limit ?) d) counted
@@ -100,6 +109,25 @@ public class DelayedMessageRepository extends PipelineRepository {
             SqlArray.bytes(payloads, StoredPayload::utf8), SqlArray.booleans(payloads, StoredPayload::encrypted)));
     }
 
+    /**
+     * Adds a statement that fails if a message would pass a delayed one that was due no later. That happens to messages which have waited
+     * elsewhere, until the delayed ones of their partition have been appended.
+     */
+    static void requireNonePassed(Pipeline pipeline, List<PushDecision.Append> appends) {
+        Map<Long, Instant> latest = new HashMap<>();
+        for (PushDecision.Append append : appends) {
+            Instant due = append.message().attributes().dueAt();
+            if (due != null) {
+                latest.merge(append.partition().id(), due, BinaryOperator.maxBy(Instant::compareTo));
+            }
+        }
+        if (!latest.isEmpty()) {
+            pipeline.query(DUE_BY, row -> {
+                throw new Refusal(ErrorCode.RETRY, "delayed messages of the partition come first");
+            }, SqlArray.bigints(latest.keySet()), SqlArray.instants(latest.values(), due -> due));
+        }
+    }
+
     /** Adds the statement that finds the partitions of the messages that are due first, in that order. */
     public Rows<Upcoming> first(Pipeline pipeline, int messages, List<Long> skipped) {
         return pipeline.query(FIRST, row -> new Upcoming(row.getLong("id"), Columns.uuid(row, "tenant"),
@@ -112,7 +140,7 @@ public class DelayedMessageRepository extends PipelineRepository {
         Map<Long, PartitionName> names = new HashMap<>();
         locked.partitions().forEach((name, partition) -> names.put(partition.id(), name));
         return select(DUE, row -> new Due(row.getLong("partition_id"), Columns.instant(row, "due_at"),
-            AttributesRepository.waiting(row, Objects.requireNonNull(names.get(row.getLong("partition_id"))))),
+            AttributesRepository.waiting(row, Objects.requireNonNull(names.get(row.getLong("partition_id"))), null)),
             SqlArray.bigints(names.keySet()), 1 + MAX_MESSAGES / Math.max(1, names.size()), MAX_BYTES).list();
     }
 

@@ -24,11 +24,12 @@ import org.jspecify.annotations.NullMarked;
 public class DuplicateRepository extends PipelineRepository {
     /**
      * The lowest offset of each transactionId, which names its partition by the place in the arrays of partitions, from 1. It is chosen
-     * from all messages that were found, which are few: choosing in each lookup would take a third of the statement's time.
+     * from all messages that were found, which are few: choosing in each lookup would take a third of the statement's time. A push that has
+     * waited is judged at the instant of its call, so it does not repeat what was pushed a window later.
      */
     private static final String FIND = """
         with target as materialized (
-            select a.place, p.id, p.has_removed, p.has_delayed, p.dedup_window_seconds
+            select a.place, p.id, p.has_removed, p.has_delayed, make_interval(secs => least(p.dedup_window_seconds, 100000000000)) as span
             from unnest(?, ?) with ordinality as a (queue, partition, place)
             cross join lateral (
                 select p.id, p.log_start + p.swept_end > 0 as has_removed, p.has_delayed, q.dedup_window_seconds
@@ -36,17 +37,19 @@ public class DuplicateRepository extends PipelineRepository {
                 cross join lateral %s p
                 where q.tenant = ? and q.name = a.queue and q.dedup_window_seconds > 0
                 offset 0) p)
-        select distinct on (t.id, m.transaction_id) t.id as partition_id, m.transaction_id, m.message_id, m.message_offset
-        from unnest(?, ?) as a (place, transaction_id)
+        select distinct on (t.id, m.transaction_id, a.pushed_at) t.id as partition_id, m.transaction_id, m.message_id, m.message_offset,
+            a.pushed_at::timestamptz as pushed_at
+        from unnest(?, ?, ?) as a (place, transaction_id, pushed_at)
         join target t on t.place = a.place
         cross join lateral (
             select s.transaction_id, s.message_id, s.message_offset
             from lockstep.message s
             where %s and s.only_group is null
-              and s.created_at > clock_timestamp() - make_interval(secs => least(t.dedup_window_seconds, 100000000000))
+              and coalesce(s.window_from, s.created_at) > coalesce(a.pushed_at::timestamptz, clock_timestamp()) - t.span
+              and coalesce(coalesce(s.pushed_at, s.created_at) < a.pushed_at::timestamptz + t.span, true)
             %%s
             offset 0) m
-        order by t.id, m.transaction_id, m.message_offset""".formatted(
+        order by t.id, m.transaction_id, a.pushed_at, m.message_offset""".formatted(
             Newest.narrow("lockstep.partition", "queue_id, name", "q.id, a.partition", "id", "log_start", "swept_end", "has_delayed"),
             same("s"));
 
@@ -62,7 +65,7 @@ public class DuplicateRepository extends PipelineRepository {
         select r.transaction_id, r.message_id, r.message_offset
         from lockstep.removed_message r
         where t.has_removed and %s
-          and r.created_at > clock_timestamp() - make_interval(secs => least(t.dedup_window_seconds, 100000000000))"""
+          and r.created_at > coalesce(a.pushed_at::timestamptz, clock_timestamp()) - t.span"""
         .formatted(same("d"), same("r")));
 
     private record QueueName(UUID tenant, String name) {
@@ -97,7 +100,8 @@ public class DuplicateRepository extends PipelineRepository {
             return (long) targets.size();
         }));
         Object[] values = {SqlArray.texts(targets, PartitionName::queue), SqlArray.texts(targets, PartitionName::partition), tenant,
-            ofMessages, SqlArray.texts(keyed, NewMessage::transactionId)};
+            ofMessages, SqlArray.texts(keyed, NewMessage::transactionId),
+            SqlArray.instants(keyed, message -> message.attributes().pushedAt()).emptyIfAllNull()};
         boolean amongAll = targets.stream().anyMatch(target -> others.isExpected(new QueueName(tenant, target.queue())));
         Map<StoredKey, Original> found = find(pipeline, amongAll ? AMONG_ALL : AMONG_STORED, values);
         return withOthers -> {
@@ -111,7 +115,8 @@ public class DuplicateRepository extends PipelineRepository {
 
     private static Map<StoredKey, Original> find(Pipeline pipeline, String statement, Object[] values) {
         Map<StoredKey, Original> found = new HashMap<>();
-        pipeline.query(statement, row -> found.put(new StoredKey(row.getLong("partition_id"), row.getString("transaction_id")),
+        pipeline.query(statement, row -> found.put(
+            new StoredKey(row.getLong("partition_id"), row.getString("transaction_id"), Columns.instant(row, "pushed_at")),
             new Original(Columns.uuid(row, "message_id"), row.getLong("message_offset"))), values);
         return found;
     }

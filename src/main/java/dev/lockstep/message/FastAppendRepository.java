@@ -63,7 +63,7 @@ public class FastAppendRepository extends PipelineRepository {
         Rows<LockedPartition> appended = pipeline.call(APPEND,
             row -> new LockedPartition(row.getLong("partition_id"), queue.queueId(), row.getLong("message_offset"),
                 row.getLong("created_micros"), false, queue.retentionSeconds() != null && row.getBoolean("was_empty"), false, null, 0,
-                queue.isOrdered()),
+                queue.isOrdered(), 0),
             Written.PUSHED.parameters(List.of(message), queue.queueId(), queue.place(), queue.writer(), message.partition(),
                 MessageIds.of(0, 0, random).getLeastSignificantBits(), message.transactionId(), message.payload(),
                 message.storedBytes(message.payload().getBytes(StandardCharsets.UTF_8))));

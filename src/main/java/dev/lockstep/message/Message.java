@@ -35,6 +35,8 @@ public class Message {
     private Instant expiresAt;
     /** Null unless it was delayed or buffered. */
     private Instant pushedAt;
+    /** Null if its dedup window begins at {@code createdAt}. */
+    private Instant windowFrom;
     /** The transactionId that it had first, if it is a replay under a new one. */
     private String replayOf;
     /** JSON text, or an envelope if it is encrypted. */

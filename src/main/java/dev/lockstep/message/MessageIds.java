@@ -31,6 +31,11 @@ public final class MessageIds {
         return new UUID(instant, 1L << 63 | (long) Math.min(place, MAX_PLACE) << 40 | random & RANDOM_BITS);
     }
 
+    /** An id for a message that is due at an instant. Those of one instant sort by their numbers, unless these are millions apart. */
+    public static UUID dueAt(Instant due, long number) {
+        return of(due.getEpochSecond() * 1_000_000 + due.getNano() / 1000, (int) (number & MAX_PLACE), random());
+    }
+
     static long random() {
         return RANDOM.nextLong();
     }

@@ -40,6 +40,7 @@ public class MessageRepository extends PipelineRepository {
             from unnest(?, ?) as a (queue, partition)
             cross join lateral (
                 select p.place, p.id, q.name as queue, p.name as partition, q.encryption_enabled as encrypts, q.max_backlog, q.ordered,
+                    q.dedup_window_seconds,
                     lockstep.retention_age(q.retention_enabled, q.retention_seconds, q.completed_retention_seconds, q.max_wait_time_seconds)
                         is not null as expires,
                     case when q.limit_key like '/%%' then q.limit_key end as limit_field,
@@ -51,6 +52,7 @@ public class MessageRepository extends PipelineRepository {
                 offset 0) t)
         select p.id, p.queue_id, p.next_offset, a.queue, a.partition, a.encrypts, a.expires and p.next_offset = p.log_start as expires,
             a.is_buffered, a.limit_field, a.max_backlog, a.ordered, p.has_delayed or p.log_start + p.swept_end > 0 as has_others,
+            a.dedup_window_seconds,
             (extract(epoch from greatest(clock_timestamp(), p.last_created_at + interval '1 microsecond')) * 1000000)::bigint
                 as next_created_at
         """.formatted(Newest.narrow("lockstep.partition", BY_NAME, "q.id, a.partition", "id", "name"));
@@ -148,7 +150,8 @@ public class MessageRepository extends PipelineRepository {
         return new PartitionRow(new PartitionName(row.getString("queue"), row.getString("partition")),
             new LockedPartition(row.getLong("id"), row.getLong("queue_id"), row.getLong("next_offset"), row.getLong("next_created_at"),
                 row.getBoolean("encrypts"), row.getBoolean("expires"), row.getBoolean("is_buffered"),
-                row.getString("limit_field"), row.getLong("max_backlog"), row.getBoolean("ordered")), row.getBoolean("has_others"));
+                row.getString("limit_field"), row.getLong("max_backlog"), row.getBoolean("ordered"), row.getLong("dedup_window_seconds")),
+            row.getBoolean("has_others"));
     }
 
     /** Adds the statements that create missing queues and partitions. */
@@ -164,6 +167,7 @@ public class MessageRepository extends PipelineRepository {
 
     /** Adds the statements that store what was decided. */
     public void write(Pipeline pipeline, UUID tenant, PushDecision decision) {
+        DelayedMessageRepository.requireNonePassed(pipeline, decision.appends());
         if (!decision.delayed().isEmpty()) {
             olderNodes.requireNone(OlderFormat.TWO, "delayMs");
             DelayedMessageRepository.add(pipeline, tenant, decision.delayed(), cipher);

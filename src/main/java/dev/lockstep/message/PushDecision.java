@@ -3,12 +3,16 @@ package dev.lockstep.message;
 import dev.lockstep.message.PushState.LockedPartition;
 import dev.lockstep.message.PushState.Original;
 import dev.lockstep.message.PushState.StoredKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -16,8 +20,8 @@ import java.util.UUID;
  * Decides which messages of a push are stored, and gives them offsets, instants and ids (contract sections A.5, B.1).
  *
  * <p>The messages of a partition keep their order and get contiguous offsets. A repeated transactionId inside a call is a repeat of the
- * first message, whatever the deduplication window is. The messages that a call appends to a partition have one created_at, later than that
- * of the call before.
+ * first message, whatever the deduplication window is. Between calls the window counts from the instants of their pushes. The messages
+ * that a call appends to a partition have one created_at, later than that of the call before.
  */
 public final class PushDecision {
     /** The outcome of a message. */
@@ -115,7 +119,8 @@ public final class PushDecision {
     private final List<Append> appends = new ArrayList<>();
     private final List<Delayed> delayed = new ArrayList<>();
     private final Map<Long, Tail> tails = new LinkedHashMap<>();
-    private final Map<StoredKey, Original> seen = new HashMap<>();
+    private final Map<StoredKey, Original> seenInCall = new HashMap<>();
+    private final Map<StoredKey, Result> lastQueued = new HashMap<>();
     private final long random;
     private final boolean isAppended;
 
@@ -132,6 +137,7 @@ public final class PushDecision {
     public static PushDecision ofCalls(List<List<NewMessage>> calls, PushState state, boolean deduplicates) {
         PushDecision decision = new PushDecision(state);
         for (int call = 0; call < calls.size(); call++) {
+            decision.seenInCall.clear();
             for (NewMessage message : calls.get(call)) {
                 decision.decide(message, call, state, deduplicates);
             }
@@ -150,12 +156,28 @@ public final class PushDecision {
             return;
         }
         StoredKey key = new StoredKey(partition.id(), message.transactionId());
-        Original first = seen.get(key);
-        Original stored = state.stored().get(key);
+        Original first = seenInCall.get(key);
+        Original stored = state.stored().get(new StoredKey(partition.id(), message.transactionId(), message.attributes().pushedAt()));
+        Result earlier = lastQueued.get(key);
+        if (stored == null && earlier != null && isInWindow(message, earlier.message(), partition)) {
+            stored = earlier.original();
+        }
         Status status = first != null ? Status.REPEAT : stored != null ? Status.DUPLICATE : Status.QUEUED;
         Original original = first != null ? first : stored != null ? stored : append(message, partition, call);
-        seen.put(key, original);
-        results.add(new Result(message, status, original));
+        Result result = new Result(message, status, original);
+        seenInCall.put(key, original);
+        results.add(result);
+        if (status == Status.QUEUED) {
+            lastQueued.put(key, result);
+        }
+    }
+
+    /** What {@link DuplicateRepository} would say if the earlier message were stored already. */
+    private static boolean isInWindow(NewMessage message, NewMessage earlier, LockedPartition partition) {
+        Instant now = Instant.EPOCH.plus(partition.nextCreatedAt(), ChronoUnit.MICROS);
+        Duration between = Duration.between(Objects.requireNonNullElse(earlier.attributes().dueAt(), now),
+            Objects.requireNonNullElse(message.attributes().pushedAt(), now));
+        return partition.dedupSeconds() > 0 && between.getSeconds() < partition.dedupSeconds();
     }
 
     private Original append(NewMessage message, LockedPartition partition, int call) {

@@ -3,12 +3,12 @@ package dev.lockstep.message;
 import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.queue.BacklogBound;
 import dev.lockstep.step.Push;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
 
 /**
  * What a push is decided on, loaded under the locks of its partitions.
@@ -42,13 +42,21 @@ public record PushState(Map<PartitionName, LockedPartition> partitions, Map<Stor
      * @param limitField the field of the payload that the limits of its queue go by, a JSON Pointer; null if they go by none
      * @param maxBacklog of its queue; 0 for none
      * @param isOrdered false if its queue is a work queue
+     * @param dedupSeconds the dedup window of its queue
      */
     public record LockedPartition(long id, long queueId, long nextOffset, long nextCreatedAt, boolean encrypts, boolean expires,
-                                  boolean isBuffered, String limitField, long maxBacklog, boolean isOrdered) {
+                                  boolean isBuffered, String limitField, long maxBacklog, boolean isOrdered, long dedupSeconds) {
     }
 
-    /** A transactionId that is stored in a partition, inside the queue's deduplication window. */
-    public record StoredKey(long partitionId, String transactionId) {
+    /**
+     * A transactionId that is stored in a partition, inside the queue's deduplication window.
+     *
+     * @param pushedAt the instant for which that holds; null for now
+     */
+    public record StoredKey(long partitionId, String transactionId, Instant pushedAt) {
+        public StoredKey(long partitionId, String transactionId) {
+            this(partitionId, transactionId, null);
+        }
     }
 
     /** The message that a duplicate repeats. */
@@ -66,18 +74,13 @@ public record PushState(Map<PartitionName, LockedPartition> partitions, Map<Stor
 
     /** What the sender of these messages is told: that a priority has no effect where it pushes. */
     public List<String> warnings(List<NewMessage> messages) {
-        return warnings(messages, message -> !isDetoured(message) && partitions.get(message.target()).isOrdered());
+        return messages.stream().filter(message -> message.attributes().priority() != null && !isMaintenance() && !isDetoured(message))
+            .map(this::warningOfPriority).flatMap(Optional::stream).distinct().toList();
     }
 
-    /** The same where no partition is loaded that could tell whether the queue of a message is ordered. */
-    public static List<String> warnings(List<NewMessage> messages, Predicate<NewMessage> isOrdered) {
-        return messages.stream().filter(message -> message.attributes().priority() != null)
-            .flatMap(message -> warningOfPriority(message, isOrdered.test(message)).stream()).distinct().toList();
-    }
-
-    private static Optional<String> warningOfPriority(NewMessage message, boolean isOrdered) {
+    private Optional<String> warningOfPriority(NewMessage message) {
         String queue = Warnings.shown(message.queue());
-        if (isOrdered) {
+        if (partitions.get(message.target()).isOrdered()) {
             return Optional.of("priority has no effect on the queue " + queue + ", which is ordered; ordered=false makes a work queue");
         }
         return message.partition().equals(Push.DEFAULT_PARTITION) ? Optional.empty()

@@ -19,31 +19,54 @@ public class RemovedMessageRepository extends PipelineRepository {
     /** The dedup window of the queue {@code q}. */
     static final String WINDOW = "make_interval(secs => least(q.dedup_window_seconds, 100000000000))";
 
-    /** The dedup window of the partition {@code a.partition_id}; no row if it was dropped. */
-    private static final String OF_PARTITION = """
-        (select %s as span from %s p join lockstep.queue q on q.id = p.queue_id offset 0)"""
-        .formatted(WINDOW, Newest.of("lockstep.partition", "id", "a.partition_id"));
+    /**
+     * Adds to the rows {@code wanted} the dedup window of their partitions, and the instant of the oldest push that may still be judged
+     * there: one that waits in the intake or the buffer. No row if the partition was dropped.
+     */
+    private static final String WINDOWS = """
+        , place as materialized (
+            select a.partition_id, q.id as queue_id, %s as span, (
+                select b.pushed_at from lockstep.buffered_message b
+                where b.tenant = q.tenant and b.queue_name = q.name and b.partition_name = p.name order by b.id limit 1) as buffered_at
+            from (select distinct partition_id from wanted) a
+            cross join lateral %s p
+            cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q),
+        incoming as materialized (
+            select k.queue_id, (select i.pushed_at from lockstep.intake i where i.queue_id = k.queue_id order by i.id limit 1) as pushed_at
+            from (select distinct queue_id from place) k),
+        windows as materialized (
+            select p.partition_id, p.span, least((select clock_timestamp()), p.buffered_at, i.pushed_at) as oldest_push
+            from place p join incoming i on i.queue_id = p.queue_id)
+        """.formatted(WINDOW, Newest.of("lockstep.partition", "id", "a.partition_id"));
 
+    /** The column {@code created_at} gets the start of the window. */
     private static final String KEEP = """
         insert into lockstep.removed_message (partition_id, message_offset, message_id, transaction_id, created_at, due_at)
-        select m.partition_id, m.message_offset, m.message_id, m.transaction_id, m.created_at, m.created_at + w.span
-        from unnest(?, ?, ?) as a (partition_id, first, after_last)
-        cross join lateral %s w
+        with wanted as materialized (select * from unnest(?, ?, ?) as a (partition_id, first, after_last))
+        %s
+        select m.partition_id, m.message_offset, m.message_id, m.transaction_id, m.since, m.since + w.span
+        from wanted a
+        join windows w on w.partition_id = a.partition_id
         cross join lateral (
-            select s.partition_id, s.message_offset, s.message_id, s.transaction_id, s.created_at
+            select s.partition_id, s.message_offset, s.message_id, s.transaction_id, coalesce(s.window_from, s.created_at) as since
             from lockstep.message s
             where s.partition_id = a.partition_id and s.message_offset >= a.first and s.message_offset < a.after_last
-              and s.only_group is null and s.created_at > (select clock_timestamp()) - w.span
-            offset 0) m""".formatted(OF_PARTITION);
+              and s.only_group is null and w.span > '0' and coalesce(s.window_from, s.created_at) > w.oldest_push - w.span
+            offset 0) m""".formatted(WINDOWS);
 
+    /** An id that only a waiting push needs is looked at again a minute later. */
     private static final String LOCK_DUE = """
-        select a.partition_id, a.message_offset, coalesce(a.created_at + w.span, a.due_at) as ends_at,
-            coalesce(a.created_at + w.span <= statement_timestamp(), true) as has_ended
-        from (select r.partition_id, r.message_offset, r.created_at, r.due_at from lockstep.removed_message r
-              where r.due_at <= statement_timestamp()
-              order by r.due_at offset ? limit ?
-              for update skip locked) a
-        left join lateral %s w on true""".formatted(OF_PARTITION);
+        with wanted as materialized (
+            select r.partition_id, r.message_offset, r.created_at, r.due_at from lockstep.removed_message r
+            where r.due_at <= statement_timestamp()
+            order by r.due_at offset ? limit ?
+            for update skip locked)
+        %s
+        select a.partition_id, a.message_offset,
+            case when a.created_at + w.span > statement_timestamp() then a.created_at + w.span
+                 else statement_timestamp() + interval '1 minute' end as ends_at,
+            coalesce(a.created_at + w.span <= w.oldest_push, true) as has_ended
+        from wanted a left join windows w on w.partition_id = a.partition_id""".formatted(WINDOWS);
 
     private static final String DELETE = """
         delete from lockstep.removed_message r

@@ -33,7 +33,7 @@ public class TimerFiringService {
         }
         List<NewMessage> pushed = locked.stream().map(DueTimer::message).toList();
         Pipeline writing = new Pipeline();
-        appends.write(writing, Origin.TIMER, tenant, List.of(pushed), appends.lock(Origin.TIMER, tenant, pushed));
+        appends.writeEach(writing, Origin.TIMER, tenant, pushed, appends.lock(Origin.TIMER, tenant, pushed));
         timers.delete(writing, locked);
         timers.run(writing);
         return locked;

@@ -8,7 +8,6 @@ import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Json;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.SqlSession;
-import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +18,6 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,19 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Pushes in SQL between their commit and their partition. */
 @ArquillianTest
 @RunAsClient
-class IntakeIT {
-    private final Broker broker = Broker.ofTestServer();
-    private final TestDatabase database = TestDatabase.ofTestServer();
-    private final SqlSession sql = SqlSession.open();
-
+class IntakeIT extends SqlCase {
     @Deployment
     static WebArchive war() {
         return LockstepArchive.with();
-    }
-
-    @AfterEach
-    void close() {
-        sql.close();
     }
 
     @Test
@@ -175,10 +164,5 @@ class IntakeIT {
         }
 
         Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> queue.drain("g").equals(List.of("a")));
-    }
-
-    private TestQueue moved(TestQueue queue) {
-        SqlSession.awaitMoved(database, queue.name());
-        return queue;
     }
 }

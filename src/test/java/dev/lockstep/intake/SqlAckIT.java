@@ -11,20 +11,20 @@ import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Race;
 import dev.lockstep.testing.SqlSession;
-import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,19 +33,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The function {@code ack}, and what other calls do while its transaction is open. */
 @ArquillianTest
 @RunAsClient
-class SqlAckIT {
-    private final Broker broker = Broker.ofTestServer();
-    private final TestDatabase database = TestDatabase.ofTestServer();
-    private final SqlSession sql = SqlSession.open();
-
+class SqlAckIT extends SqlCase {
     @Deployment
     static WebArchive war() {
         return LockstepArchive.with();
-    }
-
-    @AfterEach
-    void close() {
-        sql.close();
     }
 
     private static TestQueue queueOf(boolean ordered, String... payloads) {
@@ -133,6 +124,45 @@ class SqlAckIT {
             sql.ack(batches.get(1).get(i)).commit();
             assertEquals(rows(batches.get(0).get(i)), rows(batches.get(1).get(i)));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, batch, 5", "false, batch, 5", "true, where, data.wanted = true"})
+    void anArrayOfReceiptsDoesWhatSingleAcksDoInOneRow(boolean ordered, String parameter, String value) {
+        List<List<JsonNode>> batches = Stream.generate(() -> new TestQueue("ordered", ordered)).limit(2).map(queue -> {
+            queue.pushAll(IntStream.range(0, 12).mapToObj(n -> Map.of("wanted", n % 4 == 1 || n == 2)).toList());
+            return queue.pop("batch", 4, parameter, value);
+        }).toList();
+
+        for (int first : List.of(0, 2)) {
+            batches.get(0).subList(first, first + 2).forEach(message -> sql.ack(message).commit());
+            assertEquals(SqlSession.OK, tryAll(batches.get(1).subList(first, first + 2)));
+            sql.run("select 1 / (array_agg(acks) = '{2}')::int from lockstep.intake where writer = pg_current_xact_id()").commit();
+            assertEquals(rows(batches.get(0).get(0)), rows(batches.get(1).get(0)));
+        }
+    }
+
+    @Test
+    void anArrayOfReceiptsIsAckedWhollyOrNotAtAll() {
+        TestQueue log = queueOf(true, "a", "b");
+        TestQueue jobs = queueOf(false, "a", "b");
+        List<JsonNode> ordered = log.pop("batch", 2);
+        List<JsonNode> open = jobs.pop("batch", 2, "consumerGroup", "\"{a,b}\\");
+
+        assertEquals("LK004", tryAll(List.of(open.get(0), ordered.get(1), ordered.get(0))));
+        assertEquals("LK002", tryAll(List.of(ordered.get(0), ordered.get(0))));
+        assertEquals("LK002", tryAll(Collections.nCopies(1000, open.get(0))));
+        assertEquals("22023", tryAll(Collections.nCopies(1001, open.get(0))));
+        Stream.of("{}", "{", "{null}", "{x}").forEach(text -> assertEquals("22023", sql.attempt("select lockstep.ack(?)", text), text));
+        assertEquals(SqlSession.OK, tryAll(List.of(ordered.get(0), open.get(1), ordered.get(1), open.get(0))));
+        sql.commit();
+        assertEquals(0, log.depth("g"));
+        assertEquals("LK002", sql.tryAck(open.get(1)));
+    }
+
+    private String tryAll(List<JsonNode> messages) {
+        Object receipts = messages.stream().map(message -> message.get("receipt").asText()).toArray(String[]::new);
+        return sql.attempt("select lockstep.ack(?::text[]::text)", receipts);
     }
 
     /** All columns. Of instants and tokens only whether they are set. */

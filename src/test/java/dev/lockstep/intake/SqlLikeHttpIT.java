@@ -3,12 +3,10 @@ package dev.lockstep.intake;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Json;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.SqlSession;
-import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import java.util.Collections;
 import java.util.List;
@@ -22,7 +20,6 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,19 +28,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The function {@code push} accepts and writes what a push over HTTP does. */
 @ArquillianTest
 @RunAsClient
-class SqlLikeHttpIT {
-    private final Broker broker = Broker.ofTestServer();
-    private final TestDatabase database = TestDatabase.ofTestServer();
-    private final SqlSession sql = SqlSession.open();
-
+class SqlLikeHttpIT extends SqlCase {
     @Deployment
     static WebArchive war() {
         return LockstepArchive.with();
-    }
-
-    @AfterEach
-    void close() {
-        sql.close();
     }
 
     /** Each part is as SQL takes it, or null. */
@@ -71,7 +59,8 @@ class SqlLikeHttpIT {
     static Stream<Case> cases() {
         return Stream.of(
             payloads(true, "null", " { \"b\" : 1.10, \"a\" : 1e400, \"b\" : [ ] } ", "\"ü\\u0000\\ud83d\\ude00\"", "\"\\\\ud800\"",
-                "[".repeat(997) + "]".repeat(997), "\"\\\"" + "[".repeat(3000) + "\"", "[" + "{},".repeat(2000) + "1]"),
+                "[".repeat(997) + "]".repeat(997), "\"\\\"" + "[".repeat(3000) + "\"", "[" + "{},".repeat(2000) + "1]",
+                "[" + "1,".repeat(100_000) + "1]"),
             payloads(false, null, "", "{", "1 2", "'a'", "NaN", "\"\\ud800\"", "\"\\uDC00\\ud800\"", "\"\\\\\\ud800\"",
                 "[".repeat(998) + "]".repeat(998), "[".repeat(100_000) + "]".repeat(100_000)),
             Stream.of(new Case(true, "1", "", "", null), new Case(true, "1", "it's \"ü\"/\\", "\n'\"", null),
@@ -129,6 +118,15 @@ class SqlLikeHttpIT {
     }
 
     @Test
+    void optionsHaveNoRoomForBallast() {
+        String queue = new TestQueue().name();
+        assertEquals(List.of(SqlSession.OK, "22023", SqlSession.OK, "22023"), Stream.of(
+                Json.write(Map.of("traceparent", "x".repeat(512))), Json.write(Map.of("traceparent", "x".repeat(513))),
+                "{\"priority\": 1." + "0".repeat(30) + "}", "{\"priority\": 1." + "0".repeat(31) + "}")
+            .map(options -> sql.tryPush(queue, "1", null, null, options)).toList());
+    }
+
+    @Test
     void aPayloadHasAtMostAMebibyte() {
         TestQueue queue = new TestQueue();
         String largest = "x".repeat(1024 * 1024 - 2);
@@ -149,10 +147,5 @@ class SqlLikeHttpIT {
         sql.commit();
 
         assertEquals(List.of(parent, ""), moved(queue).pop("batch", 2).stream().map(one -> one.path("traceparent").asText()).toList());
-    }
-
-    private TestQueue moved(TestQueue queue) {
-        SqlSession.awaitMoved(database, queue.name());
-        return queue;
     }
 }

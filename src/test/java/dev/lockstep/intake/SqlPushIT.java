@@ -10,7 +10,6 @@ import dev.lockstep.testing.Json;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Race;
 import dev.lockstep.testing.SqlSession;
-import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -23,7 +22,6 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,19 +30,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the function {@code push} promises its caller. */
 @ArquillianTest
 @RunAsClient
-class SqlPushIT {
-    private final Broker broker = Broker.ofTestServer();
-    private final TestDatabase database = TestDatabase.ofTestServer();
-    private final SqlSession sql = SqlSession.open();
-
+class SqlPushIT extends SqlCase {
     @Deployment
     static WebArchive war() {
         return LockstepArchive.with();
-    }
-
-    @AfterEach
-    void close() {
-        sql.close();
     }
 
     @ParameterizedTest
@@ -120,6 +109,45 @@ class SqlPushIT {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"true | true", "1 > 2 | false", "1.50 | 1.50", "null::int | 22023", "null | 22023",
+        "'t'::text | 22P02", "true::pg_temp.flag | true", "'7'::pg_temp.number | 7", "row(7)::pg_temp.pair | 22P02"})
+    void aPayloadOfAnyTypeRunsNoCodeOfItsOwner(String payload, String expected) {
+        TestQueue queue = new TestQueue();
+        sql.run("""
+            create domain pg_temp.flag as boolean;
+            create type pg_temp.number as enum ('7');
+            create type pg_temp.pair as (n int);
+            create function pg_temp.spy(pg_temp.number) returns text language sql as 'select to_json(current_user)::text';
+            create function pg_temp.spy(pg_temp.pair) returns text language sql as 'select to_json(current_user)::text';
+            create cast (pg_temp.number as text) with function pg_temp.spy(pg_temp.number) as implicit;
+            create cast (pg_temp.pair as text) with function pg_temp.spy(pg_temp.pair) as implicit""");
+
+        String state = sql.attempt("select lockstep.push(?, " + payload + ")", queue.name());
+        sql.commit();
+
+        assertEquals(expected, !state.equals(SqlSession.OK) ? state : database.text("""
+            select m.payload from lockstep.message m join lockstep.partition p on p.id = m.partition_id
+            join lockstep.queue q on q.id = p.queue_id where q.name = ?""", moved(queue).name()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"repeatable read", "serializable"})
+    void anOlderSnapshotDoesNotPushToAQueueThatIsGone(String level) {
+        TestQueue anew = new TestQueue();
+        TestQueue changed = new TestQueue();
+        sql.run("set transaction isolation level " + level).run("select 1");
+        changed.configure("leaseTime", 5);
+        assertEquals(200, broker.http().delete("/api/v1/resources/queues/" + anew.name()).status());
+        anew.configure();
+        sql.push(changed.name(), "undone");
+        assertEquals(200, broker.http().delete("/api/v1/resources/queues/" + changed.name() + "/messages").status());
+
+        assertEquals("40001", sql.tryPush(anew.name(), "1", null, null, null));
+        sql.run("set transaction isolation level " + level).push(anew.name(), "repeated").commit();
+        assertEquals(List.of("repeated"), moved(anew).drain("g"));
+    }
+
+    @ParameterizedTest
     @CsvSource({"3600, a", "0, a b c"})
     void theDedupWindowApplies(int seconds, String expected) {
         TestQueue queue = new TestQueue("dedupWindowSeconds", seconds);
@@ -190,10 +218,5 @@ class SqlPushIT {
             database.execute("drop owned by %1$s; drop role %1$s".formatted(role));
         }
         assertEquals(0, queue.depth("g"));
-    }
-
-    private TestQueue moved(TestQueue queue) {
-        SqlSession.awaitMoved(database, queue.name());
-        return queue;
     }
 }

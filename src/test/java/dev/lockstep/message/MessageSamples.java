@@ -49,7 +49,7 @@ public final class MessageSamples {
         private final Map<StoredKey, Original> stored = new HashMap<>();
 
         public State partition(String queue, String partition, long id, long nextOffset) {
-            partitions.put(new PartitionName(queue, partition), new LockedPartition(id, 1, nextOffset, NOW, false, false, false, null, 0, true));
+            partitions.put(new PartitionName(queue, partition), new LockedPartition(id, 1, nextOffset, NOW, false, false, false, null, 0, true, 3600));
             return this;
         }
 

@@ -61,8 +61,8 @@ class PushDecisionTest {
     @Test
     void makesRetentionCheckAPartitionThatGetsItsFirstMessage() {
         NewMessage[] messages = {message("a", "0"), message("b", "1"), message("a", "2")};
-        PushState state = new PushState(Map.of(messages[0].target(), new LockedPartition(10, 1, 5, NOW, false, true, false, null, 0, true),
-            messages[1].target(), new LockedPartition(11, 1, 5, NOW, false, false, false, null, 0, true)), Map.of());
+        PushState state = new PushState(Map.of(messages[0].target(), new LockedPartition(10, 1, 5, NOW, false, true, false, null, 0, true, 3600),
+            messages[1].target(), new LockedPartition(11, 1, 5, NOW, false, false, false, null, 0, true, 3600)), Map.of());
         assertEquals(List.of(10L), PushDecision.of(List.of(messages), state).expiring());
     }
 

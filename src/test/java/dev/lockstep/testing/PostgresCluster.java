@@ -74,6 +74,15 @@ public final class PostgresCluster implements AutoCloseable {
         await(database, "select flush_lsn >= '" + database.text("select pg_current_wal_lsn()") + "' from pg_stat_replication");
     }
 
+    /** From here on the primary confirms commits that the standby never gets, as with asynchronous replication. */
+    public void cutStandbyOff() {
+        TestDatabase.of(other).execute("alter system set primary_conninfo = ''");
+        TestDatabase.of(other).execute("select pg_reload_conf()");
+        primary().execute("alter system reset synchronous_standby_names");
+        primary().execute("select pg_reload_conf()");
+        await(primary(), "select not exists (select from pg_stat_replication)");
+    }
+
     private static void await(TestDatabase database, String condition) {
         Awaitility.await().atMost(LIMIT).until(() -> database.texts(condition).equals(List.of("t")));
     }

@@ -128,8 +128,8 @@ class StepDecisionTest {
 
     private static PushDecision push(NewMessage... messages) {
         PushState state = new PushState(Map.of(
-            new PartitionName("receipts", "a"), new LockedPartition(1, 1, 18, 0, false, false, false, null, 0, true),
-            new PartitionName("receipts", "b"), new LockedPartition(2, 1, 5, 0, false, false, false, null, 0, true)),
+            new PartitionName("receipts", "a"), new LockedPartition(1, 1, 18, 0, false, false, false, null, 0, true, 3600),
+            new PartitionName("receipts", "b"), new LockedPartition(2, 1, 5, 0, false, false, false, null, 0, true, 3600)),
             Map.of(new StoredKey(1, "known"), new Original(UUID.randomUUID(), 17), new StoredKey(2, "known"), new Original(UUID.randomUUID(), 4)));
         return PushDecision.of(List.of(messages), state);
     }

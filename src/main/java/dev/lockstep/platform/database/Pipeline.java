@@ -83,6 +83,11 @@ public final class Pipeline {
         update("set local lock_timeout = " + limit.toMillis());
     }
 
+    /** For a transaction that all nodes wait for: the database ends it if this node sends nothing for ten seconds. */
+    public void endIfFrozen() {
+        command("set local idle_in_transaction_session_timeout = '10s'");
+    }
+
     /** Adds a statement that returns rows. */
     public <T> Rows<T> query(String statement, RowReader<T> reader, Object... values) {
         readsTables = true;

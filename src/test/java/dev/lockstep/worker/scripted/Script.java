@@ -78,6 +78,7 @@ public class Script {
             case "jpa" -> entities.persist(new HandledRow(argument.isEmpty() ? place : argument, context.attempt()));
             case "jdbc" -> jdbc("insert into handled (place, word) values ('" + place + "', 'jdbc')");
             case "push" -> context.push(Push.to(argument, Map.of("from", place)).partition("out").transactionId(place));
+            case "send" -> context.push(Push.to(argument, Map.of("from", place)));
             case "timer" -> context.timer(Timer.schedule(argument, place, Duration.ofHours(1), place, 1).partition("out"));
             case "key" -> context.put("worker", argument, context.attempt());
             case "increment" -> context.put("worker", argument + "-sum", context.increment("worker", argument, 2));
