@@ -102,6 +102,7 @@ final class SchemaMigration {
                 LOG.log(System.Logger.Level.INFO, "Migrated the schema to version {0}", result.targetSchemaVersion);
             }
             SequenceCheck.run(database, schema);
+            FunctionRights.revokeFromPublic(database, schema);
             return flyway.info().current().getVersion().getVersion();
         } catch (FlywayValidateException e) {
             throw new IllegalStateException("The schema " + flyway.getConfiguration().getDefaultSchema() + " is newer than this server, or somebody changed it by hand; "

@@ -14,6 +14,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
@@ -37,6 +38,21 @@ class SchemaMigrationIT {
 
         new SchemaMigration(database, new Schema("lockstep"), "a test's database").run(LIMIT);
         assertEquals(applied, applied());
+    }
+
+    @Test
+    void closesTheFunctionsThatARestoreWithoutPrivilegesHasOpened() {
+        SchemaMigration migration = new SchemaMigration(database, new Schema("lockstep"), "a test's database");
+        migration.run(LIMIT);
+        created.execute("update pg_proc set proacl = null where pronamespace = 'lockstep'::regnamespace;"
+            + " grant execute on function lockstep.push to pg_monitor");
+
+        migration.run(LIMIT);
+
+        String callable = "select proname from pg_proc where pronamespace = 'lockstep'::regnamespace and prosecdef"
+            + " and has_function_privilege(?, oid, 'execute')";
+        assertEquals(List.of(), created.texts(callable, "public"));
+        assertEquals(List.of("push"), created.texts(callable, "pg_monitor"));
     }
 
     @Test
