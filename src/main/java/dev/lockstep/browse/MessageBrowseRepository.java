@@ -3,6 +3,7 @@ package dev.lockstep.browse;
 import dev.lockstep.browse.MessageRowRepository.Row;
 import dev.lockstep.browse.MessageViews.MessageList;
 import dev.lockstep.browse.MessageViews.Readers;
+import dev.lockstep.group.AtWork;
 import dev.lockstep.group.SharedCursors;
 import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.PayloadRows;
@@ -78,10 +79,11 @@ public class MessageBrowseRepository extends PipelineRepository {
     private static final String LEASED = """
         select p.id, greatest(p.log_start, c.committed + 1) as low, least(p.until_offset, c.lease_end + 1) as high, p.since, p.now,
                c.consumer_group as reader
-        from part p join lockstep.cursor c on c.partition_id = p.id and c.lease_until > p.now
+        from part p join lockstep.cursor c on c.partition_id = p.id and %s
         union all
         select p.id, greatest(p.log_start, o.message_offset), least(p.until_offset, o.message_offset + 1), p.since, p.now, o.consumer_group
-        from part p join lockstep.open_message o on o.partition_id = p.id and o.lease_id is not null and o.due_at > p.now""";
+        from part p join lockstep.open_message o on o.partition_id = p.id and %s"""
+        .formatted(AtWork.cursor("c", "p.now"), AtWork.openMessage("o", "p.now"));
 
     // and the messages in them that have another status
 

@@ -9,6 +9,7 @@ import dev.lockstep.browse.PartitionViews.PartitionView;
 import dev.lockstep.browse.PartitionViews.State;
 import dev.lockstep.browse.PartitionViews.Work;
 import dev.lockstep.filter.WhereParser;
+import dev.lockstep.group.AtWork;
 import dev.lockstep.group.Backlog;
 import dev.lockstep.message.PartitionName;
 import dev.lockstep.platform.database.Columns;
@@ -84,7 +85,7 @@ public class PartitionBrowseRepository extends PipelineRepository {
                                  then 1 else k.lease_end - greatest(k.committed, k.lease_start - 1) end)
                  from unnest(d.partition_ids, d.groups) as u (partition_id, consumer_group)
                  join lockstep.cursor k on k.partition_id = u.partition_id and k.consumer_group = u.consumer_group
-                 where k.lease_end > k.committed and k.lease_until > clock_timestamp()
+                 where k.lease_end > k.committed and %s
                    and (q.limit_key not like '/%%' or not exists (
                        select from lockstep.message o where o.partition_id = k.partition_id and o.message_offset = k.lease_start
                        and o.limit_key is distinct from m.limit_key))) as leased,
@@ -92,7 +93,7 @@ public class PartitionBrowseRepository extends PipelineRepository {
                     from unnest(d.partition_ids, d.groups) as u (partition_id, consumer_group)
                     join lockstep.open_message k on k.partition_id = u.partition_id and k.consumer_group = u.consumer_group
                     join lockstep.message o on o.partition_id = k.partition_id and o.message_offset = k.message_offset
-                    where k.lease_id is not null and k.due_at > clock_timestamp()
+                    where %s
                       and (q.limit_key not like '/%%' or o.limit_key is not distinct from m.limit_key)) as leased_open
             from lockstep.delivery_limit d
             where d.queue_id = b.queue_id and d.consumer_group = case when q.shared_limits then '' else b.consumer_group end
@@ -100,7 +101,7 @@ public class PartitionBrowseRepository extends PipelineRepository {
                   when 'prefix' then coalesce(substring(p.name from '^[^/]*/'), p.name) else '=' || coalesce(m.limit_key::text, '') end) l
             on q.max_leased + q.rate_limit > 0
         order by b.unsettled desc, b.consumer_group
-        limit 1000""".formatted(HELD_UNTIL);
+        limit 1000""".formatted(HELD_UNTIL, AtWork.cursor("k", "clock_timestamp()"), AtWork.openMessage("k", "clock_timestamp()"));
 
     private static final String OPEN = """
         select o.*

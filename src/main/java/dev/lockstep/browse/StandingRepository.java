@@ -73,7 +73,7 @@ public class StandingRepository extends PipelineRepository {
           where partition_id = p.id and message_offset = a.message_offset and message_offset >= p.log_start offset 0) m
         left join lateral (select * from lockstep.consumer_group where queue_id = q.id and name = a.consumer_group offset 0) g on true
         left join lateral %s c on true
-        left join lateral (select * from lockstep.open_message
+        left join lateral (select *, xmax from lockstep.open_message
           where partition_id = p.id and consumer_group = a.consumer_group and message_offset = m.message_offset offset 0) o on true
         left join lateral (select * from lockstep.failed_attempt where partition_id = p.id and consumer_group = a.consumer_group
           and message_offset = m.message_offset and message_offset > c.committed offset 0) f on true
@@ -85,7 +85,7 @@ public class StandingRepository extends PipelineRepository {
         order by a.place""".formatted(Push.DEFAULT_PRIORITY,
             ExpiryRepository.hasExpired("clock_timestamp()", ExpiryRepository.headerOn("m.partition_id", "a.consumer_group")),
             PartitionBrowseRepository.HELD_UNTIL, Newest.of("lockstep.partition", "id", "a.partition_id"),
-            Newest.of("lockstep.cursor", "partition_id, consumer_group", "p.id, a.consumer_group"), Backlog.NEXT_READ,
+            Newest.narrow("lockstep.cursor", "partition_id, consumer_group", "p.id, a.consumer_group", "*", "xmax"), Backlog.NEXT_READ,
             SharedCursors.hasSettled("c", "m"), SharedCursors.leasedUntil("c", "m", "clock_timestamp()"), Retries.OF_OPEN_MESSAGE,
             Retries.OF_NEXT_MESSAGE);
 

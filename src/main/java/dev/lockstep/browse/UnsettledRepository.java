@@ -2,6 +2,7 @@ package dev.lockstep.browse;
 
 import dev.lockstep.browse.Standing.State;
 import dev.lockstep.browse.StandingRepository.Pair;
+import dev.lockstep.group.AtWork;
 import dev.lockstep.group.Backlog;
 import dev.lockstep.group.FilteredPartition;
 import dev.lockstep.group.MatchRepository;
@@ -60,7 +61,7 @@ public class UnsettledRepository extends PipelineRepository {
         order by m.message_offset
         limit ?""";
 
-    private static final String IS_LEASED = "(o.lease_id is not null and o.due_at > clock_timestamp())";
+    private static final String IS_LEASED = AtWork.openMessage("o", "clock_timestamp()");
 
     @Inject
     private StandingRepository standings;

@@ -90,10 +90,10 @@ public final class OpenMessageWriteRepository {
         where c.scanned is not null and %s"""
         .formatted(Push.DEFAULT_PRIORITY, Cursors.NEWEST, SharedCursors.hasSettled("c", "m"));
 
-    /** Never shortens a lease. Skips messages that are being settled, and returns them too. */
+    /** Never shortens a lease. Messages that are being settled keep their end. */
     private static final String EXTEND = """
         with leased as materialized (
-            select o.partition_id, o.consumer_group, o.message_offset,
+            select o.partition_id, o.consumer_group, o.message_offset, o.due_at,
                 greatest(o.due_at, statement_timestamp() + make_interval(secs => ?)) as until
             from (select ?::uuid as token, unnest(?) as partition_id offset 0) k
             cross join lateral (select * from lockstep.open_message o
@@ -104,7 +104,11 @@ public final class OpenMessageWriteRepository {
             select a.* from leased a
             cross join lateral (select from lockstep.open_message o where %1$s and o.lease_id = ? for update skip locked) o),
         extended as (update lockstep.open_message o set due_at = a.until from free a where %1$s)
-        select min(until) as until from leased group by partition_id"""
+        select min(until) as until
+        from (select partition_id, until from free
+              union all
+              (select partition_id, due_at from leased except all select partition_id, due_at from free)) ends
+        group by partition_id"""
         .formatted(SAME, Newest.of("lockstep.partition", "id", "k.partition_id"));
 
     private static final String END_LEASES = """
@@ -217,7 +221,7 @@ public final class OpenMessageWriteRepository {
             SqlArray.texts(all, one -> one.cursor().group()), SqlArray.bigints(all, Closed::offset), SqlArray.uuids(all, Closed::token));
     }
 
-    /** Adds the statement that extends a lease of a tenant, or of any. It has a row with the new end if the lease is live. */
+    /** Adds the statement that extends a lease of a tenant, or of any. It has a row with the earliest end if the lease is live. */
     public static Rows<Instant> extend(Pipeline pipeline, @Nullable UUID tenant, LeaseId lease, long seconds) {
         return pipeline.query(EXTEND, row -> Columns.instant(row, "until"), seconds, lease.token(), SqlArray.bigints(lease.partitionIds()),
             tenant, lease.token());

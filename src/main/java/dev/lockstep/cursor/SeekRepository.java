@@ -8,6 +8,7 @@ import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.step.Push;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -57,6 +58,10 @@ public class SeekRepository extends PipelineRepository implements GroupCursors {
     public SeekCursors seek(UUID tenant, String group, String queue, @Nullable String partition, @Nullable Instant from) {
         Map<CursorKey, Long> existing = new HashMap<>();
         Pipeline locking = new Pipeline();
+        // in any other partition there is one row to wait for
+        if (partition == null || partition.equals(Push.DEFAULT_PARTITION)) {
+            AckGateRepository.close(locking, tenant, queue, group);
+        }
         locking.query(LOCK_CURSORS, row -> existing.put(new CursorKey(row.getLong("partition_id"), group), -1L), group, tenant, queue,
             partition, partition);
         Rows<Long> queueId = locking.query(KEEP_QUEUE, row -> row.getLong("id"), tenant, queue);
@@ -74,7 +79,10 @@ public class SeekRepository extends PipelineRepository implements GroupCursors {
 
     @Override
     public List<QueuePartition> deleteCursors(UUID tenant, String group, @Nullable String queue) {
-        Rows<QueuePartition> locked = select(LOCK_TO_DELETE, SeekRepository::queuePartition, group, tenant, queue, queue);
+        Pipeline locking = new Pipeline();
+        AckGateRepository.close(locking, tenant, queue, group);
+        Rows<QueuePartition> locked = locking.query(LOCK_TO_DELETE, SeekRepository::queuePartition, group, tenant, queue, queue);
+        run(locking);
         run(writing -> CursorWriteRepository.delete(writing, locked.list().stream().map(one -> new CursorKey(one.partitionId(), group))
             .toList()));
         return locked.list();

@@ -110,12 +110,12 @@ public final class Backlog {
                    greatest(coalesce(s.matches[1],
                      %s - least(c.ahead, greatest(c.scanned + 1 - n.next_read, 0)) - %s), 0)
                      + coalesce(s.open[1], 0) + p.incoming as unsettled, p.incoming_since,
-                   case when c.lease_until > clock_timestamp()
+                   case when n.is_at_work
                         then least(greatest(least(c.lease_end + 1, p.next_offset) - greatest(c.committed + 1, p.log_start), 0),
                           s.matches[1], %s)
                         else coalesce(s.open[2], 0) end as leased,
-                   coalesce(c.attempt_offset = n.next_read or c.lease_until > clock_timestamp() or s.open[4] > 0, false) as taken,
-                   c.committed, case when c.lease_until > clock_timestamp() then c.lease_id end as lease_id,
+                   coalesce(c.attempt_offset = n.next_read or n.is_at_work or s.open[4] > 0, false) as taken,
+                   c.committed, case when n.is_at_work then c.lease_id end as lease_id,
                    c.total_consumed - coalesce(s.open[1], 0) as total_consumed, c.last_consumed_at, c.scanned is not null as is_shared,
                    coalesce(s.open[5], %s::int) as retrying, c.not_before
             from queue_group r
@@ -123,16 +123,16 @@ public final class Backlog {
             left join lockstep.consumer_group g on g.queue_id = r.queue_id and g.name = r.name
             left join lockstep.cursor c on c.partition_id = p.id and c.consumer_group = r.name
             cross join lateral (
-                select %s as next_read) n
+                select %s as next_read, %s as is_at_work) n
             cross join lateral (
                 select case when c.scanned is not null then (
-                    select array[count(*), count(o.lease_id) filter (where o.due_at > clock_timestamp()), min(o.message_offset), max(o.attempts),
+                    select array[count(*), count(*) filter (where %s), min(o.message_offset), max(o.attempts),
                                  count(*) filter (where %s)]
                     from lockstep.open_message o
                     where o.partition_id = p.id and o.consumer_group = r.name and o.message_offset >= p.log_start) end as open,
                     case when g.message_filter is not null then (%s) end as matches offset 0) s
         )""".formatted(StoredMessages.count("p", "n.next_read"), OF_OTHERS, LEASED_MATCHES, Retries.OF_NEXT_MESSAGE, NEXT_READ,
-            Retries.OF_OPEN_MESSAGE, MATCHES);
+            AtWork.cursor("c", "clock_timestamp()"), AtWork.openMessage("o", "clock_timestamp()"), Retries.OF_OPEN_MESSAGE, MATCHES);
 
     private Backlog() {
     }

@@ -31,15 +31,15 @@ public final class SharedCursors {
             .formatted(cursor, message);
     }
 
-    /** The end of the live lease under which the group of a cursor, shared or not, has a message; null without one. */
+    /** The end of the lease under which the group of a cursor, shared or not, is {@link AtWork} on a message; else null. */
     public static String leasedUntil(String cursor, String message, String now) {
         return """
             (case when %1$s.scanned is not null
                   then (select o.due_at from lockstep.open_message o
                         where o.partition_id = %1$s.partition_id and o.consumer_group = %1$s.consumer_group
-                          and o.message_offset = %2$s.message_offset and o.lease_id is not null and o.due_at > %3$s)
-                  when %1$s.lease_until > %3$s and %1$s.committed < %2$s.message_offset and %1$s.lease_end >= %2$s.message_offset
-                  then %1$s.lease_until end)""".formatted(cursor, message, now);
+                          and o.message_offset = %2$s.message_offset and %3$s)
+                  when %4$s and %1$s.committed < %2$s.message_offset and %1$s.lease_end >= %2$s.message_offset
+                  then %1$s.lease_until end)""".formatted(cursor, message, AtWork.openMessage("o", now), AtWork.cursor(cursor, now));
     }
 
     /** How many messages the group of a cursor, shared or not, has ever settled. */

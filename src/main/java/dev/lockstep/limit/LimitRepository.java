@@ -2,6 +2,7 @@ package dev.lockstep.limit;
 
 import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.Cursors;
+import dev.lockstep.group.AtWork;
 import dev.lockstep.group.SharedCursors;
 import dev.lockstep.limit.Allowance.Leased;
 import dev.lockstep.platform.database.Columns;
@@ -47,7 +48,7 @@ public class LimitRepository extends PipelineRepository {
 
     /**
      * What each limit has let through. If nobody has counted leases yet, all of the key count, except those of claims that were not committed
-     * when the limit was set. A lease that has expired counts as long as a handler's transaction still holds its message.
+     * when the limit was set. A lease that has expired counts as long as a transaction still holds its message.
      */
     private static final String READ = """
         select w.place::int as place, coalesce(l.full_at, n.now) as full_at, n.now, l.partition_ids is not null as is_counted,
@@ -73,12 +74,13 @@ public class LimitRepository extends PipelineRepository {
             cross join lateral %s c
             cross join lateral (
                 select count(*) as messages, min(o.due_at) as until from lockstep.open_message o
-                where c.scanned is not null and %s and o.due_at > n.now and (w.last_name is not null or %s)) s
+                where c.scanned is not null and %s and o.due_at >= least(c.next_due, n.now) and %s and (w.last_name is not null or %s)) s
             where s.messages > 0 or c.lease_end > c.committed and (w.last_name is not null or %s)
               and (c.lease_until > clock_timestamp()
                    or (select e.lease_until <= clock_timestamp() from lockstep.cursor e where e.ctid = c.place
                        for no key update skip locked) is not true)) c on true
         order by w.place""".formatted(NEWEST, Cursors.NEWEST, SharedCursors.inLane("c", SharedCursors.LEASED),
+            AtWork.openMessage("o", "n.now"),
             HAS_VALUE.formatted("o.message_offset", "w"), HAS_VALUE.formatted("c.lease_start", "w"));
 
     private static final String VALUES = """

@@ -1,5 +1,6 @@
 package dev.lockstep.observe;
 
+import dev.lockstep.group.AtWork;
 import dev.lockstep.message.StoredMessages;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
@@ -27,16 +28,16 @@ public class LoadRepository extends PipelineRepository {
                sum(c.total_consumed - o.unsettled)::bigint as consumed, max(c.last_consumed_at) as consumed_at
         from lockstep.queue q
         join lockstep.partition p on p.queue_id = q.id
-        join lockstep.cursor c on c.partition_id = p.id and (c.lease_until > clock_timestamp() or c.scanned is not null)
+        join lockstep.cursor c on c.partition_id = p.id and (%s or c.scanned is not null)
         cross join lateral (
             select count(*) as unsettled, count(*) filter (where live) as messages, count(distinct lease_id) filter (where live) as leases,
                    min(due_at) filter (where live) as until, max(attempts) filter (where live) as attempts
-            from (select o.*, o.lease_id is not null and o.due_at > statement_timestamp() as live from lockstep.open_message o
+            from (select o.*, %s as live from lockstep.open_message o
                   where c.scanned is not null and o.partition_id = c.partition_id and o.consumer_group = c.consumer_group) o) o
-        where (c.scanned is null or o.messages > 0) and q.tenant = ?%s
+        where (c.scanned is null or o.messages > 0) and q.tenant = ?%%s
         group by q.name, c.consumer_group
         order by messages desc, q.name, c.consumer_group
-        limit ?""";
+        limit ?""".formatted(AtWork.cursor("c", "clock_timestamp()"), AtWork.openMessage("o", "statement_timestamp()"));
 
     private static final String PARTITION_USE = """
         select q.name, q.namespace, q.task, count(p.id) as partitions,
