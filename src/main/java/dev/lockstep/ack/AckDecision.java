@@ -244,11 +244,13 @@ public final class AckDecision {
     /**
      * The lowest offset after the cursor that the ack can mean; inside the leased batch, if there is a lease, live or not. Without one it
      * cannot mean a replayed message, which has the transactionId of the first one: the ack may be a late one of that, and would skip all
-     * messages between the two. On a work queue it would skip them too, so there it can only mean the next message.
+     * messages between the two. On a work queue it would skip them too, so there it can only mean the next message, unless
+     * a lease from the time when the queue had order is still live.
      */
     private Long offsetInWindow(Ack ack, CursorState cursor, AckedPartition partition) {
         long low = Math.max(cursor.committed() + 1, partition.logStart());
-        long high = cursor.lease() != null ? cursor.lease().end() : partition.isOrdered() ? partition.nextOffset() - 1 : low;
+        boolean coversBatch = cursor.lease() != null && (partition.isOrdered() || cursor.lease().isLive(state.now()));
+        long high = coversBatch ? cursor.lease().end() : partition.isOrdered() ? partition.nextOffset() - 1 : low;
         return state.found(ack).stream().filter(message -> cursor.lease() != null || !message.onlyGroup())
             .map(FoundMessage::offset).filter(offset -> low <= offset && offset <= high)
             .filter(offset -> cursor.lease() == null || !cursor.lease().isGap(offset))

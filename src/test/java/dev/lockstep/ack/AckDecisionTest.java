@@ -90,6 +90,15 @@ class AckDecisionTest {
     }
 
     @Test
+    void onAWorkQueueAnExpiredLeaseOfTheOrderedQueueSettlesNoJobsBeforeTheAckedOne() {
+        Acked expired = new Acked().partition(7, 10).unordered(7).cursor(7, leased(LEASE, 2, 5, PAST));
+
+        outcome(Outcome.STALE, expired.decide(completed(7, "m4", null)));
+        outcome(Outcome.SETTLED, expired.decide(completed(7, "m3", null)));
+        outcome(Outcome.SETTLED, held().unordered(7).decide(completed(7, "m4", null)));
+    }
+
+    @Test
     void refusesATextThatNoPopReturned() {
         for (String text : new String[] {"unknown", "x", LEASE.text().toUpperCase(java.util.Locale.ROOT), LEASE.text() + " ", " "}) {
             unchanged(Outcome.INVALID_LEASE, held(), new Ack("m3", 7, G, text, Ack.Status.COMPLETED, null));

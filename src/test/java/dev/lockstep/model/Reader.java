@@ -229,9 +229,14 @@ final class Reader {
             Task task = acks.oneOf(named);
             acks.settle(task, new Ack(Ack.Status.DLQ, null, task.error));
         } else {
-            Predicate<Task> isOutOfReach = task -> shared || furthest < 0 ? !task.wasDelivered : followsExpired(task);
+            Predicate<Task> isOutOfReach = task -> mayBeShared() || furthest < 0 ? !task.wasDelivered : followsExpired(task);
             require(isRefusal(status) && named.stream().allMatch(isOutOfReach), "the skip got %d", status);
         }
+    }
+
+    /** A queue that is ordered again hands out single messages for as long as some with a priority lie ahead. */
+    private boolean mayBeShared() {
+        return shared || isRegainingOrder && partition.stored.values().stream().anyMatch(one -> one.priority() != Message.USUAL_PRIORITY);
     }
 
     private boolean followsExpired(Task task) {
