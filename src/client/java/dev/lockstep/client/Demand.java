@@ -26,14 +26,15 @@ final class Demand {
     private final Subscription subscription;
     private final boolean takesLists;
     private final Deque<Long> doneAt = new ArrayDeque<>();
-    /** Of the last pop. */
-    private @Nullable Prefetch queue = new Prefetch(true, false, 0);
+    /** What the last pop has said. Without that it takes one message at a time. */
+    private @Nullable Prefetch queue;
     /** How long a thread takes for a message; 0 until it has had one. */
     private long pace;
 
     Demand(Subscription subscription, boolean takesLists) {
         this.subscription = subscription;
         this.takesLists = takesLists;
+        this.queue = takesLists ? new Prefetch(true, false, 0) : null;
     }
 
     void notePop(@Nullable Prefetch prefetch) {

@@ -21,16 +21,20 @@ record Leased(ReceivedMessage received, @Nullable String receipt, Lease lease) {
     static void giveBack(List<Leased> messages) {
         // a stop that interrupts must leave no lease either
         boolean wasInterrupted = Thread.interrupted();
-        try {
-            messages.stream().collect(Collectors.groupingBy(Leased::lease, Collectors.mapping(Leased::received, Collectors.toList())))
-                .forEach(Lease::giveBack);
-        } catch (RuntimeException e) {
-            Host.LOG.log(System.Logger.Level.WARNING, "Messages of queue " + messages.get(0).received.message().queue()
-                + " were not given back, and come again when their lease ends: " + e);
-        } finally {
-            if (wasInterrupted) {
-                Thread.currentThread().interrupt();
+        for (List<Leased> some : messages.stream().collect(Collectors.groupingBy(Leased::lease)).values()) {
+            try {
+                some.get(0).lease.giveBack(some.stream().map(Leased::received).toList());
+            } catch (RuntimeException e) {
+                Host.LOG.log(System.Logger.Level.WARNING, "Messages of queue " + some.get(0).received.message().queue()
+                    + " were not given back, and come again when their lease ends: " + e);
+                if (e instanceof CallFailedException failed && failed.status() == 0) {
+                    // no server answers, and a stop must not wait for each lease
+                    break;
+                }
             }
+        }
+        if (wasInterrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 }

@@ -47,11 +47,15 @@ final class LentConnection implements InvocationHandler {
     private final Object target;
     /** What has returned the target. */
     private final @Nullable LentConnection origin;
+    private final LentConnection root;
     private final Object proxy;
+    /** Of the root. Whatever ran after a refused {@code COMMIT} could be committed without its ack. */
+    private volatile boolean hasEnded;
 
     private LentConnection(Object target, @Nullable LentConnection origin) {
         this.target = target;
         this.origin = origin;
+        this.root = origin == null ? this : origin.root;
         this.proxy = Proxy.newProxyInstance(target.getClass().getClassLoader(), INTERFACES.get(target.getClass()), this);
     }
 
@@ -76,6 +80,9 @@ final class LentConnection implements InvocationHandler {
                 return null;
             }
         }
+        if (root.hasEnded && name.startsWith("execute")) {
+            throw new SQLException("the handler has ended its transaction, which only its consumer may do", "2D000");
+        }
         try {
             Object result = method.invoke(target, arguments);
             Class<?> expected = name.equals("unwrap") ? (Class<?>) Objects.requireNonNull(first) : method.getReturnType();
@@ -83,6 +90,9 @@ final class LentConnection implements InvocationHandler {
             boolean mayBeWrapped = expected.isInterface() || expected == Object.class;
             return mayBeWrapped && leadsToConnection(result) ? lent(result, name, expected) : result;
         } catch (InvocationTargetException e) {
+            if (SqlFunctions.isRefusedCommit(e.getTargetException())) {
+                root.hasEnded = true;
+            }
             throw e.getTargetException();
         }
     }
@@ -94,8 +104,11 @@ final class LentConnection implements InvocationHandler {
 
     @SuppressWarnings("ReferenceEquality")
     private Object lent(Object result, String method, Class<?> expected) {
+        if (method.equals("getConnection") && expected.isInstance(root.proxy)) {
+            return root.proxy;
+        }
         for (LentConnection known = this; known != null; known = known.origin) {
-            if (known.target == result || known.origin == null && method.equals("getConnection") && expected.isInstance(known.proxy)) {
+            if (known.target == result) {
                 return known.proxy;
             }
         }

@@ -21,13 +21,14 @@ final class SqlFunctions {
     /** To a statement that begins so, {@code push} answers LK005 instead of 0A000, which HikariCP takes for a broken connection. */
     private static final String OF_CLIENT = "/* lockstep-client */ ";
 
+    private static final String REFUSED_COMMIT = "a handler must not commit: its consumer does that";
     /**
      * A commit runs the query of a cursor {@code with hold}, and this one fails. So nobody can commit while the cursor is open, by JDBC or
      * by SQL. A rollback drops it, and then it cannot be closed. It needs no privilege, and does not outlive the transaction.
      */
     private static final String GUARD = """
         declare lockstep_guard no scroll cursor with hold for
-        select pg_catalog.concat('a handler must not commit: its consumer does that')::int""";
+        select pg_catalog.concat('%s')::int""".formatted(REFUSED_COMMIT);
 
     /** The database will answer the same again until somebody changes it. */
     private static final class SetUpException extends SQLException {
@@ -84,6 +85,11 @@ final class SqlFunctions {
     /** Fails unless the transaction of {@link #ackAndGuard} is still open, and able to commit. */
     static void allowCommit(Connection connection, boolean commits) throws SQLException {
         check(connection, commits ? "close lockstep_guard; commit" : "close lockstep_guard");
+    }
+
+    /** After that the transaction is rolled back, and its guard is gone. */
+    static boolean isRefusedCommit(Throwable failure) {
+        return failure instanceof SQLException && Objects.toString(failure.getMessage()).contains(REFUSED_COMMIT);
     }
 
     /** For a transaction without an ack, which may be one of any database. */

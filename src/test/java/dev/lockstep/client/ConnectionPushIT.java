@@ -1,9 +1,11 @@
 package dev.lockstep.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
@@ -104,6 +106,24 @@ class ConnectionPushIT {
             connection.rollback();
             assertEquals("LK003", assertThrows(SqlQueueFullException.class, () -> client.push(connection, more)).getSQLState());
         });
+    }
+
+    @Test
+    void anEncryptedQueueSaysSoAndCostsNoConnection() throws SQLException {
+        TestDatabase database = TestDatabase.ofTestServer();
+        database.execute("update lockstep.queue set encryption_enabled = true where name = ?", queue.name());
+        try (HikariDataSource pool = new HikariDataSource()) {
+            pool.setDataSource(database.dataSource());
+            pool.setMaximumPoolSize(1);
+            connection.close();
+            connection = pool.getConnection();
+            connection.setAutoCommit(false);
+            assertRefused("0A000", "is encrypted", client, Push.to(queue.name(), 1));
+            assertFalse(connection.isClosed());
+            connection.close();
+        } finally {
+            database.execute("update lockstep.queue set encryption_enabled = false where name = ?", queue.name());
+        }
     }
 
     @Test

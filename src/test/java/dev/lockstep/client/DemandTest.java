@@ -24,8 +24,8 @@ class DemandTest {
     }
 
     @Test
-    void beginsWithOneMessageForEachThread() {
-        assertEquals(Optional.of(new Sizes(4, 4, 1)), new Demand(FOUR.messagesPerTransaction(16), false).next(4, 0, 0));
+    void beginsWithOneMessageOrAListForEachThread() {
+        assertEquals(Optional.of(new Sizes(1, 1, 1)), new Demand(FOUR.messagesPerTransaction(16), false).next(4, 0, 0));
         assertEquals(Optional.of(new Sizes(64, 4, 16)), new Demand(FOUR.messagesPerTransaction(16), true).next(4, 0, 0));
     }
 
