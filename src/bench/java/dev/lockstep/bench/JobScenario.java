@@ -31,6 +31,7 @@ record JobScenario(String name, Side product, String against, Side other) implem
     static List<JobScenario> all() {
         Side ordered = bench -> new HandlerJobs(bench, "jobs_ordered", 100);
         Side single = bench -> new HandlerJobs(bench, "jobs_single", 0);
+        Side spring = bench -> new SpringJobs(bench, "jobs_spring", 0, 1);
         return List.of(
             new JobScenario("jobs-1", single, SCHEDULER, peer("SchedulerJobs", 0)),
             new JobScenario("jobs-step", bench -> new HandlerJobs(bench, "jobs_step", 100), "one push", ordered),
@@ -41,7 +42,9 @@ record JobScenario(String name, Side product, String against, Side other) implem
             new JobScenario("jobs-ordered", ordered, ARTEMIS, peer("ArtemisJobs", 0)),
             new JobScenario("jobs-queues", bench -> new HandlerJobs(bench, "jobs_queues", 0).toWorkQueue(), ARTEMIS,
                 peer("ArtemisJobs", 0)),
-            new JobScenario("jobs-spring", SpringJobs::new, SCHEDULER, peer("SchedulerJobs", 0)),
+            new JobScenario("jobs-spring", spring, SCHEDULER, peer("SchedulerJobs", 0)),
+            new JobScenario("jobs-spring-16", bench -> new SpringJobs(bench, "jobs_spring_16", 0, 16), SCHEDULER, peer("SchedulerJobs", 0)),
+            new JobScenario("jobs-spring-ordered", bench -> new SpringJobs(bench, "jobs_spring_ordered", 100, 1), "work queue", spring),
             new JobScenario("jobs-partitions", bench -> new HandlerJobs(bench, "jobs_scattered", Long.MAX_VALUE), "100 partitions",
                 ordered),
             new JobScenario("jobs-backlog", bench -> new HandlerJobs(bench, "jobs_backlog", 0).behind(1_000_000, 100_000), "small queue",

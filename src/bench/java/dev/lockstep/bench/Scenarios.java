@@ -44,6 +44,7 @@ final class Scenarios {
         all.add(new SqlPushScenario());
         all.add(new SqlWakeScenario("sql-wake", Duration.ZERO, 100));
         all.add(new SqlWakeScenario("sql-wake-idle", Duration.ofMillis(600), 30));
+        all.add(new SpringWakeScenario("spring-wake"));
         all.add(new IntakeScenario("sql-backlog", false));
         all.add(new IntakeScenario("sql-snapshot", true));
         all.add(new ClosedLoop("many-partitions", false, 8, new ManyPartitionsComparison(8)));
