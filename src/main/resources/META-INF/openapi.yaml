@@ -1030,7 +1030,7 @@ paths:
         The most urgent items first, 200 at most. The verdict is `attention` if one of them is urgent: work stands still, or is lost, until
         somebody acts. Kinds: stuck, retrying, behind, unread, paused, dead_letters, timers_overdue, maintenance, statistics_old, old_snapshot,
         job_failed, unreadable_payload, unopened_data, older_nodes, stalled, storage_full, storage_low, keeps_settled, cannot_start,
-        second_data_source.
+        second_data_source, plain_text, schedule_stalled.
       parameters:
         - {name: queue, in: query, description: What concerns this queue only, schema: {type: string}}
         - {name: limit, in: query, description: Items, schema: {type: integer, default: 200, minimum: 1, maximum: 200}, example: 10}
@@ -2217,7 +2217,7 @@ components:
       content:
         application/json:
           schema: {anyOf: [{$ref: '#/components/schemas/PopRefusal'}, {$ref: '#/components/schemas/Error'}]}
-          example: {success: false, error: namespace or task is required, messages: []}
+          example: {success: false, error: namespace or task is required, code: bad_request, messages: []}
     Acked:
       description: The result of each ack, in order
       content:
@@ -2317,10 +2317,11 @@ components:
             properties:
               success: {type: boolean}
               error: {type: string}
+              code: {type: string}
               consumerGroup: {type: string}
               queueName: {type: string}
               partitionsUpdated: {type: integer}
-          example: {success: false, error: Queue not found or has no partitions, consumerGroup: billing, queueName: nowhere, partitionsUpdated: 0}
+          example: {success: false, error: Queue not found or has no partitions, code: not_found, consumerGroup: billing, queueName: nowhere, partitionsUpdated: 0}
     KvResults:
       description: The results in the order of the call, or the required operation that was not applied
       content:
@@ -2602,9 +2603,9 @@ components:
           schema:
             type: object
             required: [success, error]
-            properties: {success: {type: boolean}, error: {type: string}, message: {type: string}}
+            properties: {success: {type: boolean}, error: {type: string}, code: {type: string}, message: {type: string}}
             additionalProperties: {}
-          example: {success: false, error: Message not found}
+          example: {success: false, error: Message not found, code: not_found}
     Messages:
       description: The messages, and the groups that read them
       content:
@@ -3359,7 +3360,7 @@ components:
     PopRefusal:
       type: object
       required: [success, error, messages]
-      properties: {success: {type: boolean}, error: {type: string}, messages: {type: array, maxItems: 0}}
+      properties: {success: {type: boolean}, error: {type: string}, code: {type: string}, messages: {type: array, maxItems: 0}}
     AckItem:
       type: object
       required: [transactionId, partitionId]

@@ -31,7 +31,8 @@ function remedy(item) {
     case 'cannot_start': return item.queue ? ['Open the queue', to(queue)] : ['Open workers', to(['workers'])]
     case 'second_data_source': return []
     case 'timers_overdue': return ['Open timers', to(['timers'])]
-    case 'unreadable_payload': case 'unread': case 'behind': case 'paused': return item.queue === undefined || item.queue === null ? ['Open system', to(['system'])] : ['Open the queue', to(queue)]
+    case 'schedule_stalled': return ['Open schedules', to(['schedules'])]
+    case 'plain_text': case 'unreadable_payload': case 'unread': case 'behind': case 'paused': return item.queue === undefined || item.queue === null ? ['Open system', to(['system'])] : ['Open the queue', to(queue)]
     default: return ['Open system', to(['system'])]
   }
 }
@@ -39,7 +40,7 @@ const WORDS = { stuck: 'Stuck', retrying: 'Retrying', unread: 'No reader', behin
   maintenance: 'Maintenance', statistics_old: 'Old figures', old_snapshot: 'Old snapshot', job_failed: 'Job failed',
   unreadable_payload: 'Cannot decrypt', unopened_data: 'Old data not served', older_nodes: 'Upgrade under way',
   stalled: 'No progress', storage_full: 'Storage full', storage_low: 'Storage low', keeps_settled: 'Never deletes',
-  cannot_start: 'Cannot start', second_data_source: 'Second data source' }
+  cannot_start: 'Cannot start', second_data_source: 'Second data source', plain_text: 'Not encrypted', schedule_stalled: 'Schedule stalled' }
 
 /** What the title and the figures of a card do not say. */
 function about(item) {

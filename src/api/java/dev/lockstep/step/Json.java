@@ -137,7 +137,7 @@ public final class Json {
         try (JsonParser parser = ReadLosses.parser(mapper, text)) {
             return mapper.readValue(parser, mapper.constructType(type));
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("cannot be read as " + type.getTypeName() + ": " + e.getOriginalMessage(), e);
+            throw new IllegalArgumentException("cannot be read as " + type.getTypeName() + ": " + ReadFailures.describe(e), e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
@@ -67,7 +66,7 @@ final class ReadLosses extends SimpleModule {
                                              String name) throws IOException {
             for (Field field : hidden.getOrDefault(bean instanceof Class<?> type ? type : bean.getClass(), List.of())) {
                 if (field.getName().equals(name) && !parser.hasToken(JsonToken.VALUE_NULL)) {
-                    throw JsonMappingException.from(parser, HiddenFields.loss(field));
+                    throw new ReadFailures.Explained(parser, HiddenFields.loss(field));
                 }
             }
             return false;
@@ -94,7 +93,7 @@ final class ReadLosses extends SimpleModule {
             try {
                 return conversion.apply(getDecimalValue());
             } catch (ArithmeticException e) {
-                throw JsonMappingException.from(this, getText() + " does not fit into a whole number of this type", e);
+                throw new ReadFailures.Explained(this, "the number does not fit into a whole number of this type");
             }
         }
     }

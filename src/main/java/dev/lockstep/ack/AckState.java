@@ -8,6 +8,7 @@ import dev.lockstep.step.Ack;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -113,6 +114,31 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
         Map<MessageKey, List<FoundMessage>> only = new HashMap<>(found);
         only.computeIfPresent(MessageKey.of(ack), (key, all) -> all.stream().filter(one -> one.offset() == offset).toList());
         return new AckState(now, cursors, partitions, only, new Found(meant, open.settled(), open.limited()));
+    }
+
+    /** The offsets that acks without a lease may mean although their group has not got them, by cursor. */
+    Map<CursorKey, Set<Long>> undelivered(List<Ack> acks) {
+        Map<CursorKey, Set<Long>> offsets = new HashMap<>();
+        for (Ack ack : acks) {
+            CursorState cursor = ack.leaseId() == null ? cursors.get(CursorKey.of(ack)) : null;
+            if (cursor != null && !cursor.isShared() && partitions.containsKey(ack.partitionId())) {
+                long delivered = cursor.lease() == null ? cursor.committed() : cursor.lease().end();
+                found(ack).stream().map(FoundMessage::offset).filter(offset -> offset > delivered)
+                    .forEach(offset -> offsets.computeIfAbsent(CursorKey.of(ack), key -> new HashSet<>()).add(offset));
+            }
+        }
+        return offsets;
+    }
+
+    /** The same, but no ack of this cursor means one of these offsets. */
+    AckState without(CursorKey cursor, Set<Long> offsets) {
+        if (offsets.isEmpty()) {
+            return this;
+        }
+        Map<MessageKey, List<FoundMessage>> left = new HashMap<>(found);
+        left.replaceAll((key, all) -> key.cursor().equals(cursor) ? all.stream().filter(one -> !offsets.contains(one.offset())).toList()
+            : all);
+        return new AckState(now, cursors, partitions, left, open);
     }
 
     AckState with(Found messages) {

@@ -93,6 +93,8 @@ public class CursorRepository extends PipelineRepository {
 
     @Inject
     private PayloadCipher cipher;
+    @Inject
+    private NextMessageRepository next;
 
     /**
      * Adds the statements that lock the cursors of acks and load what the acks are decided on.
@@ -138,10 +140,20 @@ public class CursorRepository extends PipelineRepository {
         acks.forEach(ack -> mayFail.merge(MessageKey.of(ack), ack.status() != Ack.Status.COMPLETED, Boolean::logicalOr));
         Supplier<List<FoundRow>> found = find(pipeline, mayFail);
         return () -> {
-            AckState state = state(now, locked, partitions, found.get());
+            AckState state = withinFilters(state(now, locked, partitions, found.get()), acks);
             List<Ack> all = acks.stream().filter(state::isOfOpenMessage).toList();
             return state.with(all.size() == ofOpen.size() ? open.get() : lockOpen(all));
         };
+    }
+
+    /** An ack of a message that its group never gets would settle all before it. A lease knows its matches; behind it, the filter tells. */
+    private AckState withinFilters(AckState loaded, List<Ack> acks) {
+        AckState state = loaded;
+        for (Map.Entry<CursorKey, Set<Long>> one : loaded.undelivered(acks).entrySet()) {
+            CursorKey cursor = one.getKey();
+            state = state.without(cursor, next.outsideFilter(loaded.partitions().get(cursor.partitionId()), cursor.group(), one.getValue()));
+        }
+        return state;
     }
 
     private Supplier<List<FoundRow>> find(Pipeline pipeline, Map<MessageKey, Boolean> mayFail) {

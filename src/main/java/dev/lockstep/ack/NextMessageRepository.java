@@ -8,7 +8,9 @@ import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.PipelineRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,13 @@ public class NextMessageRepository extends PipelineRepository {
             where o.partition_id = a.partition_id and o.consumer_group = a.consumer_group and o.message_offset >= p.log_start offset 0)"""
         .formatted(Cursors.NEWEST, Newest.of("lockstep.partition", "id", "a.partition_id"));
 
+    private static final String FILTER = """
+        select p.name, g.message_filter
+        from (select ?::bigint as partition_id, ?::text as consumer_group) a
+        cross join lateral %s p
+        join lockstep.consumer_group g on g.queue_id = p.queue_id and g.name = a.consumer_group
+        where g.message_filter is not null""".formatted(Newest.of("lockstep.partition", "id", "a.partition_id"));
+
     private record First(String partition, @Nullable String filter, long offset) {
     }
 
@@ -45,6 +54,17 @@ public class NextMessageRepository extends PipelineRepository {
     /** Whether a locked cursor is shared only because no pop has come since its queue is ordered again. */
     boolean isDrained(CursorKey cursor) {
         return select(IS_DRAINED, row -> true, cursor.partitionId(), cursor.group()).count() > 0;
+    }
+
+    /** Those of the offsets that the group never gets because of its filter. */
+    Set<Long> outsideFilter(AckState.AckedPartition partition, String group, Set<Long> offsets) {
+        Set<Long> outside = new HashSet<>();
+        select(FILTER, row -> new FilteredPartition(partition.tenant(), partition.queueId(), partition.queue(), partition.id(),
+            row.getString("name"), group, row.getString("message_filter")), partition.id(), group).first().ifPresent(filtered -> {
+                outside.addAll(offsets);
+                matches.judge(filtered).matching(offsets).forEach(outside::remove);
+            });
+        return outside;
     }
 
     /** The first offset from {@code first} to {@code last} that is for the group and matches its filter. The cursor is locked. */

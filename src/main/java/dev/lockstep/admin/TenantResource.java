@@ -61,7 +61,7 @@ public class TenantResource {
         }
     }
 
-    public record NotPurged(boolean success, String error) {
+    public record NotPurged(boolean success, String error, String code) {
     }
 
     /** @param tenant the caller's own when it is absent; only the default tenant may name another */
@@ -73,7 +73,7 @@ public class TenantResource {
             UUID purged = purged(tenant, caller.get());
             return Response.ok(new Purged(true, purged, true, purge(purged))).build();
         } catch (Refusal refusal) {
-            return ErrorResponse.response(refusal.code(), new NotPurged(false, refusal.getMessage()));
+            return ErrorResponse.response(refusal.code(), new NotPurged(false, refusal.getMessage(), refusal.code().wireName()));
         }
     }
 

@@ -66,7 +66,7 @@ public class MessageResource {
     public record Deleted(boolean success, String partitionId, String transactionId, int deleted) {
     }
 
-    public record NotDeleted(boolean success, String partitionId, String transactionId, String error, String message) {
+    public record NotDeleted(boolean success, String partitionId, String transactionId, String error, String code, String message) {
     }
 
     @GET
@@ -115,7 +115,7 @@ public class MessageResource {
             : transactions.call(() -> deletions.delete(caller.get().tenant(), partition.getAsLong(), txn));
         return deleted > 0 ? Response.ok(new Deleted(true, id, txn, deleted)).build()
             : ErrorResponse.response(ErrorCode.NOT_FOUND, new NotDeleted(false, id, txn, "Message not found",
-                "Only dead letters can be removed, and no dead letter has this address"));
+                ErrorCode.NOT_FOUND.wireName(), "Only dead letters can be removed, and no dead letter has this address"));
     }
 
     /** Replays the newest dead letter of a message. */

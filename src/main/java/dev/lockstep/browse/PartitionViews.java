@@ -1,6 +1,7 @@
 package dev.lockstep.browse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.lockstep.platform.security.QuotesValues;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -86,7 +87,8 @@ public final class PartitionViews {
             List<Long> deadLetterOffsets, @Nullable LeaseView lease, long deliveries, long attempt, long attempts, long expired,
             long maxDeliveries, @Nullable String nextAttemptAt, @Nullable String settledAt, @Nullable BlockingMessage blockedBy,
             @Nullable LastError lastError,
-            @Nullable Work work, long leased, long retrying, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String where) {
+            @Nullable Work work, long leased, long retrying,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @QuotesValues @Nullable String where) {
     }
 
     /**

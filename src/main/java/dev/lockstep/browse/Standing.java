@@ -2,6 +2,7 @@ package dev.lockstep.browse;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.lockstep.browse.PartitionViews.LastError;
+import dev.lockstep.platform.security.QuotesValues;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record Standing(String consumerGroup, Standing.State state, String partitionId, String partition, long offset, String transactionId,
     String createdAt, int priority, long deliveries, @Nullable String leaseExpiresAt, @Nullable String nextAttemptAt,
-    @Nullable LastError lastError, boolean expired, boolean inOrder, boolean next, boolean conflation, @Nullable String where) {
+    @Nullable LastError lastError, boolean expired, boolean inOrder, boolean next, boolean conflation,
+    @QuotesValues @Nullable String where) {
 
     /** The first of these that any group has is the state of the message as a whole. */
     public enum State {

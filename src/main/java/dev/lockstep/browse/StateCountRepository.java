@@ -4,6 +4,7 @@ import dev.lockstep.group.Backlog;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.security.QuotesValues;
 import dev.lockstep.queue.Queue;
 import dev.lockstep.step.Ack;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -57,7 +58,8 @@ public class StateCountRepository extends PipelineRepository {
      * @param where its filter
      * @param description what its consumers say about it
      */
-    public record GroupStates(String consumerGroup, @Nullable String where, @Nullable String description, long waiting, long running,
+    public record GroupStates(String consumerGroup, @QuotesValues @Nullable String where, @QuotesValues @Nullable String description,
+        long waiting, long running,
         long retrying, long dead) {
     }
 

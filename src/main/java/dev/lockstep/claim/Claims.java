@@ -97,10 +97,14 @@ public final class Claims {
         return new PayloadCipher.Place(partition.tenant(), partition.queue(), partition.partition(), messageId);
     }
 
-    /** The partitions to lock first: retention may remove messages of them at any moment, or the group has no cursor there yet. */
+    /** The partitions to lock first. */
     List<Long> toKeep() {
-        return claims.stream().map(leased -> leased.claim().candidate()).filter(candidate -> candidate.isAging() || !candidate.hasCursor())
-            .map(Candidate::partitionId).toList();
+        return claims.stream().map(leased -> leased.claim().candidate()).filter(Claims::mayLoseMessages).map(Candidate::partitionId).toList();
+    }
+
+    /** Retention may remove its next message at any moment, or the group has no cursor yet whose lock would keep a purge away. */
+    private static boolean mayLoseMessages(Candidate candidate) {
+        return candidate.isAging() || !candidate.hasCursor();
     }
 
     /** Whether the statement may have to wait: for a transaction that creates the same cursor, or removes messages of a partition. */
@@ -134,7 +138,8 @@ public final class Claims {
     private NewLease lease(LeasedClaim leased, boolean isHeld) {
         Claim claim = leased.claim();
         return new NewLease(cursor(claim), leased.token(), claim.start(), claim.end(), claim.attempt(),
-            isHeld ? null : Long.valueOf(claim.leaseSeconds()), claim.candidate().isAging(), claim.mayHaveGaps() ? claim.matches() : List.of());
+            isHeld ? null : Long.valueOf(claim.leaseSeconds()), mayLoseMessages(claim.candidate()),
+            claim.mayHaveGaps() ? claim.matches() : List.of());
     }
 
     private CursorKey cursor(Claim claim) {

@@ -24,7 +24,7 @@ public final class CursorWrites {
      * A lease on the messages from {@code start} to {@code end}.
      *
      * @param seconds null if a handler's transaction holds the messages. It keeps the cursor locked, so nobody sees this lease
-     * @param isAging whether retention may have removed the first message since it was read
+     * @param isAging whether retention or a purge may have removed the first message since it was read
      * @param matches the offsets of the messages if a filter leaves some out, otherwise empty
      */
     public record NewLease(CursorKey cursor, UUID token, long start, long end, int attempt, @Nullable Long seconds, boolean isAging,

@@ -64,7 +64,7 @@ public class DeadLetterResource {
     public record Purged(boolean success, String queue, String consumerGroup, long deleted) {
     }
 
-    public record NotPurged(boolean success, String error, String message) {
+    public record NotPurged(boolean success, String error, String code, String message) {
     }
 
     @GET
@@ -114,7 +114,8 @@ public class DeadLetterResource {
         Filter filter = filter(queue, group, partition, reason, from, to);
         if (filter.queue() == null) {
             return ErrorResponse.response(ErrorCode.BAD_REQUEST,
-                new NotPurged(false, "queue is required", "a purge of dead letters names the queue exactly"));
+                new NotPurged(false, "queue is required", ErrorCode.BAD_REQUEST.wireName(),
+                    "a purge of dead letters names the queue exactly"));
         }
         long deleted = 0;
         int last = DELETED_AT_ONCE;

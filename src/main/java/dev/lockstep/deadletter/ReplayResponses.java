@@ -56,9 +56,9 @@ public class ReplayResponses {
      * @param dlqRowRemoved false beside a reason, otherwise absent
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record NotReplayed(boolean success, String result, String error, String reason, Boolean dlqRowRemoved) {
-        NotReplayed(String error) {
-            this(false, null, error, null, null);
+    record NotReplayed(boolean success, String result, String error, String code, String reason, Boolean dlqRowRemoved) {
+        NotReplayed(ErrorCode code, String error) {
+            this(false, null, error, code.wireName(), null, null);
         }
     }
 
@@ -66,7 +66,7 @@ public class ReplayResponses {
     public Response of(byte[] body, Function<Target, Replay> replay) {
         if (switches.isOn(Switch.PUSH_MAINTENANCE)) {
             // a replay says where its message is stored, which a buffered message does not know yet
-            return ErrorResponse.response(ErrorCode.RETRY, new NotReplayed("Maintenance mode is enabled; replay is paused"));
+            return ErrorResponse.response(ErrorCode.RETRY, new NotReplayed(ErrorCode.RETRY, "Maintenance mode is enabled; replay is paused"));
         }
         try {
             Target target = new String(body, StandardCharsets.UTF_8).isBlank() ? Target.origin(false)
@@ -75,16 +75,17 @@ public class ReplayResponses {
             return json(Response.Status.OK.getStatusCode(), transactions.retry(() -> replay.apply(target)));
         } catch (LimitRefusal refusal) {
             return json(Response.Status.CONFLICT.getStatusCode(),
-                new NotReplayed(false, null, refusal.getMessage(), refusal.code().wireName(), false));
+                new NotReplayed(false, null, refusal.getMessage(), refusal.code().wireName(), refusal.code().wireName(), false));
         } catch (Refusal refusal) {
             return refusal.code() == ErrorCode.NOT_FOUND ? gone()
-                : json(refusal.code().status(), new NotReplayed(refusal.getMessage()));
+                : json(refusal.code().status(), new NotReplayed(refusal.code(), refusal.getMessage()));
         }
     }
 
     /** There is no such dead letter. */
     public static Response gone() {
-        return json(Response.Status.NOT_FOUND.getStatusCode(), new NotReplayed(false, "gone", "Message not found", null, null));
+        return json(Response.Status.NOT_FOUND.getStatusCode(),
+            new NotReplayed(false, "gone", "Message not found", ErrorCode.NOT_FOUND.wireName(), null, null));
     }
 
     private static Response json(int status, Object body) {

@@ -6,6 +6,7 @@ import dev.lockstep.filter.WhereParser;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.platform.security.QuotesValues;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -84,7 +85,7 @@ public class GroupBrowseRepository extends PipelineRepository {
     public record Group(String name, List<String> topics, String queueName, long members, long partitionsWithLag, long totalLag,
                         long maxTimeLag, String state, String storage, String kind, String subscriptionMode, String subscriptionTimestamp,
                         String subscriptionCreatedAt, boolean conflation, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean filtered,
-                        @JsonInclude(JsonInclude.Include.NON_NULL) String where) {
+                        @JsonInclude(JsonInclude.Include.NON_NULL) @QuotesValues String where) {
         /** The same as {@code members}: clients read both. */
         @JsonProperty
         public long partitionCursors() {

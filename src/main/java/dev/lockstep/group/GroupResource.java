@@ -108,7 +108,7 @@ public class GroupResource {
     record SeekRefused(boolean success, String error, String code) {
     }
 
-    record SeekNotFound(boolean success, String error, String consumerGroup, String queueName, int partitionsUpdated) {
+    record SeekNotFound(boolean success, String error, String code, String consumerGroup, String queueName, int partitionsUpdated) {
     }
 
     /**
@@ -229,7 +229,7 @@ public class GroupResource {
         int partitions = transactions.retry(() -> service.seek(caller.get(), group, queue, partition, from));
         if (partitions == 0) {
             String error = partition == null ? "Queue not found or has no partitions" : "Partition not found";
-            return Response.status(Response.Status.NOT_FOUND).entity(new SeekNotFound(false, error, group, queue, 0)).build();
+            return ErrorResponse.response(ErrorCode.NOT_FOUND, new SeekNotFound(false, error, ErrorCode.NOT_FOUND.wireName(), group, queue, 0));
         }
         return Response.ok(new Sought(true, group, queue, partition, from == null, WireTime.micros(from), partitions, true)).build();
     }

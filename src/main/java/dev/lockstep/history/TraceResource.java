@@ -55,7 +55,7 @@ public class TraceResource {
     public record Recorded(boolean success, UUID traceId) {
     }
 
-    public record NotRecorded(boolean success, String error) {
+    public record NotRecorded(boolean success, String error, String code) {
     }
 
     @POST
@@ -72,7 +72,7 @@ public class TraceResource {
         UUID id = UuidCreator.getTimeOrderedEpochPlus1();
         return transactions.call(() -> traces.record(caller.get().tenant(), id, trace, message, partition, json))
             ? Response.status(Response.Status.CREATED).entity(new Recorded(true, id)).build()
-            : ErrorResponse.response(ErrorCode.NOT_FOUND, new NotRecorded(false, "Partition not found"));
+            : ErrorResponse.response(ErrorCode.NOT_FOUND, new NotRecorded(false, "Partition not found", ErrorCode.NOT_FOUND.wireName()));
     }
 
     @GET

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * What a push is decided on, loaded under the locks of its partitions.
@@ -74,13 +75,18 @@ public record PushState(Map<PartitionName, LockedPartition> partitions, Map<Stor
 
     /** What the sender of these messages is told: that a priority has no effect where it pushes. */
     public List<String> warnings(List<NewMessage> messages) {
-        return messages.stream().filter(message -> message.attributes().priority() != null && !isMaintenance() && !isDetoured(message))
-            .map(this::warningOfPriority).flatMap(Optional::stream).distinct().toList();
+        return warnings(messages, message -> !isDetoured(message) && partitions.get(message.target()).isOrdered());
     }
 
-    private Optional<String> warningOfPriority(NewMessage message) {
+    /** The same where no partition is loaded that could tell whether the queue of a message is ordered. */
+    public static List<String> warnings(List<NewMessage> messages, Predicate<NewMessage> isOrdered) {
+        return messages.stream().filter(message -> message.attributes().priority() != null)
+            .flatMap(message -> warningOfPriority(message, isOrdered.test(message)).stream()).distinct().toList();
+    }
+
+    private static Optional<String> warningOfPriority(NewMessage message, boolean isOrdered) {
         String queue = Warnings.shown(message.queue());
-        if (partitions.get(message.target()).isOrdered()) {
+        if (isOrdered) {
             return Optional.of("priority has no effect on the queue " + queue + ", which is ordered; ordered=false makes a work queue");
         }
         return message.partition().equals(Push.DEFAULT_PARTITION) ? Optional.empty()

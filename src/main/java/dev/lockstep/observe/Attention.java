@@ -7,6 +7,7 @@ import dev.lockstep.observe.StatisticsRepository.GroupRow;
 import dev.lockstep.observe.StatisticsRepository.Place;
 import dev.lockstep.observe.StatisticsRepository.QueueRow;
 import dev.lockstep.observe.StatisticsRepository.TimerRow;
+import dev.lockstep.schedule.StalledSchedule;
 import dev.lockstep.step.Ack;
 import dev.lockstep.worker.spi.ApplicationFaults.Fault;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The rules that say what needs a person. Everything that shows the state of a queue or a group uses them. */
 final class Attention {
@@ -62,7 +64,8 @@ final class Attention {
     /** What an item is about, the most urgent first. */
     enum Kind {
         STORAGE_FULL(true), CANNOT_START(true), SECOND_DATA_SOURCE(true),
-        STATISTICS_OLD(true), UNREADABLE_PAYLOAD(true), STUCK(true), RETRYING(false), TIMERS_OVERDUE(true), DEAD_LETTERS(true),
+        STATISTICS_OLD(true), UNREADABLE_PAYLOAD(true), PLAIN_TEXT(true), STUCK(true), RETRYING(false), TIMERS_OVERDUE(true),
+        SCHEDULE_STALLED(true), DEAD_LETTERS(true),
         JOB_FAILED(true), UNOPENED_DATA(true), STORAGE_LOW(false), STALLED(false),
         BEHIND(false), UNREAD(false), PAUSED(false), MAINTENANCE(false), OLDER_NODES(false),
         OLD_SNAPSHOT(false), KEEPS_SETTLED(false);
@@ -177,6 +180,22 @@ final class Attention {
                 "Timers have been due for " + span(timers.nextAt(), now) + " and have not fired"));
         }
         return inOrder(items);
+    }
+
+    /** Empty while the schedule's group has a lease on the queue: then it is long work, until the group is stuck. */
+    static Optional<Item> of(StalledSchedule schedule, Figures.Tenant tenant, Instant now) {
+        Optional<GroupRow> reader = tenant.queues().stream().filter(queue -> queue.row().name().equals(schedule.queue()))
+            .flatMap(queue -> queue.groups().stream()).map(Group::row).filter(row -> schedule.consumerGroup().equals(row.group())).findAny();
+        boolean fails = schedule.error() != null;
+        if (!fails && reader.filter(row -> row.leased() > 0).isPresent()) {
+            return Optional.empty();
+        }
+        String who = Ack.QUEUE_MODE.equals(schedule.consumerGroup()) ? "a consumer without a group" : schedule.consumerGroup();
+        String why = fails ? "its run fails" : "it waits until " + who + " settles its last message"
+            + (reader.isEmpty() ? ", but no such consumer reads the queue. Check the schedule's consumerGroup" : "");
+        return Optional.of(new Item(Kind.SCHEDULE_STALLED, fails || reader.isEmpty(), schedule.queue(), null, null, schedule.since(), null,
+            null, null, schedule.error(), "The schedule " + schedule.name() + " has pushed nothing to " + schedule.queue() + " for "
+            + span(schedule.since(), now) + ": " + why, schedule.name()));
     }
 
     static List<Item> inOrder(List<Item> items) {

@@ -15,6 +15,7 @@ import dev.lockstep.platform.rest.Page;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QuotesValues;
 import dev.lockstep.platform.security.RequiredLevel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -62,7 +63,7 @@ public class BacklogResource {
     }
 
     /**
-     * A queue as its slowest group sees it. Pops without a group count only where no group reads.
+     * A queue as its slowest group sees it. Pops without a group that have only tried the queue out do not count.
      *
      * @param state the worst one of its groups: {@code stuck}, {@code retrying}, {@code behind}, {@code unread}, {@code paused},
      *     {@code stalled}, {@code ok} or {@code idle}
@@ -91,7 +92,7 @@ public class BacklogResource {
 
     /** A group on a queue; its fields mean the same as those of the queue. {@code where} is its filter, if it has one. */
     public record GroupBacklog(String consumerGroup, String state, long waiting, long leased, String oldestAt,
-                               @JsonInclude(JsonInclude.Include.NON_NULL) String where, long retrying) {
+                               @JsonInclude(JsonInclude.Include.NON_NULL) @QuotesValues String where, long retrying) {
         private static GroupBacklog of(Queue queue, Group group, Instant now) {
             GroupRow row = group.row();
             return new GroupBacklog(row.group(), Attention.state(queue, group, now).wireName(), row.unsettled() - row.leased(), row.leased(),

@@ -30,7 +30,8 @@ record Figures(Instant capturedAt, Map<UUID, Tenant> tenants) {
      * A queue.
      *
      * @param groups one with the name null if nobody has read the queue
-     * @param counting the groups that count: pops without a group do only where no group reads, because many queues are tried out by such a pop
+     * @param counting the groups that count: beside a named one, pops without a group do only once they have settled or failed a message,
+     *     because many queues are tried out by such a pop
      * @param deadLetters null if there are none
      * @param settled by each of the groups that count, on average: as many as {@code pushed} if all keep up
      */
@@ -40,8 +41,12 @@ record Figures(Instant capturedAt, Map<UUID, Tenant> tenants) {
         }
 
         private static List<Group> counting(List<Group> groups) {
-            List<Group> named = groups.stream().filter(group -> !Ack.QUEUE_MODE.equals(group.row().group())).toList();
-            return named.isEmpty() ? groups : named;
+            List<Group> working = groups.stream().filter(group -> !isTrial(group.row())).toList();
+            return working.isEmpty() ? groups : working;
+        }
+
+        private static boolean isTrial(GroupRow row) {
+            return Ack.QUEUE_MODE.equals(row.group()) && row.settled() == 0 && row.failing() == null;
         }
     }
 

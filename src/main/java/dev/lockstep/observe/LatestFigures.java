@@ -1,13 +1,14 @@
 package dev.lockstep.observe;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.observe.StatisticsJob.Latest;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.PayloadFilter;
+import dev.lockstep.schedule.StalledSchedule;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.NameBinding;
@@ -25,6 +26,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,7 +44,6 @@ public class LatestFigures implements ContainerRequestFilter, ContainerResponseF
     private static final String RESPONSES = TAG + ".responses";
     /** A response may have a megabyte. */
     private static final int MAX_RESPONSES = 30;
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final long OLD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** Marks a resource whose responses change with the figures only. */
@@ -52,7 +53,7 @@ public class LatestFigures implements ContainerRequestFilter, ContainerResponseF
     @interface FromFigures {
     }
 
-    /** What the routes have responded since the figures were captured, by tenant and address, as JSON text. */
+    /** What the routes have responded since the figures were captured, by tenant, role and address, as JSON text. */
     private record Responses(Instant capturedAt, Map<String, byte[]> bodies) {
     }
 
@@ -67,6 +68,11 @@ public class LatestFigures implements ContainerRequestFilter, ContainerResponseF
     /** @throws Refusal retry if the database has not answered since the start of the server */
     Figures get() {
         return latest().figures();
+    }
+
+    /** Those of the caller's tenant. */
+    List<StalledSchedule> stalledSchedules() {
+        return latest().stalled().stream().filter(schedule -> schedule.tenant().equals(caller.get().tenant())).toList();
     }
 
     double oldestSnapshotSeconds() {
@@ -89,7 +95,7 @@ public class LatestFigures implements ContainerRequestFilter, ContainerResponseF
 
     @Override
     public void filter(ContainerRequestContext request) {
-        EntityTag tag = tag();
+        EntityTag tag = tag(request);
         // taken before the resource reads the figures: a response may be newer than its tag, but never older
         request.setProperty(TAG, tag);
         Response.ResponseBuilder notModified = request.getRequest().evaluatePreconditions(tag);
@@ -119,7 +125,7 @@ public class LatestFigures implements ContainerRequestFilter, ContainerResponseF
     }
 
     private String address(ContainerRequestContext request) {
-        return caller.get().tenant() + " " + request.getUriInfo().getRequestUri();
+        return caller.get().tenant() + " " + PayloadFilter.hides(request) + " " + request.getUriInfo().getRequestUri();
     }
 
     @Override
@@ -128,24 +134,24 @@ public class LatestFigures implements ContainerRequestFilter, ContainerResponseF
             response.getHeaders().putSingle(HttpHeaders.ETAG, request.getProperty(TAG));
             response.getHeaders().putSingle(HttpHeaders.CACHE_CONTROL, "private, no-cache");
             if (request.getProperty(RESPONSES) instanceof Responses latest && latest.bodies().size() < MAX_RESPONSES) {
-                byte[] body = write(response.getEntity());
+                byte[] body = write(request, response.getEntity());
                 latest.bodies().put(address(request), body);
                 response.setEntity(body);
             }
         }
     }
 
-    private static byte[] write(Object entity) {
+    private static byte[] write(ContainerRequestContext request, Object entity) {
         try {
-            return JSON.writeValueAsBytes(entity);
+            return PayloadFilter.shown(request, entity);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    /** Tenants get different answers on the same path. */
-    private EntityTag tag() {
+    /** Tenants and roles get different answers on the same path. */
+    private EntityTag tag(ContainerRequestContext request) {
         return new EntityTag(Long.toHexString(get().capturedAt().toEpochMilli()) + "-"
-            + Integer.toHexString(Objects.hash(caller.get().tenant(), isOld())));
+            + Integer.toHexString(Objects.hash(caller.get().tenant(), PayloadFilter.hides(request), isOld())));
     }
 }

@@ -8,6 +8,8 @@ import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.job.PeriodicJob;
+import dev.lockstep.schedule.ScheduleRepository;
+import dev.lockstep.schedule.StalledSchedule;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -28,12 +30,15 @@ public class StatisticsJob implements PeriodicJob {
     private Transactions transactions;
     @Inject
     private Settings settings;
+    @Inject
+    private ScheduleRepository schedules;
 
     private Activity seen;
     private Backlogs backlogs;
     private Throughput throughput;
     private List<TimerRow> timers;
     private List<DeadLetterRow> deadLetters;
+    private List<StalledSchedule> stalled = List.of();
     private long readAt;
     private long pauseNanos;
     private volatile Latest latest;
@@ -43,7 +48,7 @@ public class StatisticsJob implements PeriodicJob {
      *
      * @param checkedAt when the run ended, by {@link System#nanoTime()}
      */
-    record Latest(Figures figures, double oldestSnapshotSeconds, long checkedAt) {
+    record Latest(Figures figures, List<StalledSchedule> stalled, double oldestSnapshotSeconds, long checkedAt) {
     }
 
     @Override
@@ -86,11 +91,12 @@ public class StatisticsJob implements PeriodicJob {
             readAt = start;
             pauseNanos = (System.nanoTime() - start) * 100 / settings.number(Setting.METRICS_MAX_LOAD_PERCENT);
         }
-        latest = new Latest(figures, activity.oldestSnapshotSeconds(), System.nanoTime());
+        latest = new Latest(figures, stalled, activity.oldestSnapshotSeconds(), System.nanoTime());
     }
 
     private boolean hasChanged(Activity now) {
-        return now.backlogs() != seen.backlogs() || now.deadLetters() != seen.deadLetters() || haveTimersChanged(now);
+        return now.backlogs() != seen.backlogs() || now.deadLetters() != seen.deadLetters() || now.schedules() != seen.schedules()
+            || haveTimersChanged(now);
     }
 
     /** Timers also change when one of them becomes overdue. */
@@ -111,6 +117,9 @@ public class StatisticsJob implements PeriodicJob {
         }
         if (all || now.deadLetters() != seen.deadLetters()) {
             deadLetters = transactions.call(repository::deadLetters);
+        }
+        if (all || now.schedules() != seen.schedules() || !stalled.isEmpty()) {
+            stalled = transactions.call(schedules::stalled);
         }
         seen = now;
         return Figures.of(now.now(), backlogs, throughput, timers, deadLetters);

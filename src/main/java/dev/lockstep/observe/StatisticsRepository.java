@@ -31,16 +31,17 @@ public class StatisticsRepository extends PipelineRepository {
      * what was deleted after a snapshot that is still in use.
      */
     private static final String ACTIVITY = """
-        select clock_timestamp() as now, %s as backlogs, %s as timers, %s as dead_letters,
+        select clock_timestamp() as now, %s as backlogs, %s as timers, %s as dead_letters, %s as schedules,
                %s::double precision as oldest_snapshot_seconds""".formatted(
         written("'lockstep.queue', 'lockstep.partition', 'lockstep.cursor', 'lockstep.consumer_group', 'lockstep.pause', "
             + "'lockstep.open_message', 'lockstep.delayed_message', 'lockstep.intake'"),
         written("'lockstep.timer'"),
-        written("'lockstep.dead_letter'"), OldestSnapshot.SECONDS);
+        written("'lockstep.dead_letter'"), written("'lockstep.schedule'"), OldestSnapshot.SECONDS);
 
     private static final String QUEUES = """
         select q.id, q.tenant, q.name, q.namespace, q.task, q.lease_time, q.delayed_processing + q.window_buffer as delay,
-               coalesce(p.pushed, 0) as pushed, q.ordered, q.keep_without_readers, case when p.has_delayed then %s else 0 end as delayed
+               coalesce(p.pushed, 0) as pushed, q.ordered, q.keep_without_readers, q.encryption_enabled,
+               case when p.has_delayed then %s else 0 end as delayed
         from lockstep.queue q
         left join (select queue_id, sum(next_offset)::bigint as pushed, bool_or(has_delayed) as has_delayed
           from lockstep.partition group by queue_id) p on p.queue_id = q.id""".formatted(DelayedBrowseRepository.COUNT);
@@ -199,9 +200,9 @@ public class StatisticsRepository extends PipelineRepository {
     /**
      * What happened in the database.
      *
-     * @param backlogs grows with every row that is written to a table that backlogs depend on; {@code timers} and {@code deadLetters} also
+     * @param backlogs grows with every row that is written to a table that backlogs depend on; the other counts also for theirs
      */
-    record Activity(Instant now, long backlogs, long timers, long deadLetters, double oldestSnapshotSeconds) {
+    record Activity(Instant now, long backlogs, long timers, long deadLetters, long schedules, double oldestSnapshotSeconds) {
     }
 
     /**
@@ -213,7 +214,7 @@ public class StatisticsRepository extends PipelineRepository {
      * @param delayed messages; at most {@value DelayedBrowseRepository#MAX_COUNTED} are counted
      */
     record QueueRow(long id, UUID tenant, String name, String namespace, String task, long leaseSeconds, long delaySeconds, long pushed,
-            boolean ordered, long delayed, boolean keepWithoutReaders) {
+            boolean ordered, long delayed, boolean keepWithoutReaders, boolean wantsEncryption) {
     }
 
     /**
@@ -298,14 +299,16 @@ public class StatisticsRepository extends PipelineRepository {
     Activity activity() {
         boolean away = citus.isDistributed();
         return select(ACTIVITY, row -> new Activity(Columns.instant(row, "now"), row.getLong("backlogs"),
-            row.getLong("timers"), row.getLong("dead_letters"), row.getDouble("oldest_snapshot_seconds")), away, away, away).list().get(0);
+            row.getLong("timers"), row.getLong("dead_letters"), row.getLong("schedules"), row.getDouble("oldest_snapshot_seconds")),
+            away, away, away, away).list().get(0);
     }
 
     Backlogs backlogs() {
         Pipeline pipeline = Pipeline.ofSearches();
         Rows<QueueRow> queues = pipeline.query(QUEUES, row -> new QueueRow(row.getLong("id"), Columns.uuid(row, "tenant"),
             row.getString("name"), row.getString("namespace"), row.getString("task"), row.getLong("lease_time"), row.getLong("delay"),
-            row.getLong("pushed"), row.getBoolean("ordered"), row.getLong("delayed"), row.getBoolean("keep_without_readers")));
+            row.getLong("pushed"), row.getBoolean("ordered"), row.getLong("delayed"), row.getBoolean("keep_without_readers"),
+            row.getBoolean("encryption_enabled")));
         Rows<GroupRow> groups = pipeline.query(GROUPS, GroupRow::of, MAX_ERROR, MAX_ERROR);
         run(pipeline);
         return new Backlogs(queues.list(), groups.list());

@@ -71,7 +71,7 @@ public class Verdicts {
      * @param oldestAt when the first of them was created
      * @param secondsToCatchUp how long a group that is behind needs at its present speed; null if it does not catch up
      * @param message all of it as a sentence
-     * @param name of the bean, the handler or the data source
+     * @param name of the bean, the handler, the data source or the schedule
      */
     public record AttentionItem(String kind, String severity, @Nullable String queue, @Nullable String consumerGroup,
             @Nullable String partition, @Nullable String partitionId, @Nullable String since, @Nullable Long waiting,
@@ -88,7 +88,12 @@ public class Verdicts {
         String ofQueue = Parameters.name(queue);
         Page page = Page.of(limit, null, MAX_ITEMS, MAX_ITEMS);
         Figures figures = latest.get();
-        List<Item> items = new ArrayList<>(Attention.items(figures.of(caller.get().tenant()), figures.capturedAt()));
+        Figures.Tenant tenant = figures.of(caller.get().tenant());
+        List<Item> items = new ArrayList<>(Attention.items(tenant, figures.capturedAt()));
+        latest.stalledSchedules().forEach(schedule -> Attention.of(schedule, tenant, figures.capturedAt()).ifPresent(items::add));
+        tenant.queues().stream().map(Figures.Queue::row).filter(row -> row.wantsEncryption() && !cipher.isActive())
+            .forEach(row -> items.add(Item.ofQueue(Kind.PLAIN_TEXT, row.name(), "The queue " + row.name() + " asks for encryption, but "
+                + "this node has no valid LOCKSTEP_ENCRYPTION_KEY and stores its payloads as plain text")));
         items.addAll(ofServer(figures.capturedAt()));
         cipher.unreadable(caller.get().tenant()).forEach((name, text) -> items.add(Item.ofQueue(Kind.UNREADABLE_PAYLOAD, name, text)));
         storage.hoards(caller.get().tenant()).forEach((name, text) -> items.add(Item.ofQueue(Kind.KEEPS_SETTLED, name, text)));

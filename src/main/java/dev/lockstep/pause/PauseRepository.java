@@ -24,7 +24,8 @@ public class PauseRepository extends PipelineRepository {
                 as knows_group,
             ?::timestamptz is null or ?::timestamptz > clock_timestamp() as is_ahead,
             (select count(*) from lockstep.pause z join lockstep.queue o on o.id = z.queue_id
-             where o.tenant = q.tenant and coalesce(z.until > clock_timestamp(), true)) as pauses
+             where o.tenant = q.tenant and coalesce(z.until > clock_timestamp(), true)
+               and (z.queue_id, z.consumer_group, z.partition_id) is distinct from (q.id, ?::text, p.id)) as pauses
         from lockstep.queue q
         left join lockstep.partition p on p.queue_id = q.id and p.name = ?
         where q.tenant = ? and q.name = ?
@@ -54,7 +55,7 @@ public class PauseRepository extends PipelineRepository {
      *
      * @param partitionId null if there is no such partition
      * @param isAhead whether the pause ends in the future
-     * @param pauses how many the tenant has
+     * @param pauses how many the tenant has, beside one that this would replace
      */
     record Target(long queueId, Long partitionId, boolean knowsGroup, boolean isAhead, long pauses) {
     }
@@ -106,7 +107,7 @@ public class PauseRepository extends PipelineRepository {
         String group = pause.consumerGroup();
         return search(TARGET, row -> new Target(row.getLong("queue_id"), Columns.longOrNull(row, "partition_id"),
             row.getBoolean("knows_group"), row.getBoolean("is_ahead"), row.getLong("pauses")), group, group, group, pause.end(), pause.end(),
-            pause.partition(), tenant, pause.queue()).first();
+            group, pause.partition(), tenant, pause.queue()).first();
     }
 
     /** Adds a pause, or changes the one with the same target. Returns its id. */

@@ -58,10 +58,10 @@ public class PopResource {
     private static final long MAINTENANCE_PAUSE_MILLIS = 1000;
 
     /** The response to a pop whose parameters contradict each other. */
-    public record PopRefusal(boolean success, String error, List<PoppedMessage> messages) {
+    public record PopRefusal(boolean success, String error, String code, List<PoppedMessage> messages) {
         static Response response(String error) {
             return Response.status(Response.Status.BAD_REQUEST).type(MediaType.APPLICATION_JSON)
-                .entity(new PopRefusal(false, error, List.of())).build();
+                .entity(new PopRefusal(false, error, ErrorCode.BAD_REQUEST.wireName(), List.of())).build();
         }
     }
 

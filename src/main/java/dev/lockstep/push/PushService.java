@@ -9,11 +9,13 @@ import dev.lockstep.message.PushDecision.Result;
 import dev.lockstep.message.PushState;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.push.PushResponses.ItemResponse;
+import dev.lockstep.queue.QueueRepository;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +38,8 @@ public class PushService {
     private MessageRepository repository;
     @Inject
     private PushNotifier notifier;
+    @Inject
+    private QueueRepository queues;
 
     /** The result of each item of the call, in order. */
     public List<ItemResponse> push(Origin origin, PushCall call) {
@@ -76,10 +80,16 @@ public class PushService {
     private List<ItemResponse> responses(PushCall call, Iterator<Result> results, PushState state) {
         notifier.countAfterCommit(PushNotifier.Outcome.ERROR, call.messages().size() - call.fitting().size());
         List<ItemResponse> responses = call.responses(results);
-        List<String> warnings = state.warnings(call.fitting());
+        List<String> warnings = state.isMaintenance() ? warningsInMaintenance(call) : state.warnings(call.fitting());
         if (!warnings.isEmpty()) {
             responses.set(0, responses.get(0).with(warnings));
         }
         return responses;
+    }
+
+    private List<String> warningsInMaintenance(PushCall call) {
+        Map<String, Boolean> isOrdered = new HashMap<>();
+        return PushState.warnings(call.fitting(),
+            message -> isOrdered.computeIfAbsent(message.queue(), queue -> queues.isOrdered(call.tenant(), queue)));
     }
 }

@@ -1,7 +1,5 @@
 package dev.lockstep.queue;
 
-import dev.lockstep.platform.configuration.Setting;
-import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.ConcurrentChangeException;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.LogText;
@@ -42,8 +40,6 @@ public class ConfigureService {
     @Inject
     private PayloadCipher cipher;
     @Inject
-    private Settings settings;
-    @Inject
     private OlderNodes olderNodes;
     @Inject
     private AfterCommit afterCommit;
@@ -80,7 +76,7 @@ public class ConfigureService {
     private Queue configure(Queue queue, boolean isNew, ConfigureRequest request) {
         QueueOptions before = isNew ? defaults.configured() : queue.options();
         QueueOptions after = request.optionsAfter(before, defaults.configured());
-        requireKey(queue.name(), after);
+        logMissingKey(queue.name(), after);
         if (before.ordered() && !after.ordered()) {
             olderNodes.requireNone(OlderFormat.TWO, "work queues");
         }
@@ -92,6 +88,7 @@ public class ConfigureService {
         }
         queue.configure(request.labelAfter(queue.namespace(), request.namespace()),
             request.labelAfter(queue.task(), request.task()), after);
+        OptionWarnings.ofResets(request.options().keySet(), before, after);
         if (after.deliversEarlierThan(before)) {
             afterCommit.fire(List.of(
                 new PartitionsReady(queue.tenant(), queue.name(), queue.id(), null, queues.partitionsWithMessages(queue.id()))));
@@ -108,14 +105,10 @@ public class ConfigureService {
         return queue;
     }
 
-    private void requireKey(String queue, QueueOptions options) {
-        if (!options.encryptionEnabled() || cipher.isActive()) {
-            return;
+    private void logMissingKey(String queue, QueueOptions options) {
+        if (options.encryptionEnabled() && !cipher.isActive()) {
+            LOG.log(System.Logger.Level.WARNING,
+                "queue {0} asks for encryption, but the server has no key: payloads are stored as plain text", LogText.of(queue));
         }
-        if (settings.flag(Setting.ENCRYPTION_REQUIRED)) {
-            throw new Refusal(ErrorCode.BAD_REQUEST, "encryptionEnabled needs a server with an encryption key, and this one has none");
-        }
-        LOG.log(System.Logger.Level.WARNING,
-            "queue {0} asks for encryption, but the server has no key: payloads are stored as plain text", LogText.of(queue));
     }
 }

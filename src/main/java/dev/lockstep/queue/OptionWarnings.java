@@ -33,6 +33,16 @@ final class OptionWarnings {
     private OptionWarnings() {
     }
 
+    /** Warns if the mode {@code replace} has reset an option that decides who can read a queue's messages, or in which order. */
+    static void ofResets(Set<String> named, QueueOptions before, QueueOptions after) {
+        if (before.encryptionEnabled() && !after.encryptionEnabled() && !named.contains("encryptionEnabled")) {
+            Warnings.add("encryptionEnabled is now false, because replace resets what it does not name: new payloads are plain text");
+        }
+        if (before.ordered() != after.ordered() && !named.contains("ordered")) {
+            Warnings.add("ordered is now " + after.ordered() + ", because replace resets what it does not name");
+        }
+    }
+
     /** Warns of the options of a request that do nothing beside the others that the queue has after it. */
     static void ofQueue(Set<String> named, QueueOptions options) {
         Map<String, Object> values = options.values();

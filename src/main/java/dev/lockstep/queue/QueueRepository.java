@@ -70,8 +70,17 @@ public class QueueRepository extends PipelineRepository {
 
     /** Whether the queue exists, and has {@code ordered: false}. */
     public boolean isWorkQueue(UUID tenant, String name) {
+        return !ordered(tenant, name).orElse(true);
+    }
+
+    /** Whether the queue is ordered, or will be when a push creates it. */
+    public boolean isOrdered(UUID tenant, String name) {
+        return ordered(tenant, name).orElseGet(() -> defaults.configured().ordered());
+    }
+
+    private Optional<Boolean> ordered(UUID tenant, String name) {
         return entities.createQuery("select q.options.ordered from Queue q where q.tenant = :tenant and q.name = :name", Boolean.class)
-            .setParameter("tenant", tenant).setParameter("name", name).getResultList().contains(false);
+            .setParameter("tenant", tenant).setParameter("name", name).getResultList().stream().findFirst();
     }
 
     /** Whether messages of a work queue were delivered and are not settled. */

@@ -9,6 +9,7 @@ import dev.lockstep.intake.IntakeRepository;
 import dev.lockstep.message.BufferedMessageRepository;
 import dev.lockstep.message.DelayedMessageRepository;
 import dev.lockstep.message.MessageRemovalRepository;
+import dev.lockstep.platform.database.ConcurrentChangeException;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -51,6 +52,12 @@ public class QueueDeletionRepository extends PipelineRepository {
         order by p.id
         for update of p""";
 
+    // against the order, so it must not wait
+    private static final String LOCK_LATE_CURSORS = """
+        select c.partition_id, c.consumer_group from lockstep.cursor c where c.partition_id = any (?) for update skip locked""";
+
+    private static final String COUNT_CURSORS = "select count(*) as cursors from lockstep.cursor where partition_id = any (?)";
+
     private static final String DROP_PARTITIONS = "insert into lockstep.dropped_partition (partition_id) select unnest(?)";
 
     private static final String DELETE_REMOVED_MESSAGES = """
@@ -88,6 +95,24 @@ public class QueueDeletionRepository extends PipelineRepository {
         Rows<Long> partitions = pipeline.query(LOCK_PARTITIONS, row -> row.getLong("id"), tenant, name);
         run(pipeline);
         return queue.first().map(id -> new LockedQueue(id, cursors.list(), partitions.list()));
+    }
+
+    /**
+     * Adds the cursors that first pops have created before the partitions were locked. From then on nobody can create one.
+     *
+     * @throws ConcurrentChangeException if another transaction has locked such a cursor
+     */
+    LockedQueue withLateCursors(LockedQueue queue) {
+        Pipeline pipeline = new Pipeline();
+        SqlArray partitions = SqlArray.bigints(queue.partitionIds());
+        Rows<CursorKey> cursors = pipeline.query(LOCK_LATE_CURSORS,
+            row -> new CursorKey(row.getLong("partition_id"), row.getString("consumer_group")), partitions);
+        Rows<Long> all = pipeline.query(COUNT_CURSORS, row -> row.getLong("cursors"), partitions);
+        run(pipeline);
+        if (cursors.count() < all.first().orElseThrow()) {
+            throw new ConcurrentChangeException("a group has begun to read the queue");
+        }
+        return new LockedQueue(queue.id(), cursors.list(), queue.partitionIds());
     }
 
     void delete(LockedQueue queue) {

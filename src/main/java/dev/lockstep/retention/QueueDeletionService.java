@@ -48,7 +48,7 @@ public class QueueDeletionService {
      * @throws Refusal not_found if there is no such queue
      */
     public long purge(UUID tenant, String queue) {
-        QueueDeletionRepository.LockedQueue locked = repository.lock(tenant, queue)
+        QueueDeletionRepository.LockedQueue locked = repository.lock(tenant, queue).map(repository::withLateCursors)
             .orElseThrow(() -> new Refusal(ErrorCode.NOT_FOUND, "Queue not found"));
         long purged = purges.purge(locked) + repository.deleteIncoming(locked);
         repository.deleteBuffered(tenant, queue);

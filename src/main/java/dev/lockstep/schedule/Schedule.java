@@ -14,6 +14,7 @@ import java.io.Serializable;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -193,6 +194,12 @@ public class Schedule {
             WireTime.micros(runsFrom), WireTime.micros(runsUntil), overlap, consumerGroup, missed, paused,
             runs.limit(SHOWN_RUNS).map(WireTime::micros).toList(), WireTime.micros(lastRunAt), lastTransactionId, attempts, lastError, declaredBy,
             WireTime.micros(createdAt), WireTime.micros(updatedAt), timing().description(), WireTime.micros(leftOutSince()), headers);
+    }
+
+    /** Call it only if the next run keeps failing, or the last message is not settled. Empty if no run was left out so far. */
+    Optional<StalledSchedule> stalled() {
+        return Optional.ofNullable(attempts > 0 ? nextRunAt : leftOutSince())
+            .map(since -> new StalledSchedule(tenant, name, queueName, consumerGroup, since, attempts > 0 ? lastError : null));
     }
 
     /** The first run since the last message, and since the last change, that has passed without a push; null if there is none. */

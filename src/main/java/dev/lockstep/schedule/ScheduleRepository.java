@@ -36,24 +36,39 @@ public class ScheduleRepository extends PipelineRepository {
         limit ?""";
 
     /**
-     * Which messages their group has not settled. Those that are older than the start of a new group are not for it. A partition or a
+     * Whether the group of {@code a} has not settled its message. Those that are older than the start of a new group are not for it. A partition or a
      * message that is gone holds up nothing.
      */
-    private static final String UNSETTLED = """
-        select a.name
-        from unnest(?, ?, ?, ?, ?) as a (name, queue, partition, consumer_group, transaction_id)
-        where exists (select from lockstep.buffered_message b
-                where b.tenant = ? and b.queue_name = a.queue and b.partition_name = a.partition and b.transaction_id = a.transaction_id)
+    private static final String IS_UNSETTLED = """
+        exists (select from lockstep.buffered_message b
+                where b.tenant = a.tenant and b.queue_name = a.queue and b.partition_name = a.partition and b.transaction_id = a.transaction_id)
             or exists (select from lockstep.queue q
                 cross join lateral %s p
                 join lockstep.message m on %s
                 left join lateral %s c on true
-                where q.tenant = ? and q.name = a.queue and case when c.committed is null
+                where q.tenant = a.tenant and q.name = a.queue and case when c.committed is null
                     then not exists (select from lockstep.consumer_group g
                         where g.queue_id = q.id and g.name = a.consumer_group and g.start_at > m.created_at)
                     else not %s end)""".formatted(Newest.of("lockstep.partition", "queue_id, name", "q.id, a.partition"),
             TransactionIds.same("m", "p.id", "a.transaction_id"), Newest.of("lockstep.cursor", "partition_id, consumer_group", "p.id, a.consumer_group"),
             SharedCursors.hasSettled("c", "m"));
+
+    private static final String UNSETTLED = """
+        select a.name
+        from (select ?::uuid as tenant, u.* from unnest(?, ?, ?, ?, ?) as u (name, queue, partition, consumer_group, transaction_id)) a
+        where %s""".formatted(IS_UNSETTLED);
+
+    /** A run may fail once or twice because a partition is locked, and a short wait for the last message is what overlap is for. */
+    private static final String STALLED = """
+        select a.tenant, a.name
+        from (select tenant, name, queue_name as queue, partition_name as partition, consumer_group, last_transaction_id as transaction_id,
+                  attempts
+              from lockstep.schedule
+              where due_at is not null and (tenant = any (?)) <> ?
+                and (attempts > 2 or attempts = 0 and not overlap and last_run_at < clock_timestamp() - interval '30 seconds')
+              order by last_run_at offset 0) a
+        where a.attempts > 0 or %s
+        limit 200""".formatted(IS_UNSETTLED);
 
     /** Parameters are a tenant and the most rows to delete. */
     public static final String PURGE_SCHEDULES = """
@@ -108,10 +123,18 @@ public class ScheduleRepository extends PipelineRepository {
         if (schedules.isEmpty()) {
             return Set.of();
         }
-        Rows<String> names = select(UNSETTLED, row -> row.getString("name"), SqlArray.texts(schedules, Schedule::name),
+        Rows<String> names = select(UNSETTLED, row -> row.getString("name"), tenant, SqlArray.texts(schedules, Schedule::name),
             SqlArray.texts(schedules, Schedule::queueName), SqlArray.texts(schedules, Schedule::partitionName),
-            SqlArray.texts(schedules, Schedule::consumerGroup), SqlArray.texts(schedules, Schedule::lastTransactionId), tenant, tenant);
+            SqlArray.texts(schedules, Schedule::consumerGroup), SqlArray.texts(schedules, Schedule::lastTransactionId));
         return Set.copyOf(names.list());
+    }
+
+    /** The schedules of all tenants that push nothing any more; the first 200 of them. */
+    public List<StalledSchedule> stalled() {
+        Cell.Tenants tenants = Cell.current().tenants();
+        return search(STALLED, row -> new Schedule.Key(Columns.uuid(row, "tenant"), row.getString("name")),
+            SqlArray.uuids(tenants.listed(), tenant -> tenant), tenants.areExcluded()).list().stream()
+            .flatMap(key -> Optional.ofNullable(entities.find(Schedule.class, key)).flatMap(Schedule::stalled).stream()).toList();
     }
 
     Optional<Schedule> find(UUID tenant, String name) {

@@ -17,7 +17,10 @@ import dev.lockstep.step.Step;
 import dev.lockstep.step.Timer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -110,6 +113,19 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
         List<String> leases = Stream.concat(step.leases().stream(), acks.stream().map(Ack::leaseId))
             .filter(lease -> lease != null && !lease.isEmpty()).distinct().toList();
         return leases.size() == 1 ? acks.stream().map(ack -> ack.lease(leases.get(0))).toList() : acks;
+    }
+
+    /** What the caller is told if it has named leases that do not fence its step. */
+    List<String> warningsOfLeases() {
+        if (step.leases().isEmpty() && acks.size() < 2) {
+            return List.of();
+        }
+        Set<String> checked = acks.stream().map(ack -> Objects.toString(ack.leaseId(), "")).collect(Collectors.toSet());
+        boolean hasUnchecked = step.leases().stream().anyMatch(lease -> !lease.isEmpty() && !checked.contains(lease));
+        if (checked.contains("") && (hasUnchecked || checked.size() > 1)) {
+            return List.of("leaseId is missing from an ack, and the step names several leases, so no lease is checked for that ack");
+        }
+        return hasUnchecked ? List.of("requiredLeases has a lease that no ack has, so it is not checked") : List.of();
     }
 
     private static <T> Stream<T> parts(Step step, Class<T> kind) {

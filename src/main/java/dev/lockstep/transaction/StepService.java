@@ -40,6 +40,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Applies steps: locks and loads, decides, writes. Other features of the server use it inside their own transaction:
@@ -204,7 +205,13 @@ public class StepService {
             decision.result(pushed, version, timer),
             decision.call().pop() == null ? null : next.next().orElseGet(() -> Delivery.nothing(decision.call().pop().request())), null,
             decision.acks() != null && decision.acks().hasRetries(),
-            decision.call().messages().isEmpty() ? List.of() : state.pushes().warnings(decision.call().messages()))).toList();
+            warnings(decision.call(), state::pushes))).toList();
+    }
+
+    private static List<String> warnings(StepCall call, Supplier<PushState> pushes) {
+        List<String> ofLeases = call.warningsOfLeases();
+        return call.messages().isEmpty() ? ofLeases
+            : Stream.concat(ofLeases.stream(), pushes.get().warnings(call.messages()).stream()).toList();
     }
 
     /** Adds the messages of the steps, and returns one result for each. */

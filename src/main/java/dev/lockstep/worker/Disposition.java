@@ -1,5 +1,6 @@
 package dev.lockstep.worker;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.SecondDataSource;
@@ -140,12 +141,14 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
         return failure == null ? null : frames(failure);
     }
 
-    /** The first frames of an exception and of its causes. */
+    /** The first frames of an exception and of its causes. From one of Jackson on, their messages are left out: they quote the payload. */
     private static String frames(Throwable thrown) {
         StringBuilder frames = new StringBuilder();
         Throwable cause = thrown;
+        boolean quotes = false;
         for (int i = 0; i < MAX_CAUSES && cause != null; i++) {
-            frames.append(i == 0 ? "" : "Caused by: " + cut(String.valueOf(cause)) + "\n");
+            quotes |= cause instanceof JsonProcessingException;
+            frames.append(i == 0 ? "" : "Caused by: " + (quotes ? cause.getClass().getName() : cut(String.valueOf(cause))) + "\n");
             Arrays.stream(cause.getStackTrace()).limit(MAX_FRAMES)
                 .forEach(frame -> frames.append("at ").append(frame.getClassName()).append('.').append(frame.getMethodName()).append('(')
                     .append(frame.getFileName()).append(':').append(frame.getLineNumber()).append(")\n"));

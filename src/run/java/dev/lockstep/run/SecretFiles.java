@@ -2,7 +2,10 @@ package dev.lockstep.run;
 
 import dev.lockstep.platform.configuration.Setting;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -35,7 +38,7 @@ final class SecretFiles {
     private static String content(String variable, Path file) {
         String value;
         try {
-            value = Files.readString(file).replaceFirst("\r?\n\\z", "");
+            value = text(Files.readAllBytes(file)).replaceAll("\\A\\x{FEFF}|\r?\n\\z", "");
         } catch (IOException e) {
             throw new IllegalStateException(variable + " names a file that cannot be read as text: " + e, e);
         }
@@ -46,5 +49,11 @@ final class SecretFiles {
             throw new IllegalStateException(variable + " names a file with a NUL, or with characters that need LC_ALL=C.UTF-8: " + file);
         }
         return value;
+    }
+
+    /** UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes. Neither of its bytes occurs in UTF-8. */
+    private static String text(byte[] bytes) throws CharacterCodingException {
+        boolean isWide = bytes.length > 1 && Byte.toUnsignedInt(bytes[0]) + Byte.toUnsignedInt(bytes[1]) == 0xFE + 0xFF;
+        return (isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     }
 }

@@ -9,14 +9,19 @@ import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Race;
 import dev.lockstep.testing.TestDatabase;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Administrative changes: concurrent ones, and those that cannot be undone. */
 @ArquillianTest
@@ -92,7 +97,8 @@ class AdministrationIT {
             Response response = broker.http().post("/api/v1/dlq/" + letter + "/replay", null);
             assertEquals(503, response.status());
             assertEquals("1", response.header("Retry-After"));
-            assertEquals("{\"success\":false,\"error\":\"Maintenance mode is enabled; replay is paused\"}", response.text());
+            assertEquals("{\"success\":false,\"error\":\"Maintenance mode is enabled; replay is paused\",\"code\":\"retry\"}",
+                response.text());
         } finally {
             broker.http().post("/api/v1/system/maintenance", Map.of("enabled", false));
         }
@@ -108,10 +114,38 @@ class AdministrationIT {
         try {
             assertEquals(201, broker.http().post("/api/v1/pauses", Map.of("queue", queue)).status());
             assertEquals(409, broker.http().post("/api/v1/pauses", Map.of("queue", queue, "partition", "p")).status());
+            assertEquals(201, broker.http().post("/api/v1/pauses", Map.of("queue", queue, "reason", "replaced")).status());
         } finally {
             broker.http().delete("/api/v1/resources/queues/" + queue);
         }
         assertEquals(0, database.number("select count(*) from lockstep.pause z left join lockstep.queue q on q.id = z.queue_id where q.id is null"));
+    }
+
+    /** The test keeps the partition, so the purge has looked for cursors before the pop creates its own. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPurgeAlsoEndsWhatTheFirstPopOfAGroupOpensMeanwhile(boolean ordered) throws Exception {
+        String queue = Broker.unique("purged");
+        String pop = "consumerGroup=g&subscriptionMode=all&batch=";
+        broker.http().post("/api/v1/configure", Map.of("queue", queue, "options", Map.of("ordered", ordered)));
+        broker.pop(queue, pop + 1);
+        broker.push(List.of(Map.of("queue", queue, "payload", 1, "priority", 9), Map.of("queue", queue, "payload", 2, "priority", 1)));
+
+        CompletableFuture<Response> purge;
+        try (Connection keeper = database.open(); Statement statement = keeper.createStatement()) {
+            keeper.setAutoCommit(false);
+            statement.execute("select lockstep.keep_partition(p.id) from lockstep.partition p join lockstep.queue q on q.id = p.queue_id"
+                + " where q.name = '" + queue + "'");
+            purge = CompletableFuture.supplyAsync(() -> broker.http().delete("/api/v1/resources/queues/" + queue + "/messages"),
+                task -> new Thread(task).start());
+            database.awaitWaiting(keeper, "");
+            assertEquals(1, Broker.messages(broker.pop(queue + "/partition/Default", pop + 1)).size());
+        }
+        assertEquals(200, purge.get().status());
+
+        broker.push(queue, "Default", "new", 3);
+        assertEquals(List.of("3"), Broker.messages(broker.pop(queue + "/partition/Default", pop + 10)).stream()
+            .map(message -> message.get("data").asText()).toList());
     }
 
     /** The id of the queue's only dead letter. */

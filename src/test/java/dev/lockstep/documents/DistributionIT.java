@@ -64,7 +64,8 @@ class DistributionIT {
         assertEndsWith("Another server runs in", "second", Map.of());
 
         String output = PageCommands.run(PageCommands.of("../README.md").replace(":6632", ":" + port) + "step\n", home);
-        assertTrue(output.matches("(?s).*\"success\":true.*receipt-order.*\"success\":false.*"), output);
+        // the repeated step gets the id of the first one
+        assertTrue(output.matches("(?s).*(\"transactionId\":\"[-0-9a-f]{36}\",\"success\":true).*receipt-order.*\\1.*"), output);
         Programs.assertSucceeds("env", "LOCKSTEP_PORT=" + port, home.resolve("bin/healthcheck"));
 
         launcher.destroy();

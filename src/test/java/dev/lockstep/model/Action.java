@@ -42,6 +42,7 @@ enum Action {
     RETRY(2, history -> help(history, "retry", Reader::retry)),
     RELEASE(2, history -> help(history, "release", Reader::release)),
     PURGE(1, Action::purge),
+    BESIDE(6, Action::beside),
     REPLAY(4, Action::replay),
     BACKOFF(2, Action::backoff),
     RETRY_LIMIT(1, Action::retryLimit),
@@ -67,6 +68,12 @@ enum Action {
 
     void run(History history) {
         code.accept(history);
+    }
+
+    /** An operator acts while a consumer or producer makes its call. */
+    private static void beside(History history) {
+        Action operator = history.dice.of(PURGE, PURGE, SEEK, SEEK, SKIP, RETRY, RELEASE);
+        history.beside(operator, history.dice.of(POP, POP, POP, ACK, ACK, SQL_ACK, TAKE, PUSH));
     }
 
     private static void work(History history) {
@@ -145,6 +152,9 @@ enum Action {
         List<Integer> listed = List.copyOf(ids.keySet());
         history.log("the delayed messages have the numbers %s", listed);
         history.tell(model -> require(listed.equals(model.delayed.stream().map(Message::number).toList()), "%s wait", model.delayed));
+        if (listed.isEmpty()) {
+            return;
+        }
         int number = history.dice.among(listed);
         boolean runs = history.dice.percent(60);
         JsonNode answer = ok(runs ? history.queue.post(path + "/" + ids.get(number) + "/run", null)

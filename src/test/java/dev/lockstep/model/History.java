@@ -6,10 +6,12 @@ import static dev.lockstep.model.ServedQueue.ok;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -32,7 +34,7 @@ final class History {
     private static final List<String> LEFT_OUT = List.of(System.getProperty("model.without", "").split(","));
 
     final ServedQueue queue;
-    final Judge judge = new Judge();
+    final Judge judge;
     final Consumers consumers;
     final List<String> partitions;
     final Set<Feature> features = EnumSet.noneOf(Feature.class);
@@ -42,7 +44,9 @@ final class History {
     List<Letters.Seen> letters = List.of();
     private final long seed;
     private final List<Action> actions = new ArrayList<>();
-    private final List<String> lines = new ArrayList<>();
+    private final List<String> lines;
+    /** What the model will be told when the action beside this one has ended; null if none runs. */
+    private List<Consumer<Model>> untold;
     private int step;
     private int numbers;
 
@@ -50,6 +54,8 @@ final class History {
         this.queue = queue;
         this.seed = seed;
         this.consumers = consumers;
+        judge = new Judge();
+        lines = Collections.synchronizedList(new ArrayList<>());
         dice = new Dice(seed, 0);
         partitions = dice.of(List.of(Model.DEFAULT), List.of(Model.DEFAULT), List.of(Model.DEFAULT, Model.DEFAULT, "p"),
             List.of(Model.DEFAULT, "p", "q"));
@@ -59,6 +65,19 @@ final class History {
                 actions.add(action);
             }
         }
+    }
+
+    /** The view of an operator who acts in another thread. */
+    private History(History beside) {
+        queue = beside.queue;
+        seed = beside.seed;
+        consumers = beside.consumers;
+        judge = beside.judge;
+        lines = beside.lines;
+        partitions = beside.partitions;
+        step = beside.step;
+        dice = new Dice(~seed, step);
+        untold = new ArrayList<>();
     }
 
     /** Runs these steps, which count from 1, and drains the queue. */
@@ -101,6 +120,34 @@ final class History {
             model.retryLimit = retryLimit;
         });
         Action.PUSH.run(this);
+        // only now do pops create cursors
+        if (dice.percent(50) && !LEFT_OUT.contains(Action.BESIDE.name())) {
+            beside(dice.of(Action.PURGE, Action.PURGE, Action.SEEK), Action.POP);
+        }
+    }
+
+    /** Runs two actions at once. The server must behave as if the operator's had come before or after each request of the other. */
+    void beside(Action operator, Action call) {
+        if (LEFT_OUT.contains(operator.name()) || LEFT_OUT.contains(call.name())) {
+            return;
+        }
+        log("at once: %s and %s", operator, call);
+        History other = new History(this);
+        List<Consumer<Model>> ofCall = new ArrayList<>();
+        CompletableFuture<Void> acting = CompletableFuture.runAsync(() -> operator.run(other), task -> new Thread(task).start());
+        untold = ofCall;
+        try {
+            call.run(this);
+        } finally {
+            untold = null;
+            acting.join();
+        }
+        judge.tellInAnyOrder(other.untold, ofCall);
+    }
+
+    /** Whether an operator may hold locks right now. */
+    boolean isBeside() {
+        return untold != null;
     }
 
     /** Each group gets what it is owed and nothing else, and then retention can delete everything. */
@@ -158,7 +205,11 @@ final class History {
     }
 
     void tell(Consumer<Model> fact) {
-        judge.tell(fact);
+        if (isBeside()) {
+            untold.add(fact);
+        } else {
+            judge.tell(fact);
+        }
     }
 
     Model model() {

@@ -60,6 +60,18 @@ final class Judge {
         states = left.size() == 1 ? left : left.stream().filter(state -> distinct.add(state.toString())).toList();
     }
 
+    /** Tells the model what two threads did at once. The facts of each keep their order. */
+    void tellInAnyOrder(List<Consumer<Model>> some, List<Consumer<Model>> others) {
+        tell(model -> {
+            Deque<Consumer<Model>> first = new ArrayDeque<>(some);
+            Deque<Consumer<Model>> second = new ArrayDeque<>(others);
+            while (!first.isEmpty() || !second.isEmpty()) {
+                (first.isEmpty() || !second.isEmpty() && model.either() ? second : first).remove().accept(model);
+                model.tidy();
+            }
+        });
+    }
+
     /** One of the states, to choose an action that makes sense. */
     Model guess() {
         return states.get(0);

@@ -208,6 +208,8 @@ final class Model {
     @Override
     public String toString() {
         return "at minute " + now + ", dead letters " + letters + ", " + work.size() + " committed by handlers"
+            + ", delayed " + delayed + partitions.values().stream().map(one -> ", stored " + one.stored.keySet() + " of " + one.ids.size())
+                .collect(Collectors.joining())
             + readers().map(reader -> "\n" + reader).collect(Collectors.joining());
     }
 }

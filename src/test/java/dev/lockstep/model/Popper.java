@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** The consumers of a history that use HTTP. They remember all that they got, and also ack it late, twice or without the lease. */
 final class Popper {
@@ -41,7 +42,7 @@ final class Popper {
         JsonNode answer = ok(history.queue.get("pop/queue/" + history.queue.name + "/partition/" + partition,
             fields("consumerGroup", named(group), "batch", batch, "autoAck", autoAck, "leaseSeconds", minutes * 60)));
         List<Delivery> popped = receive(group, answer, autoAck ? null : minutes, "pop " + batch + " of " + partition);
-        history.tell(model -> model.reader(group, partition).pops.pop(got(popped, partition), batch, lease(popped)));
+        tell(popped, group, partition, pops -> pops.pop(got(popped, partition), batch, lease(popped)));
         return popped;
     }
 
@@ -73,7 +74,13 @@ final class Popper {
         JsonNode answer = ok(history.queue.post("pull/take",
             fields("queue", history.queue.name, "partition", partition, "offsets", offsets, "leaseSeconds", 30 * 60)));
         List<Delivery> taken = receive(Model.NO_GROUP, answer, 30L, "take " + offsets + " of " + partition);
-        history.tell(model -> model.reader(Model.NO_GROUP, partition).pops.take(offsets, got(taken, partition), lease(taken)));
+        tell(taken, Model.NO_GROUP, partition, pops -> pops.take(offsets, got(taken, partition), lease(taken)));
+    }
+
+    /** A consumer does not wait for a partition that an operator has locked. */
+    private void tell(List<Delivery> popped, String group, String partition, Consumer<PopRules> rule) {
+        Consumer<PopRules> fact = popped.isEmpty() && history.isBeside() ? PopRules::visit : rule;
+        history.tell(model -> fact.accept(model.reader(group, partition).pops));
     }
 
     /** @param minutes of the lease; null if the pop also acks */

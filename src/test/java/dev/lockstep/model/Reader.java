@@ -88,12 +88,12 @@ final class Reader {
     }
 
     /**
-     * Whether it is clear which message an id means without a lease. Nothing says whether it may be one that has expired or is for other
-     * groups, nor whether a replay for the group comes before another message with its id.
+     * Whether it is clear which message an id means without a lease. Nothing says whether it may be one that has expired, nor whether a
+     * replay for the group comes before another message with its id.
      */
     boolean isUnambiguous(String id) {
         List<Task> named = tasks(task -> task.message.id().equals(id));
-        return Stream.concat(unfiled(), ofOthers()).noneMatch(message -> message.id().equals(id))
+        return unfiled().noneMatch(message -> message.id().equals(id))
             && (named.size() < 2 || named.stream().noneMatch(task -> task.message.isReplay()));
     }
 

@@ -102,7 +102,7 @@ final class ServedQueue implements AutoCloseable {
             .collect(Collectors.joining("&", "?", ""));
     }
 
-    String partitionId(String partition) {
+    synchronized String partitionId(String partition) {
         return partitionIds.computeIfAbsent(partition,
             missing -> column("select id from lockstep.partition where queue_id = " + id + " and name = ?", partition).get(0));
     }

@@ -16,6 +16,7 @@ import dev.lockstep.observe.StatisticsRepository.GroupRow;
 import dev.lockstep.observe.StatisticsRepository.Place;
 import dev.lockstep.observe.StatisticsRepository.QueueRow;
 import dev.lockstep.observe.StatisticsRepository.TimerRow;
+import dev.lockstep.schedule.StalledSchedule;
 import dev.lockstep.step.Ack;
 import java.time.Instant;
 import java.util.List;
@@ -51,9 +52,8 @@ class AttentionTest {
     }
 
     private static Queue queue(long leaseSeconds, long delaySeconds, DeadLetterRow letters, Group... groups) {
-        return new Queue(new QueueRow(1, UUID.randomUUID(), "orders", "", "", leaseSeconds, delaySeconds, 9, true, 0, true), List.of(groups),
-                letters,
-            Series.NONE, Series.NONE);
+        return new Queue(new QueueRow(1, UUID.randomUUID(), "orders", "", "", leaseSeconds, delaySeconds, 9, true, 0, true, false),
+            List.of(groups), letters, Series.NONE, Series.NONE);
     }
 
     private static List<Item> items(Queue queue) {
@@ -147,11 +147,28 @@ class AttentionTest {
     }
 
     @Test
-    void popsWithoutAGroupCountOnlyWhereNoGroupReads() {
-        Group tried = group(Ack.QUEUE_MODE, 9000, 9000);
+    void popsWithoutAGroupCountBesideAGroupOnceTheyHaveSettledSomething() {
+        Group tried = new Group(new GroupRow(1, Ack.QUEUE_MODE, 14, 0, 0, null, place(9000), null, null, 0, 0, null, null, null, 0),
+            Series.NONE);
 
         assertEquals(State.STUCK, state(queue(60, 0, tried)));
         assertEquals(State.OK, state(queue(60, 0, tried, group("billing", 5, 5))));
+        assertEquals(State.STUCK, state(queue(60, 0, group(Ack.QUEUE_MODE, 9000, 9000), group("billing", 5, 5))));
+    }
+
+    @Test
+    void aStalledScheduleIsUrgentIfItFailsOrNobodyReadsForIt() {
+        Group atWork = new Group(new GroupRow(1, "billing", 1, 1, 0, null, place(40), null, null, 0, 0, null, null, null, 0), Series.NONE);
+
+        assertEquals(List.of(true), urgencyOfSchedule(null, group("audit", 40, 5)));
+        assertEquals(List.of(false), urgencyOfSchedule(null, group("billing", 40, 50)));
+        assertEquals(List.of(), urgencyOfSchedule(null, atWork));
+        assertEquals(List.of(true), urgencyOfSchedule("the queue is full", atWork));
+    }
+
+    private static List<Boolean> urgencyOfSchedule(String error, Group reader) {
+        StalledSchedule schedule = new StalledSchedule(UUID.randomUUID(), "nightly", "orders", "billing", ago(40), error);
+        return Attention.of(schedule, new Tenant(List.of(queue(60, 0, reader)), NO_TIMERS), NOW).stream().map(Item::isUrgent).toList();
     }
 
     @Test

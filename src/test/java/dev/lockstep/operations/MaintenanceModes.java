@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +55,24 @@ interface MaintenanceModes extends OperatedServer {
         awaitStored();
         assertEquals(List.of("0", "1", "2"), payloads(queue));
         assertEquals("queued", status(queue, "t3", 3));
+    }
+
+    @Test
+    default void warnsOfAPriorityThatABufferedPushWillLose() {
+        String jobs = Broker.unique("jobs");
+        String ordered = Broker.unique("ordered");
+        configure(jobs, Map.of("ordered", false));
+        configure(ordered, Map.of());
+        BiPredicate<String, String> isWarned = (queue, partition) -> broker()
+            .push(List.of(Map.of("queue", queue, "partition", partition, "payload", 1, "priority", 9))).text().contains("has no effect");
+        maintain("", true);
+        try {
+            assertEquals(List.of(false, true, true, true), List.of(isWarned.test(jobs, "Default"), isWarned.test(jobs, "p"),
+                isWarned.test(ordered, "Default"), isWarned.test(Broker.unique("new"), "Default")));
+        } finally {
+            maintain("", false);
+        }
+        awaitStored();
     }
 
     @Test

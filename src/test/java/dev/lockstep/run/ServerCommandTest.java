@@ -42,10 +42,19 @@ class ServerCommandTest {
         assertFalse(server.command().toString().contains("hidden"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void readsAFileWithAByteOrderMarkAndWindowsLineEnds(String encoding) throws IOException {
+        Path secret = Files.write(home.resolve("secret"), "\ufeffword\r\n".getBytes(encoding));
+
+        assertEquals("word", server(Map.of("PG_PASSWORD_FILE", secret.toString())).environment().get("PG_PASSWORD"));
+    }
+
     @Test
     void refusesAFileThatGivesNoClearValue() throws IOException {
         assertRefused("cannot be read", Map.of("PG_PASSWORD_FILE", home.resolve("missing").toString()));
         assertRefused("an empty file", Map.of("PG_PASSWORD_FILE", file("\n")));
+        assertRefused("an empty file", Map.of("PG_PASSWORD_FILE", file("\ufeff\r\n")));
         assertRefused("NUL", Map.of("PG_PASSWORD_FILE", file("a\0b")));
         assertRefused("Both LOCKSTEP_PG_PASSWORD and", Map.of("PG_PASSWORD_FILE", file("a"), "LOCKSTEP_PG_PASSWORD", "b"));
         assertRefused("is not a setting", Map.of("LOCKSTEP_PG_PASWORD_FILE", file("a")));

@@ -42,6 +42,17 @@ class ScheduleIT {
         return Awaitility.await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(50));
     }
 
+    @Test
+    void aScheduleThatWaitsForAGroupThatNeverComesNeedsAttention() {
+        http.put(path, Map.of("everySeconds", 1, "queue", name, "payload", 1, "overlap", false, "consumerGroup", "misspelt"));
+        await().until(() -> http.get(path).json().hasNonNull("leftOutSince"));
+        database.execute("update lockstep.schedule set last_run_at = last_run_at - interval '1 minute' where name = ?", name);
+
+        JsonNode item = await().until(() -> http.get("/api/v1/attention?queue=" + name).json().at("/items/0"),
+            first -> first.path("kind").asText().equals("schedule_stalled"));
+        assertEquals(List.of("urgent", name), List.of(item.get("severity").asText(), item.get("name").asText()));
+    }
+
     /** Other tests measure the same server. */
     @AfterEach
     void delete() {

@@ -1,6 +1,7 @@
 package dev.lockstep.step;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,6 +18,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.List;
@@ -25,6 +27,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A value arrives as it was sent, or is refused. */
 class PayloadsTest {
@@ -117,10 +121,30 @@ class PayloadsTest {
         assertNull(new Json("{\"amount\":null,\"unknown\":1}").as(Payment.class).amount());
     }
 
+    record Account(Long iban, LocalDate opened, Thread.State state, Map<String, Integer> limits, List<Account> others) {
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {"iban": "DE4711"}                  | iban
+        {"iban": 4711.5}                    | iban
+        {"iban": 471147114711471147114711}  | iban
+        {"opened": "4711"}                  | opened
+        {"state": "S4711"}                  | state
+        {"limits": {"DE4711": "x"}}         | limits.*
+        {"others": [{}, {"iban": "x4711"}]} | others[1].iban
+        "DE4711"                            | Account""")
+    void saysWhereAValueCannotBeReadAndDoesNotQuoteIt(String json, String place) {
+        Throwable refusal = assertThrows(IllegalArgumentException.class, () -> new Json(json).as(Account.class));
+
+        assertTrue(refusal.getMessage().contains(place), refusal.getMessage());
+        assertFalse(refusal.getMessage().contains("4711"), refusal.getMessage());
+    }
+
     @Test
     void refusesToCutOffAFraction() {
         for (Class<?> whole : List.of(int.class, Long.class)) {
-            assertRefused("10.5", () -> new Json("10.5").as(whole));
+            assertRefused("whole number", () -> new Json("10.5").as(whole));
             assertEquals("10", new Json("10.0").as(whole).toString());
         }
     }

@@ -2,8 +2,10 @@ package dev.lockstep.worker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.step.Json;
 import dev.lockstep.worker.Disposition.Action;
 import dev.lockstep.worker.HandlerPlan.RetryRule;
 import dev.lockstep.worker.spi.DeadLettered;
@@ -12,6 +14,7 @@ import dev.lockstep.worker.spi.HandlerResult;
 import jakarta.transaction.RollbackException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +32,15 @@ class DispositionTest {
 
     private static Disposition of(Throwable thrown, FailureClassifier classifier) {
         return Disposition.of(thrown, PLAN, classifier, 1, false);
+    }
+
+    @Test
+    void recordsNoValueOfAPayloadThatCannotBeRead() {
+        Throwable thrown = assertThrows(IllegalArgumentException.class, () -> new Json("\"DE4711\"").as(LocalDate.class));
+        Disposition failed = Disposition.failed(Disposition.text(thrown), thrown, PLAN, 1);
+
+        assertTrue(failed.detail().contains("Caused by: java.time.format.DateTimeParseException"), failed.detail());
+        assertFalse((failed.reason() + failed.detail()).contains("4711"), failed.reason() + failed.detail());
     }
 
     @Test

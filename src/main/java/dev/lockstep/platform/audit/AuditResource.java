@@ -6,6 +6,7 @@ import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QuotesValues;
 import dev.lockstep.platform.security.RequiredLevel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -15,6 +16,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** {@code GET /api/v1/audit}: who changed what. */
 @Path("/api/v1/audit")
@@ -24,6 +26,9 @@ import java.util.List;
 public class AuditResource {
     private static final int LIMIT = 100;
     private static final int MAX_LIMIT = 1000;
+    /** A filter and all behind it, because a detail may be cut off anywhere. */
+    private static final Pattern FILTER = Pattern.compile("(\"where\":|[?&]where=).*", Pattern.DOTALL);
+    private static final String SHOWN = "$1" + QuotesValues.HIDDEN;
 
     @Inject
     private AuditRepository repository;
@@ -47,9 +52,10 @@ public class AuditResource {
      */
     public record Entry(String id, String at, String author, String address, String action, String subject, int status,
                         String detail) {
-        static Entry of(AuditEntry entry) {
+        static Entry of(AuditEntry entry, boolean showsFilters) {
+            String detail = entry.detail();
             return new Entry(Long.toString(entry.id()), WireTime.micros(entry.at()), entry.author(), entry.address(), entry.action(),
-                entry.subject(), entry.status(), entry.detail());
+                entry.subject(), entry.status(), showsFilters || detail == null ? detail : FILTER.matcher(detail).replaceFirst(SHOWN));
         }
     }
 
@@ -57,7 +63,7 @@ public class AuditResource {
     public AuditLog list(@QueryParam("limit") String limit, @QueryParam("before") String before) {
         int atMost = (int) Math.min(MAX_LIMIT, Math.max(1, number("limit", limit, LIMIT)));
         long end = number("before", before, Long.MAX_VALUE);
-        return new AuditLog(transactions.call(() -> repository.list(caller.get().tenant(), end, atMost)).stream().map(Entry::of).toList());
+        return new AuditLog(transactions.call(() -> repository.list(caller.get().tenant(), end, atMost)).stream().map(entry -> Entry.of(entry, caller.mayReadPayloads())).toList());
     }
 
     private static long number(String parameter, String text, long absent) {

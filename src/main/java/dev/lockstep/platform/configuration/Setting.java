@@ -171,7 +171,7 @@ public enum Setting {
     DECRYPTION_KEYS("lockstep.decryption-keys", Shape.secret(""),
         "Further keys, with commas between, that only decrypt: former ones, and the next one."),
     ENCRYPTION_REQUIRED("lockstep.encryption-required", Shape.flag(false),
-        "Whether configure refuses a queue with encryption if the server has no key. Otherwise the server warns."),
+        "Whether the server refuses to start without a valid encryption key. Otherwise it stores plain text, and warns."),
     QUEUE_DEFAULTS("lockstep.queue-defaults", Shape.text(""),
         "The options of new queues, as a JSON object like that of configure. Queues that exist keep theirs."),
     DEAD_LETTER_RETENTION_S("lockstep.dead-letter-retention-s", Shape.number("seconds", 0, 3_153_600_000L, 0),

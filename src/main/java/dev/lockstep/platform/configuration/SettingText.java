@@ -39,9 +39,9 @@ public final class SettingText {
             .map(source -> source.getValue(name)).filter(Objects::nonNull).findFirst().orElse(null);
     }
 
-    /** Removes what {@code .env} files leave around a value: a carriage return, and a pair of quotes. */
+    /** Removes what {@code .env} files leave around a value: a byte order mark, a carriage return, and a pair of quotes. */
     static String unwrapped(String value) {
-        String line = value.endsWith("\r") ? value.substring(0, value.length() - 1) : value;
+        String line = value.replaceAll("\\A\\x{FEFF}|\r\\z", "");
         Matcher quoted = QUOTED.matcher(line);
         return quoted.matches() ? quoted.group(2) : line;
     }

@@ -24,7 +24,7 @@ public class CurrentCaller {
     }
 
     /** Whether the caller gets payloads, values of keys and data of traces. {@link PayloadFilter} removes them from responses to others. */
-    boolean mayReadPayloads() {
+    public boolean mayReadPayloads() {
         return admitted().mayReadPayloads();
     }
 

@@ -47,22 +47,27 @@ public class PayloadCipher {
     /** All that decrypt. */
     private final Set<EncryptionKey> keys = new LinkedHashSet<>();
     private EncryptionKey key;
+    private boolean isRequired;
 
     /** For the container's proxy. */
     protected PayloadCipher() {
     }
 
     /**
-     * Reads the keys from the settings. An invalid key for encryption is logged and ignored.
+     * Reads the keys from the settings. An invalid key for encryption is logged and ignored, unless encryption is required.
      *
-     * @throws IllegalStateException if one of the further keys is invalid
+     * @throws IllegalStateException if a required key is missing or invalid, or one of the further keys is invalid
      */
     @Inject
     public PayloadCipher(Settings settings) {
         String text = settings.text(Setting.ENCRYPTION_KEY).trim();
         key = EncryptionKey.parse(text).orElse(null);
+        isRequired = settings.flag(Setting.ENCRYPTION_REQUIRED);
         if (key != null) {
             keys.add(key);
+        } else if (isRequired) {
+            throw new IllegalStateException("LOCKSTEP_ENCRYPTION_REQUIRED is set, and LOCKSTEP_ENCRYPTION_KEY is "
+                + (text.isEmpty() ? "missing" : "not 64 hexadecimal digits"));
         } else if (!text.isEmpty()) {
             LOG.log(System.Logger.Level.WARNING, "{0} is not 64 hexadecimal digits: payloads are stored in plain text, and encrypted ones "
                 + "are returned as they are stored", Setting.ENCRYPTION_KEY.property());
@@ -94,7 +99,7 @@ public class PayloadCipher {
         return key != null;
     }
 
-    /** Encrypts a payload for its place. Returns nothing without a key, or if the cipher fails. */
+    /** Encrypts a payload for its place. Returns nothing without a key, or if the cipher fails and encryption is not required. */
     public Optional<String> encrypt(byte[] payload, Place place) {
         if (key == null) {
             return Optional.empty();
@@ -103,6 +108,9 @@ public class PayloadCipher {
         try {
             return Optional.of(key.encrypt(payload, place.bytes()).text());
         } catch (GeneralSecurityException e) {
+            if (isRequired) {
+                throw new IllegalStateException("a payload cannot be encrypted", e);
+            }
             failures.add(place.queue(), e);
             return Optional.empty();
         }

@@ -2,6 +2,7 @@ package dev.lockstep.platform.security;
 
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
@@ -29,6 +30,7 @@ import java.lang.annotation.Annotation;
 public class PayloadFilter implements ContainerResponseFilter {
     private static final String HIDES = PayloadFilter.class.getName();
     private static final String AVAILABLE = "payloadAvailable";
+    private static final ObjectMapper PLAIN = new ObjectMapper();
     private static final ObjectMapper JSON = new ObjectMapper()
         .registerModule(new SimpleModule().addSerializer(RawValue.class, new HiddenPayload<>()))
         .setAnnotationIntrospector(new WithoutPayloads());
@@ -38,11 +40,21 @@ public class PayloadFilter implements ContainerResponseFilter {
         call.setProperty(HIDES, true);
     }
 
+    /** The JSON text of a response as this call may get it, for routes that keep their responses. */
+    public static byte[] shown(ContainerRequestContext call, Object entity) throws JsonProcessingException {
+        return hides(call) ? JSON.writeValueAsBytes(JSON.valueToTree(entity)) : PLAIN.writeValueAsBytes(entity);
+    }
+
+    /** Whether the response to this call has no payloads. */
+    public static boolean hides(ContainerRequestContext call) {
+        return call.getProperty(HIDES) != null;
+    }
+
     @Override
     public void filter(ContainerRequestContext call, ContainerResponseContext response) {
-        // the routes that show figures write their text themselves, and have no payloads
+        // the routes that show figures have their text from shown
         boolean isText = response.getEntity() instanceof byte[];
-        if (call.getProperty(HIDES) != null && !isText && MediaType.APPLICATION_JSON_TYPE.isCompatible(response.getMediaType())) {
+        if (hides(call) && !isText && MediaType.APPLICATION_JSON_TYPE.isCompatible(response.getMediaType())) {
             // a tree, because two fields of an object may have the same payload, and it has one payloadAvailable
             response.setEntity(JSON.valueToTree(response.getEntity()), new Annotation[0], MediaType.APPLICATION_JSON_TYPE);
         }
@@ -53,6 +65,13 @@ public class PayloadFilter implements ContainerResponseFilter {
         public void serialize(T payload, JsonGenerator out, SerializerProvider provider) throws IOException {
             out.writeNull();
             out.writeBooleanField(AVAILABLE, false);
+        }
+    }
+
+    private static final class HiddenText extends JsonSerializer<Object> {
+        @Override
+        public void serialize(Object text, JsonGenerator out, SerializerProvider provider) throws IOException {
+            out.writeString(QuotesValues.HIDDEN);
         }
     }
 
@@ -70,6 +89,9 @@ public class PayloadFilter implements ContainerResponseFilter {
         public Object findSerializer(Annotated field) {
             if (field.hasAnnotation(JsonRawValue.class) || field.hasAnnotation(Payload.class)) {
                 return new HiddenPayload<>();
+            }
+            if (field.hasAnnotation(QuotesValues.class)) {
+                return new HiddenText();
             }
             return field.getName().equals(AVAILABLE) ? new NotAvailable() : super.findSerializer(field);
         }

@@ -27,6 +27,7 @@ import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.jwx.JsonWebStructure;
 import org.jose4j.keys.HmacKey;
 import org.jose4j.keys.resolvers.VerificationKeyResolver;
+import org.jose4j.lang.JoseException;
 import org.jose4j.lang.UnresolvableKeyException;
 
 /**
@@ -107,12 +108,28 @@ final class TokenKeys implements VerificationKeyResolver {
     @Override
     public Key resolveKey(JsonWebSignature token, List<JsonWebStructure> nesting) throws UnresolvableKeyException {
         Class<? extends Key> type = KEY_TYPES.get(token.getAlgorithmHeaderValue());
-        for (Key key : configured) {
-            if (type != null && type.isInstance(key)) {
-                return key;
-            }
+        Key own = type == null ? null : configured.stream().filter(type::isInstance).findFirst().orElse(null);
+        if (type == null || type == HmacKey.class || published == null || own != null && isSignedWith(own, token)) {
+            return own;
         }
-        return type == null || type == HmacKey.class || published == null ? null : published.resolveKey(token, nesting);
+        try {
+            return published.resolveKey(token, nesting);
+        } catch (UnresolvableKeyException e) {
+            if (own == null) {
+                throw e;
+            }
+            return own;
+        }
+    }
+
+    /** The configured key has no id, so only the signature tells. The token keeps the result for as long as it keeps the key. */
+    private static boolean isSignedWith(Key key, JsonWebSignature token) {
+        try {
+            token.setKey(key);
+            return token.verifySignature();
+        } catch (JoseException e) {
+            return false;
+        }
     }
 
     private boolean hasKeyFor(String algorithm) {

@@ -12,6 +12,7 @@ import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.TokensAndCells;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -31,6 +33,7 @@ class HiddenPayloadsIT {
     private static final String SECRET = "iban-de89-3704";
     private static final String SECRET_IN_BASE64 = Base64.getEncoder().encodeToString(('"' + SECRET + '"').getBytes(StandardCharsets.UTF_8));
     private static final String SECRET_HEADER = "card-4111";
+    private static final String SECRET_FILTER = "erika-mustermann";
     private static final Map<String, String> HEADERS = Map.of("card", SECRET_HEADER);
 
     /** The routes that show payloads to those who may read them. */
@@ -69,6 +72,10 @@ class HiddenPayloadsIT {
             "delayMs", 3_600_000))));
         // a route has this name, and shows the group that has it too
         admin.get("/api/v1/pop/queue/accounts?consumerGroup=positions&subscriptionMode=all");
+        admin.get("/api/v1/pop/queue/accounts?consumerGroup=filtered&subscriptionMode=all&where=data.owner%3D%27nobody%27");
+        admin.post("/api/v1/consumer-groups/filtered/subscription",
+            Map.of("queue", NAME, "where", "data.owner = '" + SECRET_FILTER + "'"));
+        admin.post("/api/v1/pull/join", Map.of("queue", NAME, "consumerGroup", "selective", "description", "selector " + SECRET_FILTER));
         admin.post("/api/v1/traces", Map.of("transactionId", NAME, "partitionId", partition, "traceNames", List.of(NAME), "data", SECRET));
         admin.send("PUT", "/api/v1/kv/accounts/accounts", Map.of("value", SECRET, "forever", true));
         admin.send("PUT", "/api/v1/schedules/accounts", Map.of("everySeconds", 3600, "queue", NAME, "payload", SECRET, "headers", HEADERS));
@@ -127,6 +134,17 @@ class HiddenPayloadsIT {
             assertEquals(expected, routesOfReaders().stream().filter(route -> showsPayload(call(caller, route))).map(Route::toString)
                 .collect(Collectors.toCollection(TreeSet::new)), role);
         }
+    }
+
+    /** The reader asks second, so that it would get what the server has kept of its response to the admin. */
+    @Test
+    void hidesFiltersLikePayloads() {
+        Awaitility.await().atMost(Duration.ofSeconds(60))
+            .until(() -> admin.get("/api/v1/resources/backlogs?queue=accounts").text().contains(SECRET_FILTER));
+        List<Route> withFilters = routesOfReaders().stream().filter(route -> call(admin, route).text().contains(SECRET_FILTER)).toList();
+        assertTrue(withFilters.stream().map(Route::toString).toList().containsAll(List.of("GET /api/v1/audit",
+            "GET /api/v1/consumer-groups", "GET /api/v1/resources/backlogs")), withFilters::toString);
+        assertEquals(List.of(), withFilters.stream().filter(route -> call(reader, route).text().contains(SECRET_FILTER)).toList());
     }
 
     @Test

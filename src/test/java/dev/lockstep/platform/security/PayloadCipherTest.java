@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -135,5 +136,24 @@ class PayloadCipherTest {
     @Test
     void acceptsWhitespaceAroundTheKey() {
         assertTrue(with(KEY + "\n").isActive());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "no key", KEY + "0"})
+    void refusesToStartWithoutAValidKeyIfEncryptionIsRequired(String key) {
+        Settings settings = Settings.of(Map.of("LOCKSTEP_ENCRYPTION_REQUIRED", "true", "LOCKSTEP_ENCRYPTION_KEY", key,
+            "LOCKSTEP_DECRYPTION_KEYS", KEY));
+
+        String message = assertThrows(IllegalStateException.class, () -> new PayloadCipher(settings)).getMessage();
+        assertTrue(message.contains("LOCKSTEP_ENCRYPTION_KEY") && !message.contains(KEY), message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {KEY, "\ufeff" + KEY + "\r\n"})
+    void takesKeysAsAnEditorHasSavedThem(String key) {
+        PayloadCipher cipher = new PayloadCipher(Settings.of(Map.of("LOCKSTEP_ENCRYPTION_REQUIRED", "true", "LOCKSTEP_ENCRYPTION_KEY", key,
+            "LOCKSTEP_DECRYPTION_KEYS", key)));
+
+        assertEquals("1", with(KEY).decryptJson(encrypted(cipher, "1"), PLACE));
     }
 }

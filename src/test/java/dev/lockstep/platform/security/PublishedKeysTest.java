@@ -23,6 +23,7 @@ import org.jose4j.jwk.HttpsJwks;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The keys that an identity provider publishes. */
@@ -60,6 +61,34 @@ class PublishedKeysTest {
         assertEquals("x", tokens.check(Tokens.key("RS256", RSA.getPrivate()).of(Map.of("sub", "x"))).subject());
         assertEquals("x", tokens.check(Tokens.key("RS256", other.getPrivate()).of(Map.of("sub", "x"))).subject());
         assertThrows(AccessRefusedException.class, () -> tokens.check(Tokens.key("RS256", Tokens.newPair("RSA").getPrivate()).of(Map.of())));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RSA, RS256", "Ed25519, EdDSA"})
+    void aConfiguredKeyAndPublishedKeysOfItsTypeWorkSideBySide(String type, String algorithm) throws Exception {
+        KeyPair configured = Tokens.newPair(type);
+        KeyPair published = Tokens.newPair(type);
+        provider.publish(Map.of("p", published.getPublic()));
+        Settings settings = Settings.of(Map.of("JWT_ALGORITHM", algorithm, "JWT_JWKS_URL", provider.url(),
+            "JWT_PUBLIC_KEY", Tokens.pem(configured.getPublic())));
+        TokenKeys keys = new TokenKeys(settings, background::add);
+        keys.load();
+        TokenCheck tokens = new TokenCheck(settings, keys);
+
+        for (KeyPair pair : List.of(configured, published)) {
+            assertEquals("x", tokens.check(Tokens.key(algorithm, pair.getPrivate()).with("kid", "p").of(Map.of("sub", "x"))).subject());
+            assertEquals("x", tokens.check(Tokens.key(algorithm, pair.getPrivate()).of(Map.of("sub", "x"))).subject());
+        }
+        assertEquals("x", tokens.check(Tokens.key(algorithm, configured.getPrivate()).with("kid", "own").of(Map.of("sub", "x"))).subject());
+        assertEquals(List.of(), background);
+        for (String id : List.of("p", "new")) {
+            String token = Tokens.key(algorithm, Tokens.newPair(type).getPrivate()).with("kid", id).of(Map.of());
+            assertRefused(Reason.INVALID_SIGNATURE, tokens, token);
+        }
+        assertEquals(1, background.size());
+        if (type.equals("RSA")) {
+            assertRefused(Reason.UNSUPPORTED_ALGORITHM, tokens, Tokens.key("RS384", configured.getPrivate()).of(Map.of()));
+        }
     }
 
     @Test

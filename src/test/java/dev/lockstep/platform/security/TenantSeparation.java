@@ -259,7 +259,8 @@ interface TenantSeparation {
         push(admin().of(green), "walls-purge", 1);
 
         Response refused = blue().delete("/api/v1/resources/tenant?tenant=" + RED);
-        assertEquals("403 {\"success\":false,\"error\":\"only the default tenant may do this\"}", refused.status() + " " + refused.text());
+        assertEquals("403 {\"success\":false,\"error\":\"only the default tenant may do this\",\"code\":\"forbidden\"}",
+            refused.status() + " " + refused.text());
         assertEquals(200, red().get("/api/v1/resources/queues/walls-purge").status());
         assertEquals(1, admin().delete("/api/v1/resources/tenant?tenant=" + green).json().at("/deleted/queues").asInt());
         assertEquals(404, admin().of(green).get("/api/v1/resources/queues/walls-purge").status());

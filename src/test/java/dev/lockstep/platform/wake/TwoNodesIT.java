@@ -1,6 +1,7 @@
 package dev.lockstep.platform.wake;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -54,8 +55,7 @@ class TwoNodesIT {
     @BeforeAll
     static void start() {
         here = ServerProcess.shared();
-        there = ServerProcess.named("node-there").on(here.database())
-            .with("LOCKSTEP_ENCRYPTION_KEY", "no key").with("LOCKSTEP_ENCRYPTION_REQUIRED", "true").start();
+        there = ServerProcess.named("node-there").on(here.database()).with("LOCKSTEP_ENCRYPTION_KEY", "no key").start();
     }
 
     @AfterAll
@@ -180,8 +180,7 @@ class TwoNodesIT {
 
         JsonNode stored = new Broker(there.http()).drain("sealed").get(0).get("data");
         assertTrue(stored.has("encrypted") && stored.has("iv") && stored.has("authTag"), stored.toString());
-        Http.Response refused = there.http().post("/api/v1/configure", encrypting);
-        assertEquals("400 bad_request", refused.status() + " " + refused.json().path("code").asText());
+        assertFalse(there.http().post("/api/v1/configure", encrypting).json().get("encryptionActive").asBoolean());
         assertEquals(200, there.http().post("/api/v1/configure", Map.of("queue", "sealed", "options", Map.of("encryptionEnabled", false))).status());
         assertEquals("secret", new Broker(here.http()).drain("sealed").get(0).get("data").asText());
     }
