@@ -46,6 +46,7 @@
     <version.artemis>2.44.0</version.artemis>
     <version.junit>5.14.1</version.junit>
     <version.spring-boot>3.5.16</version.spring-boot>
+    <version.spring>6.2.19</version.spring>
     <version.jackson>2.20.1</version.jackson>
     <version.micrometer>1.15.5</version.micrometer>
     <version.opentelemetry>1.48.0</version.opentelemetry>

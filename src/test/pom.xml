@@ -24,7 +24,6 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <flatten.skip>true</flatten.skip>
-    <version.spring>6.2.19</version.spring>
     <version.camel>4.14.2</version.camel>
   </properties>
 
@@ -57,6 +56,7 @@
     </dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-autoconfigure</artifactId><version>${version.spring-boot}</version><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-actuator</artifactId><version>${version.spring-boot}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-test</artifactId><version>${version.spring}</version><scope>test</scope></dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-orm</artifactId><version>${version.spring}</version><scope>test</scope></dependency>
     <dependency>
       <groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><scope>test</scope>

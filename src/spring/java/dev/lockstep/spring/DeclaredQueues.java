@@ -5,31 +5,23 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.client.CallFailedException;
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.step.Json;
-import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
-/** Creates and configures the queues of an application. While the server is away, the application starts all the same, and can push. */
+/** Creates and configures the queues of an application. */
 @NullMarked
-final class DeclaredQueues implements AutoCloseable {
-    private static final Log LOG = LogFactory.getLog(DeclaredQueues.class);
-    private static final Duration PAUSE = Duration.ofSeconds(2);
-
+final class DeclaredQueues {
     private final LockstepClient client;
     private final Map<String, Map<String, JsonNode>> queues = new TreeMap<>();
-    private final Thread later = new Thread(this::declareWhenPossible, "lockstep-queues");
-    private volatile @Nullable RuntimeException failure;
+    private final Map<String, Map<String, JsonNode>> declared = new HashMap<>();
 
     DeclaredQueues(LockstepClient client) {
         this.client = client;
-        later.setDaemon(true);
     }
 
     /** Options are {@code name=value}. A value is JSON; a text needs no quotes. */
@@ -51,39 +43,22 @@ final class DeclaredQueues implements AutoCloseable {
         }
     }
 
-    /** Throws if the server refuses a queue. If it is away, this goes on in the background. */
-    void declare() {
-        if (queues.isEmpty()) {
-            return;
-        }
-        try {
-            client.checkHealth();
-        } catch (CallFailedException away) {
-            LOG.warn("The queues " + queues.keySet() + " will be declared when Lockstep answers: " + away.getMessage());
-            failure = away;
-            later.start();
-            return;
-        }
-        queues.forEach(this::configure);
+    Set<String> names() {
+        return queues.keySet();
     }
 
-    private void declareWhenPossible() {
-        try {
-            for (RuntimeException before = failure; before != null; before = failure) {
-                Thread.sleep(PAUSE.toMillis());
-                try {
-                    queues.forEach(this::configure);
-                    failure = null;
-                } catch (RuntimeException e) {
-                    failure = e;
-                    if (!e.toString().equals(before.toString()) && !Thread.currentThread().isInterrupted()) {
-                        LOG.error("The queues are not declared yet", e);
-                    }
-                }
+    boolean isDone() {
+        return queues.equals(declared);
+    }
+
+    /** Sends what the server does not have yet. Throws if it refuses a queue. */
+    void declare() {
+        queues.forEach((queue, options) -> {
+            if (!options.equals(declared.get(queue))) {
+                configure(queue, options);
+                declared.put(queue, Map.copyOf(options));
             }
-        } catch (InterruptedException closed) {
-            Thread.currentThread().interrupt();
-        }
+        });
     }
 
     private void configure(String queue, Map<String, JsonNode> options) {
@@ -107,15 +82,5 @@ final class DeclaredQueues implements AutoCloseable {
 
     private static String refusal(String queue, String reason) {
         return "the @QueueDefinition of " + queue + " is refused: " + reason;
-    }
-
-    /** Why the queues are not declared yet. */
-    Optional<Exception> failure() {
-        return Optional.ofNullable(failure);
-    }
-
-    @Override
-    public void close() {
-        later.interrupt();
     }
 }

@@ -1,26 +1,25 @@
 package dev.lockstep.spring;
 
+import dev.lockstep.client.LockstepClient;
+import dev.lockstep.client.RemoteLockstep.Consuming;
 import dev.lockstep.client.Subscription;
-import dev.lockstep.client.TransactionalHandler;
 import dev.lockstep.client.Transactor;
+import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
-import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
-import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.convert.DurationStyle;
-import org.springframework.core.MethodIntrospector;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
@@ -28,46 +27,51 @@ import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.util.Assert;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
-/** Reads the annotations of the application's beans. */
+/** Makes a consumer's parts of each {@link LockstepListener}, and refuses what cannot work. */
 @NullMarked
-record ListenerDiscovery(ConfigurableListableBeanFactory beans, LockstepProperties.Listener defaults, LockstepTemplate template,
-                         PayloadConverter payloads) {
+record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener defaults, ObjectProvider<LockstepTemplate> templates,
+                         PayloadConverter payloads, Supplier<ObservationRegistry> observations, ApplicationEventPublisher events) {
     /** With any other propagation, a listener's work would not be in the transaction of its ack. */
     private static final Set<Integer> JOINING = Set.of(TransactionDefinition.PROPAGATION_REQUIRED,
         TransactionDefinition.PROPAGATION_SUPPORTS, TransactionDefinition.PROPAGATION_MANDATORY);
 
-    record Listener(String name, Subscription subscription, Transactor transactions, TransactionalHandler handler) {
-    }
-
-    /** The class of each bean, behind its proxy. No bean is created for this. */
-    Map<String, Class<?>> beanClasses() {
-        Map<String, Class<?>> classes = new LinkedHashMap<>();
-        for (String name : beans.getBeanNamesForType(Object.class)) {
-            Class<?> type = ScopedProxyUtils.isScopedTarget(name) ? null : AutoProxyUtils.determineTargetClass(beans, name);
-            if (type != null && AnnotationUtils.isCandidateClass(type, LockstepListener.class)) {
-                classes.put(name, ClassUtils.getUserClass(type));
-            }
+    record Listener(String name, Subscription subscription, Transactor transactions, ListenerMethod handler) {
+        Consuming start(LockstepClient client) {
+            return handler.takesLists() ? client.consumeLists(subscription, transactions, handler::call)
+                : client.consume(subscription, transactions, (message, transaction) -> handler.call(List.of(message), transaction));
         }
-        return classes;
     }
 
     List<Listener> listeners() {
         List<Listener> all = new ArrayList<>();
-        MethodIntrospector.MetadataLookup<LockstepListener> lookup =
-            method -> AnnotatedElementUtils.findMergedAnnotation(method, LockstepListener.class);
-        beanClasses().forEach((bean, type) -> MethodIntrospector.selectMethods(type, lookup)
+        beans.all().forEach((bean, type) -> ApplicationBeans.listenersOf(type)
             .forEach((method, annotation) -> all.add(listener(bean, type, method, annotation))));
+        Map<List<String>, Listener> firstOfGroup = new HashMap<>();
+        for (Listener one : all) {
+            requireAlike(firstOfGroup.computeIfAbsent(List.of(one.subscription().queue(), one.subscription().group()), group -> one), one);
+        }
         return all;
+    }
+
+    /** Each message of a group goes to any one of its listeners. */
+    private static void requireAlike(Listener first, Listener other) {
+        boolean isSameType = first.handler().payloadType().equals(other.handler().payloadType());
+        Assert.state(isSameType && first.subscription().where().strip().equals(other.subscription().where().strip()),
+            () -> "the listeners " + first.name() + " and " + other.name() + " are refused: they have different "
+                + (isSameType ? "filters" : "payload types") + ", but share a group of the queue " + first.subscription().queue()
+                + ", so either of them would get any message. Give each a queue of its own, or a group of its own with a filter such as"
+                + " where = \"headers.type = 'placed'\". Or let one method take all types");
     }
 
     private Listener listener(String bean, Class<?> type, Method method, LockstepListener annotation) {
         String name = bean + "." + method.getName();
         try {
-            return new Listener(name, subscription(annotation), transactor(name, type, method),
-                new ListenerMethod(beans.getBean(bean), type, method, payloads));
+            Subscription subscription = subscription(annotation);
+            ListenerObserver observer = new ListenerObserver(name, subscription.group(), observations, events);
+            return new Listener(name, subscription.observer(observer), observer.around(transactor(name, type, method)),
+                new ListenerMethod(beans.factory().getBean(bean), type, method, payloads));
         } catch (IllegalArgumentException e) {
             throw new IllegalStateException("the @LockstepListener " + name + " is refused: " + e.getMessage(), e);
         }
@@ -79,18 +83,27 @@ record ListenerDiscovery(ConfigurableListableBeanFactory beans, LockstepProperti
             first.compareTo(defaults.maxRetryDelay()) > 0 ? first : defaults.maxRetryDelay());
         return new Subscription(text(listener.queue()), text(listener.group()), !listener.fromNow(),
             setting(listener.concurrency(), Integer::valueOf, defaults.concurrency()),
-            setting(listener.leaseSeconds(), Integer::valueOf, defaults.leaseSeconds()), text(listener.where()), first, longest);
+            setting(listener.leaseSeconds(), Integer::valueOf, defaults.leaseSeconds()), text(listener.where()), first, longest)
+            .messagesPerTransaction(setting(listener.messagesPerTransaction(), Integer::valueOf, defaults.messagesPerTransaction()))
+            .leaseAhead(setting(listener.leaseAhead(), ListenerDiscovery::flag, defaults.leaseAhead()));
+    }
+
+    private static boolean flag(String text) {
+        Assert.isTrue(text.equals("true") || text.equals("false"), () -> "leaseAhead is true or false, not " + text);
+        return text.equals("true");
     }
 
     private <T> T setting(String value, Function<String, T> parser, T otherwise) {
         return text(value).isBlank() ? otherwise : parser.apply(text(value).strip());
     }
 
-    /** Fills in the placeholders. */
-    String text(String value) {
-        String text = Objects.toString(beans.resolveEmbeddedValue(value), "");
-        Assert.isTrue(!text.contains("${"), () -> "no property fills in " + text);
-        return text;
+    private String text(String value) {
+        return beans.text(value);
+    }
+
+    /** An application without listeners needs no data source. */
+    SqlPushes sql() {
+        return templates.getObject().sql();
     }
 
     private Transactor transactor(String name, Class<?> type, Method method) {
@@ -104,8 +117,8 @@ record ListenerDiscovery(ConfigurableListableBeanFactory beans, LockstepProperti
         definition.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         definition.setName(name);
         PlatformTransactionManager manager = StringUtils.hasText(asked.getQualifier())
-            ? BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans, PlatformTransactionManager.class, asked.getQualifier())
-            : beans.getBean(PlatformTransactionManager.class);
-        return new SpringTransactor(manager, definition, template);
+            ? BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans.factory(), PlatformTransactionManager.class, asked.getQualifier())
+            : beans.factory().getBean(PlatformTransactionManager.class);
+        return new SpringTransactor(manager, definition, sql());
     }
 }

@@ -1,7 +1,9 @@
 package dev.lockstep.spring;
 
 import dev.lockstep.client.LockstepClient;
+import io.micrometer.observation.ObservationRegistry;
 import java.net.URI;
+import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.BeanFactory;
@@ -12,12 +14,21 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.StringUtils;
 
 /** The beans of the starter. An application may define its own client, converter or template. */
@@ -26,10 +37,19 @@ import org.springframework.util.StringUtils;
 @EnableConfigurationProperties(LockstepProperties.class)
 public class LockstepAutoConfiguration {
     @Bean
+    static BeanHooks lockstepBeanHooks(ConfigurableListableBeanFactory beans) {
+        return new BeanHooks(beans);
+    }
+
+    @Bean
     @ConditionalOnMissingBean
-    LockstepClient lockstepClient(LockstepProperties properties) {
+    LockstepClient lockstepClient(LockstepProperties properties, ObjectProvider<LockstepConnectionDetails> details, Environment environment,
+                                  BeanFactory beans) {
         String token = StringUtils.hasText(properties.token()) ? properties.token() : null;
-        return LockstepClient.builder(properties.url().toArray(URI[]::new)).token(() -> token).schema(properties.schema()).build();
+        boolean isNamed = Binder.get(environment).bind("lockstep.url", URI[].class).isBound();
+        List<URI> url = isNamed ? properties.url() : details.getIfAvailable(() -> properties::url).url();
+        return LockstepClient.builder(url.toArray(URI[]::new)).token(() -> token).schema(properties.schema())
+            .traceparent(Observations.currentTrace(beans)).build();
     }
 
     @Bean
@@ -38,22 +58,53 @@ public class LockstepAutoConfiguration {
         return PayloadConverters.of(beans);
     }
 
+    /** Lazy, so that a part of the application can start without a data source. */
     @Bean
+    @Lazy
     @ConditionalOnMissingBean
     LockstepTemplate lockstepTemplate(LockstepClient client, DataSource database, PayloadConverter payloads) {
         return new LockstepTemplate(client, database, payloads);
     }
 
     @Bean
-    LockstepListeners lockstepListeners(LockstepClient client, LockstepTemplate template, PayloadConverter payloads,
-                                        LockstepProperties properties, ConfigurableListableBeanFactory beans,
-                                        ObjectProvider<DataSourcePoolMetadataProvider> pools) {
-        return new LockstepListeners(client, new ListenerDiscovery(beans, properties.listener(), template, payloads),
-            new CompositeDataSourcePoolMetadataProvider(pools.orderedStream().toList()));
+    Declarations lockstepDeclarations(LockstepClient client, BeanHooks hooks, Environment environment) {
+        return new Declarations(client, hooks.beans(), environment);
+    }
+
+    @Bean
+    LockstepListeners lockstepListeners(LockstepClient client, Declarations declarations, BeanHooks hooks, PayloadConverter payloads,
+                                        LockstepProperties properties, ApplicationContext context) {
+        ListenerDiscovery discovery = new ListenerDiscovery(hooks.beans(), properties.listener(),
+            context.getBeanProvider(LockstepTemplate.class), payloads,
+            Observations.registry(context.getBeanProvider(ObservationRegistry.class)), context);
+        return new LockstepListeners(client, discovery, declarations, new CompositeDataSourcePoolMetadataProvider(
+            context.getBeanProvider(DataSourcePoolMetadataProvider.class).orderedStream().toList()));
+    }
+
+    /** Reads the property as {@link LockstepProperties} does, which also takes {@code off} for false. */
+    static class IfEnabled implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return Binder.get(context.getEnvironment()).bind("lockstep.enabled", Boolean.class).orElseGet(() -> true);
+        }
+    }
+
+    static class IfDisabled extends IfEnabled {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return !super.matches(context, metadata);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @Conditional(IfDisabled.class)
+    @Import(LockstepRecording.class)
+    static class Disabled {
     }
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(HealthIndicator.class)
+    @Conditional(IfEnabled.class)
     @ConditionalOnBooleanProperty(name = "management.health.lockstep.enabled", matchIfMissing = true)
     static class HealthOfBoot4 {
         @Bean
@@ -68,6 +119,7 @@ public class LockstepAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(org.springframework.boot.actuate.health.HealthIndicator.class)
+    @Conditional(IfEnabled.class)
     @ConditionalOnBooleanProperty(name = "management.health.lockstep.enabled", matchIfMissing = true)
     static class HealthOfBoot3 {
         @Bean

@@ -15,6 +15,7 @@ import org.jspecify.annotations.NullMarked;
  * </pre>
  * The method may take the payload, as any type that the {@link PayloadConverter} reads, a {@link dev.lockstep.worker.spi.Message} and a
  * {@link dev.lockstep.client.TransactionalHandler.Transaction}. It returns nothing or a {@link dev.lockstep.worker.spi.HandlerResult}.
+ * With a {@code List<Message>} in place of payload and message, it gets all messages of a transaction in one call.
  * A {@code @Transactional} on it may choose the isolation level, the timeout and the transaction manager.
  *
  * <p>Each text may hold placeholders. An empty setting stands for its property {@code lockstep.listener.*}.
@@ -38,6 +39,12 @@ public @interface LockstepListener {
 
     /** Messages at once: of a work queue, or each of another partition. */
     String concurrency() default "";
+
+    /** The most messages that share a transaction. If one of them fails, each gets its own, and that costs the others no attempt. */
+    String messagesPerTransaction() default "";
+
+    /** Whether a busy listener leases messages before it has a thread for them: {@code true} or {@code false}. */
+    String leaseAhead() default "";
 
     /** Seconds until the messages of a crashed application are delivered again. */
     String leaseSeconds() default "";

@@ -3,7 +3,6 @@ package dev.lockstep.spring;
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.client.RemoteLockstep.Consuming;
 import dev.lockstep.spring.ListenerDiscovery.Listener;
-import dev.lockstep.worker.spi.QueueDefinition;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,6 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
  * Declares the application's queues before its web server starts, and runs its {@link LockstepListener} methods. Inject it to start and
@@ -32,7 +30,7 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
     private final LockstepClient client;
     private final ListenerDiscovery discovery;
     private final DataSourcePoolMetadataProvider pools;
-    private final DeclaredQueues queues;
+    private final Declarations declarations;
     private final Map<Listener, Consuming> consumers = new ConcurrentHashMap<>();
     private final ExecutorService closing = Executors.newCachedThreadPool(work -> {
         Thread thread = new Thread(work, "lockstep-stop");
@@ -42,21 +40,20 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
     private List<Listener> listeners = List.of();
     private volatile boolean isRunning;
 
-    LockstepListeners(LockstepClient client, ListenerDiscovery discovery, DataSourcePoolMetadataProvider pools) {
+    LockstepListeners(LockstepClient client, ListenerDiscovery discovery, Declarations declarations,
+                      DataSourcePoolMetadataProvider pools) {
         this.client = client;
         this.discovery = discovery;
         this.pools = pools;
-        this.queues = new DeclaredQueues(client);
+        this.declarations = declarations;
     }
 
     @Override
     public synchronized void afterSingletonsInstantiated() {
-        listeners = discovery.listeners();
-        listeners.forEach(listener -> queues.add(listener.subscription().queue(), List.of()));
-        discovery.beanClasses().values().stream()
-            .flatMap(type -> AnnotatedElementUtils.findMergedRepeatableAnnotations(type, QueueDefinition.class).stream())
-            .forEach(queue -> queues.add(discovery.text(queue.name()), List.of(queue.options()).stream().map(discovery::text).toList()));
-        queues.declare();
+        if (!LockstepRecording.isIn(discovery.beans().factory())) {
+            listeners = discovery.listeners();
+            declarations.declare();
+        }
     }
 
     @Override
@@ -73,7 +70,7 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
         requireConnections();
         isRunning = true;
         try {
-            listeners.forEach(one -> consumers.put(one, client.consume(one.subscription(), one.transactions(), one.handler())));
+            listeners.forEach(one -> consumers.put(one, one.start(client)));
         } catch (RuntimeException e) {
             stop();
             throw e;
@@ -82,9 +79,9 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
 
     private void requireConnections() {
         int atOnce = listeners.stream().mapToInt(listener -> listener.subscription().concurrency()).sum();
-        DataSourcePoolMetadata pool = pools.getDataSourcePoolMetadata(discovery.template().database());
+        DataSourcePoolMetadata pool = atOnce == 0 ? null : pools.getDataSourcePoolMetadata(discovery.sql().database());
         Integer size = pool == null ? null : pool.getMax();
-        if (atOnce > 0 && size != null && size > 0 && size < atOnce + SPARE_CONNECTIONS) {
+        if (size != null && size > 0 && size < atOnce + SPARE_CONNECTIONS) {
             throw new IllegalStateException("the pool has " + size + " connections, but needs " + (atOnce + SPARE_CONNECTIONS) + ": "
                 + atOnce + " for listeners, and " + SPARE_CONNECTIONS + " for everything else. Raise"
                 + " spring.datasource.hikari.maximum-pool-size, or lower the concurrency");
@@ -119,7 +116,7 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
     /** Interrupts the listeners that have not returned in the time that Spring gives a stop, and lets them roll back. */
     @Override
     public void destroy() throws InterruptedException {
-        queues.close();
+        declarations.close();
         closing.shutdownNow();
         closing.awaitTermination(1, TimeUnit.SECONDS);
     }
@@ -127,7 +124,7 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
     /** What does not work at the moment, and why. */
     Map<String, Exception> failures() {
         Map<String, Exception> all = new LinkedHashMap<>();
-        queues.failure().ifPresent(failure -> all.put("queues", failure));
+        declarations.failure().ifPresent(failure -> all.put("queues", failure));
         consumers.forEach((listener, consumer) -> consumer.failure().ifPresent(failure -> all.put(listener.name(), failure)));
         return all;
     }

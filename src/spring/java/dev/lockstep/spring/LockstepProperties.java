@@ -6,6 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -15,11 +16,23 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param token Token for a server that requires one. Listeners and declared queues need the level read-write.
  * @param schema Database schema of Lockstep, as in the server's setting of the same name.
  * @param listener Settings of all listeners.
+ * @param enabled Whether messages are delivered. If not, the application needs no server, and pushes are only recorded.
  */
 @NullMarked
 @ConfigurationProperties(value = "lockstep", ignoreUnknownFields = false)
 public record LockstepProperties(@DefaultValue("http://localhost:6632") List<URI> url, @Nullable String token,
-                                 @DefaultValue("lockstep") String schema, @DefaultValue Listener listener) {
+                                 @DefaultValue("lockstep") String schema, @DefaultValue Listener listener,
+                                 @DefaultValue("true") boolean enabled) {
+    /** What Spring Boot binds. */
+    @ConstructorBinding
+    public LockstepProperties {
+    }
+
+    /** Enabled. */
+    public LockstepProperties(List<URI> url, @Nullable String token, String schema, Listener listener) {
+        this(url, token, schema, listener, true);
+    }
+
     /**
      * What a listener has unless its annotation says otherwise.
      *
@@ -28,15 +41,27 @@ public record LockstepProperties(@DefaultValue("http://localhost:6632") List<URI
      * @param leaseSeconds Seconds until the messages of a crashed application are delivered again, 1 to 86400.
      * @param retryDelay Wait after the first failure of a message. It doubles with each further one.
      * @param maxRetryDelay Longest wait after a failure.
+     * @param messagesPerTransaction Most messages that share a transaction, 1 to 1000. If one fails, each gets its own.
+     * @param leaseAhead Whether a busy listener leases messages before it has a thread for them.
      */
     public record Listener(@DefaultValue("true") boolean autoStartup, @DefaultValue("1") int concurrency,
                            @DefaultValue("60") int leaseSeconds, @DefaultValue("1s") Duration retryDelay,
-                           @DefaultValue("1m") Duration maxRetryDelay) {
+                           @DefaultValue("1m") Duration maxRetryDelay, @DefaultValue("1") int messagesPerTransaction,
+                           @DefaultValue("true") boolean leaseAhead) {
+        /** What Spring Boot binds. */
+        @ConstructorBinding
+        public Listener {
+        }
+
+        /** One message in each transaction, leased ahead. */
+        public Listener(boolean autoStartup, int concurrency, int leaseSeconds, Duration retryDelay, Duration maxRetryDelay) {
+            this(autoStartup, concurrency, leaseSeconds, retryDelay, maxRetryDelay, 1, true);
+        }
     }
 
     /** Without the token. */
     @Override
     public String toString() {
-        return "LockstepProperties[url=" + url + ", schema=" + schema + ", listener=" + listener + "]";
+        return "LockstepProperties[url=" + url + ", schema=" + schema + ", listener=" + listener + ", enabled=" + enabled + "]";
     }
 }

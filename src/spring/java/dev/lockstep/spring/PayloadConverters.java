@@ -1,6 +1,7 @@
 package dev.lockstep.spring;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.step.Json;
 import java.lang.reflect.Type;
@@ -8,16 +9,20 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ClassUtils;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Finds the application's JSON mapper: of Jackson 3 as in Spring Boot 4, or of Jackson 2. Without any, it takes Lockstep's own. */
 @NullMarked
 final class PayloadConverters {
+    private static final boolean HAS_JACKSON_3 =
+        ClassUtils.isPresent("tools.jackson.databind.json.JsonMapper", PayloadConverters.class.getClassLoader());
+
     private PayloadConverters() {
     }
 
     static PayloadConverter of(BeanFactory beans) {
-        if (ClassUtils.isPresent("tools.jackson.databind.json.JsonMapper", PayloadConverters.class.getClassLoader())) {
+        if (HAS_JACKSON_3) {
             PayloadConverter three = Jackson3.find(beans);
             if (three != null) {
                 return three;
@@ -27,7 +32,18 @@ final class PayloadConverters {
         return two == null ? new Standard() : new Jackson2(two);
     }
 
+    /** Why a payload cannot be read. Not the exception's message, which quotes values: some who see errors may not see payloads. */
+    static String describe(Exception failure) {
+        Throwable cause = failure.getCause() instanceof JsonProcessingException inner ? inner : failure;
+        String path = cause instanceof JsonMappingException two ? two.getPathReference() : HAS_JACKSON_3 ? Jackson3.path(cause) : "";
+        return cause.getClass().getSimpleName() + (path.isEmpty() ? "" : " at " + path);
+    }
+
     private record Jackson3(JsonMapper mapper) implements PayloadConverter {
+        static String path(Throwable failure) {
+            return failure instanceof JacksonException three ? three.getPathReference() : "";
+        }
+
         static @Nullable PayloadConverter find(BeanFactory beans) {
             JsonMapper mapper = beans.getBeanProvider(JsonMapper.class).getIfAvailable();
             return mapper == null ? null : new Jackson3(mapper);

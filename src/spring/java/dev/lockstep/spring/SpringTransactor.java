@@ -2,9 +2,13 @@ package dev.lockstep.spring;
 
 import dev.lockstep.client.Transactor;
 import java.sql.Connection;
+import java.sql.SQLException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -16,12 +20,12 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /** The transactions of a listener. They are Spring's, so repositories, templates and {@code @Transactional} methods join them. */
 @NullMarked
-record SpringTransactor(PlatformTransactionManager manager, TransactionDefinition definition, LockstepTemplate template)
-    implements Transactor {
+record SpringTransactor(PlatformTransactionManager manager, TransactionDefinition definition, SqlPushes sql) implements Transactor {
     private static final Log LOG = LogFactory.getLog(SpringTransactor.class);
 
     private static final class Outcome implements TransactionSynchronization {
         private boolean isCommitted;
+        private @Nullable SQLException refusal;
 
         @Override
         public void afterCompletion(int status) {
@@ -43,7 +47,7 @@ record SpringTransactor(PlatformTransactionManager manager, TransactionDefinitio
             manager.commit(status);
         } catch (RuntimeException e) {
             if (!outcome.isCommitted) {
-                throw e;
+                throw outcome.refusal != null ? outcome.refusal : e;
             }
             LOG.warn("An action after the commit of " + definition.getName() + " failed. The message is done all the same", e);
         }
@@ -53,16 +57,36 @@ record SpringTransactor(PlatformTransactionManager manager, TransactionDefinitio
     }
 
     private void run(Work work, Outcome outcome) throws Exception {
-        if (!template.isInTransaction()) {
+        if (!sql.isInTransaction()) {
             throw new IllegalTransactionStateException("the transaction manager of " + definition.getName() + " does not manage the data"
                 + " source of the LockstepTemplate. Name one that does, with @Transactional(transactionManager = …)");
         }
         TransactionSynchronizationManager.registerSynchronization(outcome);
-        Connection connection = DataSourceUtils.getConnection(template.database());
+        Connection connection = DataSourceUtils.getConnection(sql.database());
         try {
-            work.run(connection);
+            CommitCheck check = CommitCheck.of(sql.database());
+            if (CommitCheck.isInstalledIn(manager)) {
+                Ending ending = work.begin(connection);
+                check.endWith(() -> end(ending, outcome));
+            } else {
+                work.run(connection);
+            }
         } finally {
-            DataSourceUtils.releaseConnection(connection, template.database());
+            DataSourceUtils.releaseConnection(connection, sql.database());
+        }
+    }
+
+    /** Only with plain JDBC is it certain that the commit writes nothing more. */
+    private void end(Ending ending, Outcome outcome) {
+        try {
+            if (manager instanceof DataSourceTransactionManager) {
+                ending.commit();
+            } else {
+                ending.allowCommit();
+            }
+        } catch (SQLException e) {
+            outcome.refusal = e;
+            throw new UncategorizedSQLException("commit", null, e);
         }
     }
 

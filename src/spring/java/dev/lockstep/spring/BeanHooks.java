@@ -1,0 +1,68 @@
+package dev.lockstep.spring;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.BeanCurrentlyInCreationException;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.sql.init.dependency.DatabaseInitializerDetector;
+import org.springframework.transaction.ConfigurableTransactionManager;
+
+/** What the starter does when beans of others are created. */
+@NullMarked
+final class BeanHooks implements BeanPostProcessor {
+    private static final Log LOG = LogFactory.getLog(BeanHooks.class);
+
+    private final ConfigurableListableBeanFactory factory;
+    private final ApplicationBeans beans;
+    private final AtomicBoolean hasDeclared = new AtomicBoolean();
+
+    BeanHooks(ConfigurableListableBeanFactory factory) {
+        this.factory = factory;
+        this.beans = new ApplicationBeans(factory);
+    }
+
+    ApplicationBeans beans() {
+        return beans;
+    }
+
+    @Override
+    public Object postProcessBeforeInitialization(Object bean, String name) {
+        if (bean instanceof ConfigurableTransactionManager manager) {
+            CommitCheck.installIn(manager);
+        }
+        if (mayPush(bean, name) && !LockstepRecording.isIn(factory) && !hasDeclared.getAndSet(true)) {
+            declareQueues();
+        }
+        return bean;
+    }
+
+    /** Spring Boot marks the beans of Flyway, Liquibase and {@code schema.sql} so. */
+    private boolean mayPush(Object bean, String name) {
+        return bean instanceof LockstepTemplate || factory.containsBeanDefinition(name)
+            && factory.getBeanDefinition(name).hasAttribute(DatabaseInitializerDetector.class.getName());
+    }
+
+    private void declareQueues() {
+        try {
+            factory.getBean(Declarations.class).declareQueuesEarly();
+        } catch (BeansException e) {
+            if (!e.contains(BeanCurrentlyInCreationException.class)) {
+                throw e;
+            }
+            LOG.info("The LockstepClient needs the database, so the queues are declared after that is initialised");
+        }
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (beans.hasMissed(name, bean)) {
+            LOG.error("The listeners and queues of the bean " + name + " are ignored, because its class was not known at the start. Make"
+                + " that class the return type of its @Bean method");
+        }
+        return bean;
+    }
+}

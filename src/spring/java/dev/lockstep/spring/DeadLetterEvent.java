@@ -1,0 +1,19 @@
+package dev.lockstep.spring;
+
+import dev.lockstep.worker.spi.Message;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An application event: a listener has given a message up, and the server has stored the dead letter. It is published on the listener's
+ * thread, outside any transaction. A crash in between loses the event, but not the dead letter.
+ *
+ * @param listener the bean and the method, such as {@code shop.pay}
+ * @param group empty if the listener has none
+ * @param attempts how often the message was delivered
+ * @param reason the error of the dead letter
+ * @param cause what the last attempt has thrown; null if it has returned a result, or the payload cannot be read
+ */
+@NullMarked
+public record DeadLetterEvent(String listener, String group, Message message, int attempts, String reason, @Nullable Throwable cause) {
+}

@@ -1,0 +1,117 @@
+package dev.lockstep.spring;
+
+import dev.lockstep.client.CallFailedException;
+import dev.lockstep.client.LockstepClient;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Environment;
+
+/** Declares the queues and schedules of an application. While the server is away, the application starts all the same, and can push. */
+@NullMarked
+final class Declarations implements AutoCloseable {
+    private static final Log LOG = LogFactory.getLog(Declarations.class);
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+
+    private final LockstepClient client;
+    private final ApplicationBeans beans;
+    private final DeclaredQueues queues;
+    private final DeclaredSchedules schedules;
+    private final Thread later = new Thread(this::finish, "lockstep-queues");
+    private volatile @Nullable RuntimeException failure;
+
+    Declarations(LockstepClient client, ApplicationBeans beans, Environment environment) {
+        this.client = client;
+        this.beans = beans;
+        this.queues = new DeclaredQueues(client);
+        this.schedules = new DeclaredSchedules(client, beans, environment);
+        later.setDaemon(true);
+    }
+
+    /** Before the database is initialised: the queues that are known by then, if the server answers. */
+    void declareQueuesEarly() {
+        beans.declared().forEach(this::addQueues);
+        if (!queues.isDone() && absence() == null) {
+            queues.declare();
+        }
+    }
+
+    /** Throws if the server refuses something. If it is away, this goes on in the background. */
+    void declare() {
+        Set<Class<?>> classes = new LinkedHashSet<>(beans.all().values());
+        classes.forEach(this::addQueues);
+        classes.forEach(schedules::add);
+        if (!queues.isDone() || !schedules.isEmpty()) {
+            RuntimeException away = absence();
+            failure = away;
+            if (away == null) {
+                send();
+            } else {
+                LOG.warn("The queues " + queues.names() + " will be declared when Lockstep answers: " + away.getMessage());
+            }
+        }
+        later.start();
+    }
+
+    private void addQueues(Class<?> type) {
+        try {
+            ApplicationBeans.listenersOf(type).values().stream().map(listener -> beans.text(listener.queue()))
+                .filter(queue -> !queue.isEmpty()).forEach(queue -> queues.add(queue, List.of()));
+            ApplicationBeans.queuesOf(type)
+                .forEach(queue -> queues.add(beans.text(queue.name()), Stream.of(queue.options()).map(beans::text).toList()));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalStateException("a queue of " + type.getName() + " is refused: " + e.getMessage(), e);
+        }
+    }
+
+    private @Nullable RuntimeException absence() {
+        try {
+            client.checkHealth();
+            return null;
+        } catch (CallFailedException away) {
+            return away;
+        }
+    }
+
+    private void send() {
+        queues.declare();
+        schedules.declare();
+    }
+
+    private void finish() {
+        try {
+            for (RuntimeException before = failure; before != null; before = failure) {
+                Thread.sleep(PAUSE.toMillis());
+                try {
+                    send();
+                    failure = null;
+                } catch (RuntimeException e) {
+                    failure = e;
+                    if (!e.toString().equals(before.toString()) && !Thread.currentThread().isInterrupted()) {
+                        LOG.error("The queues are not declared yet", e);
+                    }
+                }
+            }
+            schedules.deleteFormer();
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Why the queues are not declared yet. */
+    Optional<Exception> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    @Override
+    public void close() {
+        later.interrupt();
+    }
+}

@@ -1,0 +1,145 @@
+package dev.lockstep.spring;
+
+import dev.lockstep.client.CallFailedException;
+import dev.lockstep.client.LockstepClient;
+import dev.lockstep.client.Recurrence;
+import dev.lockstep.client.ScheduleState;
+import dev.lockstep.step.Json;
+import dev.lockstep.step.Push;
+import dev.lockstep.worker.spi.Scheduled;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.env.Environment;
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
+
+/** The schedules of the beans with {@link Scheduled}. Two headers of their messages say who has declared them. */
+@NullMarked
+final class DeclaredSchedules {
+    private static final Log LOG = LogFactory.getLog(DeclaredSchedules.class);
+    private static final String APPLICATION = "lockstep.application";
+    private static final String DECLARATION = "lockstep.declaration";
+
+    private final LockstepClient client;
+    private final ApplicationBeans beans;
+    private final Environment environment;
+    private final Map<String, Schedule> schedules = new LinkedHashMap<>();
+
+    private record Schedule(Class<?> type, Recurrence when, Push message) {
+    }
+
+    DeclaredSchedules(LockstepClient client, ApplicationBeans beans, Environment environment) {
+        this.client = client;
+        this.beans = beans;
+        this.environment = environment;
+    }
+
+    /** Adds the schedule of a bean's class, if it has one. */
+    void add(Class<?> type) {
+        Scheduled declared = AnnotatedElementUtils.findMergedAnnotation(type, Scheduled.class);
+        if (declared == null) {
+            return;
+        }
+        try {
+            Collection<LockstepListener> listeners = ApplicationBeans.listenersOf(type).values();
+            Assert.isTrue(listeners.size() == 1, "the class needs exactly one @LockstepListener, which gets the runs");
+            LockstepListener listener = listeners.iterator().next();
+            Push message = Push.to(beans.text(listener.queue()), new Json(text(type, "payload", declared.payload())))
+                .partition(text(type, "partition", declared.partition()))
+                .headers(application().map(name -> Map.of(APPLICATION, name, DECLARATION, declaration(type))).orElse(Map.of()));
+            String name = text(type, "name", declared.name());
+            Assert.isNull(schedules.put(name.isEmpty() ? type.getName() : name,
+                new Schedule(type, when(type, declared, beans.text(listener.group())), message)), "another schedule has its name");
+        } catch (IllegalArgumentException | DateTimeException e) {
+            throw refusal(type, e);
+        }
+    }
+
+    private Recurrence when(Class<?> type, Scheduled declared, String group) {
+        String cron = text(type, "cron", declared.cron());
+        long seconds = option(type, "everySeconds", Long.class, declared.everySeconds());
+        Assert.isTrue(cron.isEmpty() != (seconds == 0), "it needs either cron or everySeconds");
+        ZoneId zone = ZoneId.of(text(type, "timeZone", declared.timeZone()));
+        Recurrence when = (cron.isEmpty() ? Recurrence.everySeconds(seconds) : Recurrence.cron(cron, zone))
+            .missed(option(type, "missed", Integer.class, declared.missed()));
+        return option(type, "overlap", Boolean.class, declared.overlap()) ? when : when.withoutOverlap(group);
+    }
+
+    private String text(Class<?> type, String name, String annotated) {
+        return beans.text(option(type, name, String.class, annotated));
+    }
+
+    /** A property overrides each value, under the same name as in the server. */
+    private <T> T option(Class<?> type, String name, Class<T> kind, T annotated) {
+        return environment.getProperty(type.getName() + "/Scheduled/" + name, kind, annotated);
+    }
+
+    private static IllegalStateException refusal(Class<?> type, RuntimeException reason) {
+        return new IllegalStateException("the @Scheduled of " + type.getName() + " is refused: " + reason.getMessage(), reason);
+    }
+
+    boolean isEmpty() {
+        return schedules.isEmpty();
+    }
+
+    void declare() {
+        schedules.forEach((name, schedule) -> {
+            try {
+                client.schedule(name, schedule.when(), schedule.message());
+            } catch (CallFailedException e) {
+                throw refusal(schedule.type(), e);
+            }
+        });
+    }
+
+    /**
+     * Deletes the schedules that the code of this application does not have any more. A bean that is only switched off here, as by a
+     * profile, may run in another instance.
+     */
+    void deleteFormer() {
+        try {
+            Optional<String> application = application();
+            for (ScheduleState stored : application.isEmpty() ? List.<ScheduleState>of() : client.schedules()) {
+                Map<String, String> headers = stored.message().headers();
+                if (application.get().equals(headers.get(APPLICATION)) && !schedules.containsKey(stored.name())
+                        && !isInTheCode(headers.getOrDefault(DECLARATION, ""))) {
+                    client.deleteSchedule(stored.name());
+                    LOG.info("The schedule " + stored.name() + " is deleted, because no class declares it any more");
+                }
+            }
+        } catch (RuntimeException e) {
+            // an application that only pushes needs neither a running server nor a token
+            if (schedules.isEmpty() || Thread.currentThread().isInterrupted()) {
+                LOG.debug("The schedules cannot be read", e);
+            } else {
+                LOG.warn("Schedules that the application does not declare any more cannot be deleted before its next start", e);
+            }
+        }
+    }
+
+    private boolean isInTheCode(String declaration) {
+        try {
+            return declaration(ClassUtils.forName(declaration.split(" ", 2)[0], beans.factory().getBeanClassLoader())).equals(declaration);
+        } catch (ClassNotFoundException gone) {
+            return false;
+        }
+    }
+
+    private static String declaration(Class<?> type) {
+        Scheduled declared = AnnotatedElementUtils.findMergedAnnotation(type, Scheduled.class);
+        return declared == null ? "" : (type.getName() + " " + declared.name()).strip();
+    }
+
+    private Optional<String> application() {
+        return Optional.ofNullable(environment.getProperty("spring.application.name")).or(() -> beans.packages().stream().findFirst());
+    }
+}

@@ -1,0 +1,132 @@
+package dev.lockstep.spring;
+
+import dev.lockstep.client.ConsumerObserver;
+import dev.lockstep.client.ReceivedMessage;
+import dev.lockstep.client.Transactor;
+import dev.lockstep.worker.spi.HandlerResult;
+import dev.lockstep.worker.spi.Message;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.MDC;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.util.ClassUtils;
+
+/** Shows the calls of a listener in traces, metrics and the MDC, and its dead letters in the log and as events. */
+@NullMarked
+final class ListenerObserver implements ConsumerObserver {
+    private static final Log LOG = LogFactory.getLog(LockstepListener.class);
+    private static final boolean HAS_MDC = ClassUtils.isPresent("org.slf4j.MDC", ListenerObserver.class.getClassLoader());
+    private static final ThreadLocal<@Nullable Call> LAST_CALL = new ThreadLocal<>();
+
+    private final String listener;
+    private final String group;
+    private final Supplier<ObservationRegistry> observations;
+    private final ApplicationEventPublisher events;
+
+    /** It stays open until the next call or the end of its transaction, so that the commit and its actions belong to it. */
+    private static final class Call {
+        private final Observation observation;
+        private final Observation.Scope scope;
+        private boolean hasOutcome;
+
+        Call(Observation observation) {
+            this.observation = observation;
+            this.scope = observation.openScope();
+        }
+    }
+
+    ListenerObserver(String listener, String group, Supplier<ObservationRegistry> observations, ApplicationEventPublisher events) {
+        this.listener = listener;
+        this.group = group;
+        this.observations = observations;
+        this.events = events;
+    }
+
+    /** The listener must use these transactions, which end the observation of their last call. */
+    Transactor around(Transactor transactions) {
+        return work -> {
+            try {
+                transactions.transact(work);
+                endCall(null);
+            } catch (Throwable failure) {
+                endCall(failure);
+                throw failure;
+            }
+        };
+    }
+
+    @Override
+    public <T> T aroundCall(List<ReceivedMessage> messages, Callable<T> handler) throws Exception {
+        endCall(null);
+        Call call = new Call(Observations.process(observations.get(), group, messages));
+        LAST_CALL.set(call);
+        fillMdc(messages.get(0).message());
+        try {
+            T result = handler.call();
+            if (result instanceof HandlerResult chosen && chosen.kind() != HandlerResult.Kind.COMPLETED) {
+                call.observation.lowCardinalityKeyValue(Observations.ERROR, String.valueOf(chosen.kind()).toLowerCase(Locale.ROOT));
+                call.hasOutcome = true;
+            }
+            return result;
+        } catch (Throwable failure) {
+            endCall(failure);
+            throw failure;
+        }
+    }
+
+    private static void endCall(@Nullable Throwable failure) {
+        Call call = LAST_CALL.get();
+        if (call == null) {
+            return;
+        }
+        LAST_CALL.remove();
+        if (failure != null && !call.hasOutcome) {
+            call.observation.lowCardinalityKeyValue(Observations.ERROR, failure.getClass().getName()).error(failure);
+        }
+        clearMdc();
+        call.scope.close();
+        call.observation.stop();
+    }
+
+    @Override
+    public void onDeadLetter(ReceivedMessage received, String reason, @Nullable Throwable cause) {
+        Message message = received.message();
+        Throwable root = NestedExceptionUtils.getRootCause(cause);
+        String line = "Dead letter: the listener " + listener + " gave up message " + message.id() + " (transactionId "
+            + message.transactionId() + ") of the queue " + message.queue() + " after " + received.attempt()
+            + (received.attempt() == 1 ? " attempt: " : " attempts: ") + reason + (root == null ? "" : "; root cause: " + root);
+        fillMdc(message);
+        try {
+            LOG.error(line.replaceAll("[\\p{Cntrl}\\v]+", " "), cause);
+            events.publishEvent(new DeadLetterEvent(listener, group, message, received.attempt(), reason, cause));
+        } catch (RuntimeException e) {
+            LOG.warn("A receiver of the DeadLetterEvent of message " + message.id() + " failed", e);
+        } finally {
+            clearMdc();
+        }
+    }
+
+    private void fillMdc(Message message) {
+        if (HAS_MDC) {
+            MDC.put(Observations.QUEUE, message.queue());
+            MDC.put(Observations.PARTITION, message.partition());
+            MDC.put(Observations.GROUP, group);
+            MDC.put(Observations.MESSAGE, message.id().toString());
+        }
+    }
+
+    private static void clearMdc() {
+        if (HAS_MDC) {
+            List.of(Observations.QUEUE, Observations.PARTITION, Observations.GROUP, Observations.MESSAGE).forEach(MDC::remove);
+        }
+    }
+}

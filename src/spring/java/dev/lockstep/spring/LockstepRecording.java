@@ -1,0 +1,44 @@
+package dev.lockstep.spring;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Fallback;
+import org.springframework.transaction.PlatformTransactionManager;
+
+/**
+ * Does without a server: pushes go to the bean {@link RecordedPushes}, and no listener runs. {@code lockstep.enabled=false} imports it. A
+ * slice test has no auto-configuration of the starter, and takes {@code @Import(LockstepRecording.class)}.
+ */
+@NullMarked
+public final class LockstepRecording {
+    private static final Log LOG = LogFactory.getLog(LockstepRecording.class);
+
+    @Bean
+    RecordedPushes lockstepRecordedPushes(ListableBeanFactory beans) {
+        return new RecordedPushes(payloads(beans), beans.getBeanNamesForType(PlatformTransactionManager.class).length > 0);
+    }
+
+    @Bean
+    @Fallback
+    LockstepTemplate lockstepRecordingTemplate(BeanFactory beans) {
+        return new LockstepTemplate(payloads(beans));
+    }
+
+    @Bean
+    SmartInitializingSingleton lockstepRecordingWarning() {
+        return () -> LOG.warn("Lockstep is not enabled. Nothing is delivered: pushes are only recorded, and no listener runs");
+    }
+
+    private static PayloadConverter payloads(BeanFactory beans) {
+        return beans.getBeanProvider(PayloadConverter.class).getIfAvailable(() -> PayloadConverters.of(beans));
+    }
+
+    static boolean isIn(ListableBeanFactory beans) {
+        return beans.getBeanNamesForType(RecordedPushes.class, true, false).length > 0;
+    }
+}

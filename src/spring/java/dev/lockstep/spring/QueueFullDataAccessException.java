@@ -1,0 +1,15 @@
+package dev.lockstep.spring;
+
+import java.sql.SQLException;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.jdbc.UncategorizedSQLException;
+
+/** A queue has reached its {@code maxBacklog}, or the storage is full. The transaction cannot commit; repeat it later. */
+@NullMarked
+public final class QueueFullDataAccessException extends UncategorizedSQLException {
+    private static final long serialVersionUID = 1;
+
+    QueueFullDataAccessException(SQLException refusal) {
+        super("push", null, refusal);
+    }
+}

@@ -1,0 +1,74 @@
+package dev.lockstep.spring;
+
+import dev.lockstep.client.RemoteLockstep;
+import dev.lockstep.client.SqlQueueFullException;
+import dev.lockstep.step.Push;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Objects;
+import javax.sql.DataSource;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.InvalidDataAccessResourceUsageException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** Writes pushes in the current transaction of a data source. */
+@NullMarked
+final class SqlPushes {
+    private final RemoteLockstep client;
+    private final DataSource database;
+    private final JdbcTemplate jdbc;
+
+    SqlPushes(RemoteLockstep client, DataSource database) {
+        this.client = client;
+        // a transaction manager looks through this proxy too
+        this.database = database instanceof TransactionAwareDataSourceProxy proxy ? Objects.requireNonNull(proxy.getTargetDataSource())
+            : database;
+        this.jdbc = new JdbcTemplate(this.database);
+    }
+
+    void push(Push message, @Nullable String traceparent) {
+        CommitCheck check = CommitCheck.of(database);
+        try {
+            jdbc.execute((Connection connection) -> {
+                push(connection, message, traceparent);
+                return null;
+            });
+        } catch (RuntimeException e) {
+            check.look();
+            throw e;
+        }
+        LatePushes.watch(jdbc);
+    }
+
+    private void push(Connection connection, Push message, @Nullable String traceparent) throws SQLException {
+        try {
+            if (traceparent == null) {
+                client.push(connection, message);
+            } else {
+                client.push(connection, message, traceparent);
+            }
+        } catch (SqlQueueFullException e) {
+            throw new QueueFullDataAccessException(e);
+        } catch (SQLException e) {
+            // Spring would call these bad SQL grammar, and not say why
+            if (String.valueOf(e.getSQLState()).startsWith("42")) {
+                throw new InvalidDataAccessResourceUsageException("42704".equals(e.getSQLState())
+                    ? "there is no queue " + message.queue() + ". Check the name, or declare it with @QueueDefinition" : e.getMessage(), e);
+            }
+            throw e;
+        }
+    }
+
+    /** In a {@code @TransactionalEventListener} after the commit, the connection is still bound, but the synchronization has ended. */
+    boolean isInTransaction() {
+        return TransactionSynchronizationManager.isActualTransactionActive() && TransactionSynchronizationManager.isSynchronizationActive()
+            && TransactionSynchronizationManager.hasResource(database);
+    }
+
+    DataSource database() {
+        return database;
+    }
+}
