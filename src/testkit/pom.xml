@@ -14,5 +14,12 @@
       <groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><version>${version.junit}</version><scope>provided</scope>
     </dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>provided</scope></dependency>
+    <!-- for applications with Spring Boot, which bring both -->
+    <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-spring-boot-starter</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-test</artifactId><version>${version.spring}</version><scope>provided</scope></dependency>
   </dependencies>
+
+  <build>
+    <resources><resource><directory>resources</directory></resource></resources>
+  </build>
 </project>

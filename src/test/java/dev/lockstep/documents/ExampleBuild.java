@@ -1,16 +1,12 @@
 package dev.lockstep.documents;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import dev.lockstep.testing.Folders;
-import dev.lockstep.testing.ShortRun;
+import dev.lockstep.testing.Maven;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +21,6 @@ final class ExampleBuild {
           <modules><module>lockstep/src</module><module>example</module></modules>
         </project>""";
     private static final List<String> LIBRARIES = List.of("api", "client", "jms", "spring", "testkit");
-    private static final long LIMIT_MINUTES = 10;
 
     private final Path folder;
 
@@ -33,7 +28,7 @@ final class ExampleBuild {
         Path project = Path.of(System.getProperty("test.project.directory"));
         folder = Path.of(System.getProperty("test.build.directory"), example);
         Folders.delete(folder);
-        Stream.concat(Stream.of("pom.xml", "src/pom.xml", "src/spring/resources"),
+        Stream.concat(Stream.of("pom.xml", "src/pom.xml", "src/spring/resources", "src/testkit/resources"),
                 LIBRARIES.stream().flatMap(library -> Stream.of("src/" + library + "/pom.xml", "src/" + library + "/java")))
             .forEach(source -> Folders.copy(project.resolve(source), lockstep().resolve(source)));
         List.of("pom.xml", "src").forEach(source ->
@@ -53,29 +48,9 @@ final class ExampleBuild {
 
     /** Runs {@code mvn verify}, which must succeed, and returns its output. */
     String verify(String... options) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(System.getProperty("test.maven.home") + "/bin/mvn", "-B", "verify",
-            "-Dchecks.skip=true", "-Dmodule.target=target", "-Dmaven.repo.local=" + System.getProperty("test.maven.repository")));
-        command.addAll(List.of(options));
-        if (System.getProperty("test.maven.mode").equals("offline=true")) {
-            command.add("-o");
-        }
-        Path settings = Path.of(System.getProperty("test.maven.settings").substring("settings=".length()));
-        if (Files.exists(settings)) {
-            command.addAll(List.of("-s", settings.toString()));
-        }
-        Path log = folder.resolve("maven.log");
-        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
-        builder.environment().put("JAVA_TOOL_OPTIONS", ShortRun.LINE);
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        Process maven = builder.redirectOutput(log.toFile()).start();
-        try {
-            assertTrue(maven.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES), () -> read(log));
-            assertEquals(0, maven.exitValue(), () -> read(log));
-            return read(log);
-        } finally {
-            maven.descendants().forEach(ProcessHandle::destroy);
-            maven.destroy();
-        }
+        List<String> arguments = new ArrayList<>(List.of("verify", "-Dchecks.skip=true", "-Dmodule.target=target"));
+        arguments.addAll(List.of(options));
+        return Maven.run(folder, arguments);
     }
 
     static String read(Path log) {

@@ -1,11 +1,10 @@
 package dev.lockstep.testkit;
 
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Map;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -26,9 +25,6 @@ import org.postgresql.ds.PGSimpleDataSource;
  */
 @NullMarked
 public final class EmbeddedLockstep implements BeforeAllCallback {
-    private static @Nullable LaunchedServer server;
-    private static @Nullable String failure;
-
     /** Starts nothing yet. */
     public EmbeddedLockstep() {}
 
@@ -76,24 +72,7 @@ public final class EmbeddedLockstep implements BeforeAllCallback {
         return server().log();
     }
 
-    /** After a failed start, the other test classes fail at once. */
-    private static synchronized LaunchedServer server() {
-        if (server == null && failure == null) {
-            try {
-                ClassLoader resources = EmbeddedLockstep.class.getClassLoader();
-                server = LaunchedServer.start(new ServerArchive(System.getProperty(ServerArchive.PROPERTY, ""), resources),
-                    ServerSettings.read(resources), Path.of(System.getProperty("java.io.tmpdir")));
-            } catch (IOException | IllegalStateException e) {
-                failure = "The embedded Lockstep does not start: " + (e instanceof IOException ? e : e.getMessage());
-                throw new IllegalStateException(failure, e);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IllegalStateException("Interrupted while the embedded Lockstep started", e);
-            }
-        }
-        if (server == null) {
-            throw new IllegalStateException(failure);
-        }
-        return server;
+    private static LaunchedServer server() {
+        return SharedServers.with(Map.of());
     }
 }

@@ -19,6 +19,8 @@ import org.jspecify.annotations.NullMarked;
 /** The archive's launcher, running in a temporary folder for as long as this JVM does. */
 @NullMarked
 final class LaunchedServer {
+    /** With this setting the launcher starts no PostgreSQL. */
+    static final String DATABASE_URL = "LOCKSTEP_PG_URL";
     private static final Duration START_LIMIT = Duration.ofMinutes(5);
     private static final int POLL_MILLIS = 200;
     private static final int ANSWER_MILLIS = 10_000;
@@ -81,7 +83,7 @@ final class LaunchedServer {
         }
         try {
             server.awaitHealthy();
-            server.password = Files.readString(folder.resolve("data/password"));
+            server.password = settings.containsKey(DATABASE_URL) ? "" : Files.readString(folder.resolve("data/password"));
         } catch (IOException | InterruptedException e) {
             server.stop();
             throw e;

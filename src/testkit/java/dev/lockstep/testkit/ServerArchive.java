@@ -17,6 +17,10 @@ record ServerArchive(String named, ClassLoader resources) {
     static final String PROPERTY = "lockstep.archive";
     private static final String RESOURCE = "dev/lockstep/testserver/lockstep.tar.gz";
 
+    boolean isPresent() {
+        return !named.isEmpty() || resources.getResource(RESOURCE) != null;
+    }
+
     /** Returns the folder with {@code bin/lockstep}. It is in the given one, unless the archive was unpacked before. */
     Path unpack(Path folder) throws IOException, InterruptedException {
         Path home = !named.isEmpty() && Files.isDirectory(Path.of(named)) ? Path.of(named).toAbsolutePath() : extract(folder);
