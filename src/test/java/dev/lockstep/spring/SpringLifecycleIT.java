@@ -3,14 +3,12 @@ package dev.lockstep.spring;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.step.Json;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.worker.spi.QueueDefinition;
@@ -19,29 +17,20 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.stream.Stream;
-import org.jboss.arquillian.container.test.api.Deployment;
-import org.jboss.arquillian.container.test.api.RunAsClient;
-import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
-import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.actuate.health.Health;
-import org.springframework.boot.actuate.health.HealthIndicator;
-import org.springframework.boot.actuate.health.Status;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.scheduling.annotation.Async;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /** How an application starts, stops and reports its health. */
-@ArquillianTest
-@RunAsClient
-class SpringLifecycleIT {
+class SpringLifecycleIT extends OnSharedServer {
     @QueueDefinition(name = "${queue}-declared",
         options = {"ordered=false", "${option:retryBackoff={\"initialMs\":5}}", "limitKey=partition"})
     static class Waiting {
@@ -105,12 +94,7 @@ class SpringLifecycleIT {
     private final String name = Broker.unique("spring");
     private final Application application = new Application().with("queue", name);
 
-    @Deployment(testable = false)
-    static WebArchive war() {
-        return LockstepArchive.with();
-    }
-
-    @Test
+    @SpringTest
     void declaresItsQueuesAndIsHealthy() {
         try (ConfigurableApplicationContext context = application.with("concurrency", 8).start(Waiting.class)) {
             LockstepClient client = new LockstepClient(URI.create(Application.SERVER));
@@ -118,21 +102,21 @@ class SpringLifecycleIT {
             assertEquals("false 5 partition", options.get("ordered") + " " + options.at("/retryBackoff/initialMs") + " "
                 + options.get("limitKey").asText());
             assertTrue(client.options(name).isPresent());
-            assertEquals(Status.UP, health(context).getStatus());
+            assertEquals("UP", health(context, "getStatus").toString());
         }
     }
 
-    @Test
+    @SpringTest
     void startsWithoutAServerAndSaysWhatIsWrong() {
         application.with("lockstep.url", Application.SERVER + "/no/lockstep/here");
         try (ConfigurableApplicationContext context = application.start(Waiting.class)) {
-            await().until(() -> health(context).getDetails().size() == 3);
-            assertEquals(Status.DOWN, health(context).getStatus());
-            assertTrue(health(context).getDetails().keySet().containsAll(List.of("server", "queues")));
+            await().until(() -> ((Map<?, ?>) health(context, "getDetails")).size() == 3);
+            assertEquals("DOWN", health(context, "getStatus").toString());
+            assertTrue(((Map<?, ?>) health(context, "getDetails")).keySet().containsAll(List.of("server", "queues")));
         }
     }
 
-    @Test
+    @SpringTest
     void refusesToStartWithWhatCannotWork() {
         assertRefused("the pool has 10 connections, but needs 11", new Application().with("concurrency", 9), Waiting.class);
         assertRefused("not Lockstep's database", new Application().with("lockstep.schema", "nowhere"), Waiting.class);
@@ -150,12 +134,10 @@ class SpringLifecycleIT {
     }
 
     private void assertRefused(String text, Application refused, Class<?>... beans) {
-        Throwable failure = assertThrows(RuntimeException.class, () -> refused.with("queue", name).start(beans).close());
-        String messages = Stream.iterate(failure, Objects::nonNull, Throwable::getCause).toList().toString();
-        assertTrue(messages.contains(text), messages);
+        refused.with("queue", name).assertRefused(text, beans);
     }
 
-    @Test
+    @SpringTest
     void aStopWaitsForTheListenerAndTakesNothingNew() throws InterruptedException {
         TestQueue queue = new TestQueue();
         queue.pushAll(List.of(1, 2));
@@ -175,7 +157,7 @@ class SpringLifecycleIT {
         }
     }
 
-    @Test
+    @SpringTest
     void aListenerThatOutlastsTheStopIsInterruptedAndCostsNoAttempt() throws InterruptedException {
         TestQueue queue = new TestQueue("retryLimit", 0);
         queue.push(1);
@@ -199,7 +181,9 @@ class SpringLifecycleIT {
         }
     }
 
-    private static Health health(ConfigurableApplicationContext context) {
-        return context.getBean("lockstepHealthIndicator", HealthIndicator.class).health();
+    /** Each Spring Boot has other types for it. */
+    private static Object health(ConfigurableApplicationContext context, String part) {
+        Object health = ReflectionTestUtils.invokeMethod(context.getBean("lockstepHealthIndicator"), "health");
+        return ReflectionTestUtils.invokeMethod(health, part);
     }
 }

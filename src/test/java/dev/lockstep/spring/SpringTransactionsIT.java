@@ -9,32 +9,24 @@ import static org.springframework.transaction.support.TransactionSynchronization
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.client.TransactionalHandler.Transaction;
-import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Message;
-import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.jboss.arquillian.container.test.api.Deployment;
-import org.jboss.arquillian.container.test.api.RunAsClient;
-import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
-import org.jboss.shrinkwrap.api.spec.WebArchive;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
-import org.springframework.boot.autoconfigure.domain.EntityScan;
-import org.springframework.boot.autoconfigure.jackson.JacksonAutoConfiguration;
-import org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.orm.jpa.EntityManagerFactoryUtils;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -46,14 +38,12 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The template and a listener, in one application with JDBC and in one with JPA. */
-@ArquillianTest
-@RunAsClient
-class SpringTransactionsIT {
+class SpringTransactionsIT extends OnSharedServer {
     record Job(String jobName) {
     }
 
     /** Each job stores a row and pushes a message, and then does what its name says. */
-    @EntityScan(basePackageClasses = Row.class)
+    @AutoConfigurationPackage(basePackageClasses = Row.class)
     static class Jobs {
         private final CompletableFuture<RuntimeException> afterCommit = new CompletableFuture<>();
         @Autowired
@@ -61,7 +51,7 @@ class SpringTransactionsIT {
         @Autowired
         private JdbcTemplate jdbc;
         @Autowired(required = false)
-        private EntityManager entities;
+        private EntityManagerFactory entities;
         @Value("${next}")
         private String next;
 
@@ -95,7 +85,7 @@ class SpringTransactionsIT {
             } else {
                 Row row = new Row();
                 row.name = name;
-                entities.persist(row);
+                EntityManagerFactoryUtils.getTransactionalEntityManager(entities).persist(row);
             }
         }
 
@@ -111,23 +101,25 @@ class SpringTransactionsIT {
 
     private final TestDatabase database = TestDatabase.ofTestServer();
 
-    @Deployment(testable = false)
-    static WebArchive war() {
-        return LockstepArchive.with();
+    @SpringTest
+    void rowsPushesAndAcksCommitTogetherWithJdbc() {
+        commitTogether(false);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void rowsPushesAndAcksCommitTogether(boolean withJpa) {
-        database.execute("drop table if exists spring_row;"
-            + " create table spring_row (id uuid, name text unique deferrable initially deferred)");
+    @SpringTest
+    void rowsPushesAndAcksCommitTogetherWithJpa() {
+        commitTogether(true);
+    }
+
+    private void commitTogether(boolean withJpa) {
+        Row.createTable();
         TestQueue queue = new TestQueue("retryLimit", 1);
         TestQueue next = new TestQueue();
         Application application = new Application().with("queue", queue.name()).with("next", next.name())
-            .with("lockstep.listener.retry-delay", "0s").with("spring.datasource.hikari.auto-commit", !withJpa)
-            .with("spring.jackson.property-naming-strategy", "SNAKE_CASE").with(JacksonAutoConfiguration.class);
+            .with("lockstep.listener.retry-delay", "0s")
+            .with("spring.jackson.property-naming-strategy", "SNAKE_CASE").using("Jackson");
         if (withJpa) {
-            application.with(HibernateJpaAutoConfiguration.class).with("spring.jpa.properties.hibernate.xml_mapping_enabled", false);
+            application.withJpa();
         }
         try (ConfigurableApplicationContext context = application.start(Jobs.class)) {
             assertEquals(withJpa, context.getBean(PlatformTransactionManager.class) instanceof JpaTransactionManager);
@@ -171,7 +163,7 @@ class SpringTransactionsIT {
             });
         }
         assertInstanceOf(IllegalTransactionStateException.class, jobs.afterCommit());
-        assertEquals(List.of("kept"), rows());
+        assertEquals(List.of("kept"), Row.names());
         SqlSession.awaitMoved(database, next.name());
         List<JsonNode> pushed = next.pop("batch", 10, "autoAck", true);
         assertEquals("[{\"job_name\":\"kept\"}]", pushed.stream().map(message -> message.get("data")).toList().toString());
@@ -186,7 +178,7 @@ class SpringTransactionsIT {
 
         await().until(() -> next.total() >= 3 && queue.depth("g") == 0);
         SqlSession.awaitMoved(database, next.name());
-        assertEquals(List.of("fails after the commit", "kept", "works"), rows());
+        assertEquals(List.of("fails after the commit", "kept", "works"), Row.names());
         assertEquals(List.of("fails after the commit {} 1 repeatable read", "works {a=b} 1 repeatable read"), next.drain("g"));
         List<JsonNode> dead = queue.deadLetters();
         assertEquals(6, dead.size());
@@ -194,9 +186,5 @@ class SpringTransactionsIT {
             "no such customer")) {
             assertTrue(dead.toString().contains(reason), reason + " in " + dead);
         }
-    }
-
-    private List<String> rows() {
-        return database.texts("select name from spring_row order by 1");
     }
 }

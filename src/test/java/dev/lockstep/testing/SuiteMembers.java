@@ -2,6 +2,7 @@ package dev.lockstep.testing;
 
 import dev.lockstep.KillableServerIT;
 import dev.lockstep.platform.TokensAndCellsIT;
+import dev.lockstep.spring.AllSpringIT;
 import dev.lockstep.worker.AllScriptedIT;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +19,8 @@ import org.junit.platform.suite.api.SelectClasses;
  * its server starts once. A run of chosen classes has no suites.
  */
 public final class SuiteMembers implements PostDiscoveryFilter {
-    static final List<Class<?>> SUITES = List.of(KillableServerIT.class, TokensAndCellsIT.class, AllScriptedIT.class);
+    static final List<Class<?>> SUITES = List.of(KillableServerIT.class, TokensAndCellsIT.class, AllScriptedIT.class,
+        AllSpringIT.class);
 
     private final Set<String> members;
 

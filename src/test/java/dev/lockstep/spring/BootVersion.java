@@ -1,0 +1,99 @@
+package dev.lockstep.spring;
+
+import dev.lockstep.client.LockstepClient;
+import dev.lockstep.run.LocalPostgres;
+import dev.lockstep.step.Push;
+import dev.lockstep.testing.Maven;
+import dev.lockstep.testkit.TestedLockstep;
+import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.awaitility.Awaitility;
+
+/**
+ * A Spring Boot that the starter supports, with the libraries that it chooses for an application. It has a class loader of its own, so one
+ * JVM and one server are enough for both.
+ */
+enum BootVersion {
+    THREE("Spring Boot 3.5"),
+    FOUR("Spring Boot 4");
+
+    private final String title;
+    private ClassLoader loader;
+
+    BootVersion(String title) {
+        this.title = title;
+    }
+
+    /** Runs a test method, on a new instance of its class as this Spring Boot sees it. */
+    void run(Method test) throws Throwable {
+        ClassLoader before = Thread.currentThread().getContextClassLoader();
+        Thread.currentThread().setContextClassLoader(loader());
+        try {
+            Class<?> type = loader.loadClass(test.getDeclaringClass().getName());
+            Constructor<?> constructor = type.getDeclaredConstructor();
+            Method method = type.getDeclaredMethod(test.getName());
+            constructor.setAccessible(true);
+            method.setAccessible(true);
+            method.invoke(constructor.newInstance());
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        } finally {
+            Thread.currentThread().setContextClassLoader(before);
+        }
+    }
+
+    private synchronized ClassLoader loader() throws Exception {
+        if (loader == null) {
+            Set<URL> path = new LinkedHashSet<>(lockstep());
+            for (String jar : resolve().split(File.pathSeparator)) {
+                path.add(Path.of(jar).toUri().toURL());
+            }
+            loader = new URLClassLoader(title, path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+            // DriverManager looks for drivers only once
+            Class.forName("org.postgresql.Driver", true, loader);
+            loader.loadClass(Awaitility.class.getName()).getMethod("setDefaultTimeout", Duration.class).invoke(null, Duration.ofMinutes(1));
+        }
+        return loader;
+    }
+
+    /** The tests, the libraries, and the folders with their resources. */
+    private static List<URL> lockstep() throws IOException {
+        List<URL> path = new ArrayList<>();
+        for (Class<?> type : List.of(BootVersion.class, LockstepTemplate.class, TestedLockstep.class, LockstepClient.class, Push.class,
+                LocalPostgres.class)) {
+            path.add(type.getProtectionDomain().getCodeSource().getLocation());
+        }
+        Collections.list(BootVersion.class.getClassLoader().getResources("")).stream().filter(root -> root.getProtocol().equals("file"))
+            .forEach(path::add);
+        return path;
+    }
+
+    private String resolve() throws IOException, InterruptedException {
+        Path pom = Path.of(System.getProperty("test.project.directory"), "src/test/resources/spring/pom.xml");
+        Path folder = Files.createDirectories(Path.of(System.getProperty("test.build.directory"), "spring-boot-" + name()));
+        Path file = folder.resolve("class-path-" + Files.readString(pom).hashCode());
+        if (!Files.exists(file)) {
+            Maven.run(folder, List.of("-f", pom.toString(), "-P" + name(), "-Dmdep.outputFile=" + file,
+                "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath"));
+        }
+        return Files.readString(file).strip();
+    }
+
+    @Override
+    public String toString() {
+        return title;
+    }
+}

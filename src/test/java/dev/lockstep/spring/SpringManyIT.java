@@ -1,0 +1,136 @@
+package dev.lockstep.spring;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.client.TransactionalHandler.Transaction;
+import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.TestQueue;
+import dev.lockstep.worker.spi.Message;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** Several messages in a transaction, and leasing ahead. */
+class SpringManyIT extends OnSharedServer {
+    private static final List<String> NAMES = IntStream.range(100, 300).mapToObj(Integer::toString).toList();
+    private static final String FAILING = "250";
+
+    /** Stores each message with the id of its transaction and its attempt. */
+    static class Store {
+        @Autowired
+        private JdbcTemplate jdbc;
+
+        void store(String name, Transaction transaction) {
+            jdbc.update("insert into spring_row (name) values (concat_ws(' ', ?, pg_current_xact_id(), ?))", name, transaction.attempt());
+            if (name.equals(FAILING)) {
+                throw new IllegalStateException("only this one fails");
+            }
+        }
+    }
+
+    @AutoConfigurationPackage(basePackageClasses = Row.class)
+    static class OneByOne extends Store {
+        @LockstepListener(queue = "${queue}", group = "g", retryDelay = "0s", leaseAhead = "${ahead:}")
+        void handle(String name, Transaction transaction) {
+            store(name, transaction);
+        }
+    }
+
+    static class Lists extends Store {
+        final List<Integer> sizes = new CopyOnWriteArrayList<>();
+
+        @LockstepListener(queue = "${queue}", group = "g", retryDelay = "0s", messagesPerTransaction = "${most:4}")
+        void handle(List<Message> messages, Transaction transaction) {
+            sizes.add(messages.size());
+            messages.forEach(message -> store(message.as(String.class), transaction));
+        }
+    }
+
+    static class ListAndPayload {
+        @LockstepListener(queue = "${queue}")
+        void handle(List<Message> messages, String payload) {
+        }
+    }
+
+    /** Notes the most messages that were leased during one of its calls. */
+    static class Leases {
+        final AtomicInteger most = new AtomicInteger();
+        private final TestDatabase database = TestDatabase.ofTestServer();
+
+        @LockstepListener(queue = "${queue}", group = "g", leaseAhead = "${ahead:}")
+        void handle(Message message) {
+            most.accumulateAndGet((int) database.number("select coalesce(max(lease_end), 0) from lockstep.cursor where partition_id = ?",
+                message.partitionId()) - (int) message.offset() + 1, Math::max);
+        }
+    }
+
+    private final Application application = new Application();
+
+    @SpringTest
+    void eachMessageHasItsOwnTransactionByDefault() {
+        assertEquals(1, mostInATransaction(new TestQueue(), OneByOne.class));
+    }
+
+    @SpringTest
+    void messagesShareTransactionsAndAFailureCostsTheOthersNothing() {
+        application.with("lockstep.listener.messages-per-transaction", 3);
+        assertEquals(3, mostInATransaction(new TestQueue(), OneByOne.class));
+        application.withJpa();
+        assertEquals(3, mostInATransaction(new TestQueue("ordered", false), OneByOne.class));
+    }
+
+    @SpringTest
+    void aListenerMayTakeThemAsAList() {
+        assertEquals(4, mostInATransaction(new TestQueue(), Lists.class));
+    }
+
+    private long mostInATransaction(TestQueue queue, Class<?> listener) {
+        Row.createTable();
+        queue.pushAll(NAMES);
+        try (ConfigurableApplicationContext context = application.with("queue", queue.name()).start(listener)) {
+            await().until(() -> queue.deadLetters().size() == 1 && Row.names().size() >= NAMES.size() - 1);
+            context.getBeanProvider(Lists.class).ifAvailable(lists -> assertEquals(4, Collections.max(lists.sizes)));
+        }
+        List<String[]> rows = Row.names().stream().map(row -> row.split(" ")).toList();
+        assertEquals(NAMES.stream().filter(name -> !name.equals(FAILING)).map(name -> name + " in attempt 1").toList(),
+            rows.stream().map(row -> row[0] + " in attempt " + row[2]).toList());
+        return Collections.max(rows.stream().collect(Collectors.groupingBy(row -> row[1], Collectors.counting())).values());
+    }
+
+    @SpringTest
+    void leasingAheadCanBeSwitchedOff() {
+        assertTrue(mostLeased() > 1);
+        application.with("lockstep.listener.lease-ahead", false);
+        assertEquals(1, mostLeased());
+        application.with("ahead", true);
+        assertTrue(mostLeased() > 1);
+    }
+
+    private int mostLeased() {
+        TestQueue queue = new TestQueue();
+        queue.pushAll(NAMES.subList(0, 60));
+        try (ConfigurableApplicationContext context = application.with("queue", queue.name()).start(Leases.class)) {
+            await().until(() -> queue.depth("g") == 0);
+            return context.getBean(Leases.class).most.get();
+        }
+    }
+
+    @SpringTest
+    void refusesWhatIsOutOfRange() {
+        application.with("queue", new TestQueue().name());
+        application.with("most", 1000).start(Lists.class).close();
+        application.with("most", 1001).assertRefused("messagesPerTransaction is 1 to 1000", Lists.class);
+        application.with("most", 0).assertRefused("messagesPerTransaction is 1 to 1000", Lists.class);
+        application.with("ahead", "never").assertRefused("true or false, not never", OneByOne.class);
+        application.assertRefused("only a Transaction", ListAndPayload.class);
+    }
+}

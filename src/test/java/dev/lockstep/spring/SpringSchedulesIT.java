@@ -1,0 +1,100 @@
+package dev.lockstep.spring;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.client.LockstepClient;
+import dev.lockstep.client.Recurrence;
+import dev.lockstep.client.ScheduleState;
+import dev.lockstep.step.Push;
+import dev.lockstep.testing.Broker;
+import dev.lockstep.worker.spi.Message;
+import dev.lockstep.worker.spi.Scheduled;
+import java.net.URI;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** Lockstep's {@link Scheduled} on a bean. */
+class SpringSchedulesIT extends OnSharedServer {
+    record Report(String kind) {
+    }
+
+    @Scheduled(name = "${queue}-report", everySeconds = 1, payload = "{\"kind\": \"sales\"}", partition = "north", overlap = false,
+        missed = 3)
+    static class Reports {
+        final List<String> runs = new CopyOnWriteArrayList<>();
+
+        @LockstepListener(queue = "${queue}", group = "g")
+        void run(Report report, Message message) {
+            runs.add(report.kind() + " " + message.partition());
+        }
+    }
+
+    @Scheduled(everySeconds = 1)
+    static class NoListener {
+    }
+
+    private final String name = Broker.unique("spring");
+    private final Application application = new Application().with("queue", name).with("spring.application.name", name);
+    private final LockstepClient client = new LockstepClient(URI.create(Application.SERVER));
+
+    private Application overriding(String option, Object value) {
+        return application.with(Reports.class.getName() + "/Scheduled/" + option, value);
+    }
+
+    @SpringTest
+    void theListenerGetsEachRunAndAPauseStays() {
+        try {
+            try (ConfigurableApplicationContext context = application.start(Reports.class)) {
+                await().until(() -> context.getBean(Reports.class).runs.contains("sales north"));
+            }
+            client.pauseSchedule(name + "-report", true);
+            overriding("everySeconds", 0);
+            overriding("cron", "0 6 * * MON-FRI");
+            overriding("timeZone", "Europe/Berlin").start(Reports.class).close();
+            JsonNode stored = Broker.ofTestServer().http().get("/api/v1/schedules/" + name + "-report").json();
+            assertEquals(List.of("0 6 * * MON-FRI", "Europe/Berlin", "false", "g", "3", "true"),
+                Stream.of("cron", "timeZone", "overlap", "consumerGroup", "missed", "paused").map(stored::get).map(JsonNode::asText)
+                    .toList());
+        } finally {
+            client.deleteSchedule(name + "-report");
+        }
+    }
+
+    @SpringTest
+    void onlyWhatHasLeftTheCodeOfThisApplicationIsDeleted() {
+        try {
+            application.start(Reports.class).close();
+            declare("-x-class-gone", name, "com.example.Gone");
+            declare("-x-renamed", name, Reports.class.getName() + " former name");
+            declare("-foreign", "another application", "com.example.Gone");
+            try (ConfigurableApplicationContext context = application.start()) {
+                await().until(() -> schedules().size() <= 2 && context.isRunning());
+                assertEquals(List.of(name + "-foreign", name + "-report"), schedules());
+            }
+        } finally {
+            schedules().forEach(client::deleteSchedule);
+        }
+    }
+
+    private void declare(String suffix, String owner, String declaration) {
+        client.schedule(name + suffix, Recurrence.everySeconds(3600),
+            Push.to(name, 1).header("lockstep.application", owner).header("lockstep.declaration", declaration));
+    }
+
+    private List<String> schedules() {
+        return client.schedules().stream().map(ScheduleState::name).filter(one -> one.startsWith(name)).toList();
+    }
+
+    @SpringTest
+    void aScheduleThatCannotRunStopsTheStart() {
+        application.assertRefused("exactly one @LockstepListener", NoListener.class);
+        overriding("cron", "every day").assertRefused("either cron or everySeconds", Reports.class);
+        overriding("everySeconds", 0).assertRefused("the @Scheduled of " + Reports.class.getName() + " is refused", Reports.class);
+        overriding("timeZone", "Nowhere").assertRefused("Nowhere", Reports.class);
+        assertEquals(List.of(), schedules());
+    }
+}

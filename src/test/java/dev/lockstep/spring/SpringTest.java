@@ -1,0 +1,61 @@
+package dev.lockstep.spring;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.TestTemplate;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.Extension;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
+
+/**
+ * A test that runs with each {@link BootVersion}; in the default tier only with the first. It has no parameters, and its class no
+ * {@code @BeforeEach} or {@code @AfterEach}.
+ */
+@Target(ElementType.METHOD)
+@Retention(RetentionPolicy.RUNTIME)
+@TestTemplate
+@ExtendWith(SpringTest.Versions.class)
+@interface SpringTest {
+    BootVersion[] value() default {BootVersion.THREE, BootVersion.FOUR};
+
+    final class Versions implements TestTemplateInvocationContextProvider {
+        @Override
+        public boolean supportsTestTemplate(ExtensionContext context) {
+            return true;
+        }
+
+        @Override
+        public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
+            return Stream.of(context.getRequiredTestMethod().getAnnotation(SpringTest.class).value())
+                .limit("default".equals(System.getProperty("test.tier")) ? 1 : Long.MAX_VALUE).map(Run::new);
+        }
+    }
+
+    record Run(BootVersion version) implements TestTemplateInvocationContext, InvocationInterceptor {
+        @Override
+        public String getDisplayName(int index) {
+            return version.toString();
+        }
+
+        @Override
+        public List<Extension> getAdditionalExtensions() {
+            return List.of(this);
+        }
+
+        @Override
+        public void interceptTestTemplateMethod(Invocation<Void> invocation, ReflectiveInvocationContext<Method> call,
+                                                ExtensionContext context) throws Throwable {
+            invocation.skip();
+            version.run(call.getExecutable());
+        }
+    }
+}

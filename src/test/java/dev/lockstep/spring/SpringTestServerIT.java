@@ -1,0 +1,168 @@
+package dev.lockstep.spring;
+
+import static dev.lockstep.spring.Application.push;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.client.LockstepClient;
+import dev.lockstep.spring.SpringDiscoveryIT.Mails;
+import dev.lockstep.step.Json;
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
+import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.TestQueue;
+import dev.lockstep.testkit.TestedLockstep;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.context.DynamicPropertyRegistrar;
+import org.springframework.test.context.support.DynamicPropertyRegistrarBeanInitializer;
+import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.ClassUtils;
+
+/** An application that names no server: it gets one, or does without. */
+class SpringTestServerIT extends OnSharedServer {
+    private static final String ARCHIVE = "lockstep.archive";
+    private static final String H2 = "jdbc:h2:mem:lockstep";
+
+    record Order(String name) {
+    }
+
+    static class OwnTemplate {
+        @Bean
+        LockstepTemplate template(LockstepClient client, DataSource database, PayloadConverter payloads) {
+            return new LockstepTemplate(client, database, payloads);
+        }
+    }
+
+    @Import(DynamicPropertyRegistrarBeanInitializer.class)
+    static class LateUrl {
+        @Bean
+        DynamicPropertyRegistrar url() {
+            return properties -> properties.add("lockstep.url", () -> Application.SERVER);
+        }
+    }
+
+    private final Application application = Application.unconfigured().with("queue", "mails");
+
+    @SpringTest
+    void withoutLockstepPushesAreRecorded() {
+        application.with("lockstep.enabled", "off");
+        withArchive("none is needed", () -> {
+            assertRecords(Mails.class);
+            assertRecords(Mails.class, OwnTemplate.class);
+        });
+    }
+
+    private void assertRecords(Class<?>... beans) {
+        try (Output output = new Output(); ConfigurableApplicationContext context = application.start(beans)) {
+            assertEquals(1, output.linesWith("Nothing is delivered").size());
+            assertFalse(context.containsBean("lockstepHealthIndicator"));
+            assertEquals("LOCKSTEP", context.getBean(JdbcTemplate.class).queryForObject("select 'LOCKSTEP' from dual", String.class));
+            LockstepTemplate lockstep = context.getBean(LockstepTemplate.class);
+            RecordedPushes recorded = context.getBean(RecordedPushes.class);
+            push(context, "mails", new Order("kept"));
+            push(context, "others", new Order("other"));
+            context.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
+                lockstep.push("mails", new Order("undone"), push -> push.partition("ada"));
+                assertEquals("ada", recorded.to("mails").get(1).partition());
+                status.setRollbackOnly();
+            });
+            assertThrows(IllegalTransactionStateException.class, () -> lockstep.push("mails", new Order("outside")));
+            assertEquals(List.of(new Order("kept")), recorded.payloads("mails", Order.class));
+            assertEquals(List.of(), context.getBean(Mails.class).get());
+        }
+    }
+
+    @SpringTest
+    void aSliceRecordsTheLastPushesWithoutADatabase() {
+        try (ConfigurableApplicationContext context = new AnnotationConfigApplicationContext(LockstepRecording.class)) {
+            LockstepTemplate lockstep = context.getBean(LockstepTemplate.class);
+            RecordedPushes recorded = context.getBean(RecordedPushes.class);
+            IntStream.range(0, RecordedPushes.MOST).forEach(i -> lockstep.push("numbers", i));
+            assertEquals(new Json("0"), recorded.to("numbers").get(0).payload());
+            lockstep.push("numbers", -1);
+            assertEquals(new Json("1"), recorded.to("numbers").get(0).payload());
+            recorded.clear();
+            assertEquals(List.of(), recorded.to("numbers"));
+        }
+    }
+
+    @SpringTest
+    void anApplicationWithoutListenersNeedsNoDataSource() {
+        try (ConfigurableApplicationContext context = new Application().withoutDatabase().start()) {
+            assertTrue(context.getBean(LockstepListeners.class).isRunning());
+        }
+    }
+
+    @SpringTest
+    void noServerStartsIfOneIsNamedOrTheDatabaseIsNoPostgres() {
+        withArchive("none is needed", () -> {
+            try (ConfigurableApplicationContext context = application.start(LateUrl.class)) {
+                TestQueue queue = new TestQueue();
+                queue.push(1);
+                assertEquals(1, context.getBean(TestedLockstep.class).pushed(queue.name()).size());
+            }
+            application.with("spring.datasource.url", H2).assertRefused("Or set lockstep.enabled=false", Mails.class);
+        });
+    }
+
+    /** The shop does this with Spring Boot 4. */
+    @SpringTest(BootVersion.THREE)
+    @FullTier(Cost.STARTS)
+    void anApplicationGetsAServerAndItsDatabase() {
+        application.using("SqlInitialization").with("spring.sql.init.schema-locations", "classpath:spring/flyway/V1__customers.sql")
+            .with("spring.datasource.username", "of production")
+            .with("spring.datasource.hikari.connection-init-sql", "set test.queue = 'mails'");
+        withArchive(System.getProperty("test.distribution"), () -> {
+            assertDelivers("seed", "hello");
+            assertDelivers("hello");
+        });
+    }
+
+    @SpringTest(BootVersion.FOUR)
+    @FullTier(Cost.STARTS)
+    void theServerStartsOnTheDatabaseOfTheApplication() {
+        TestDatabase shared = TestDatabase.ofTestServer();
+        String name = Broker.unique("spring").replace('-', '_');
+        shared.execute("create database " + name);
+        TestDatabase own = TestDatabase.at("jdbc:postgresql://localhost:" + shared.port() + "/" + name + "?password=" + shared.password());
+        application.with("spring.datasource.url", own.url().split("\\?")[0]).with("spring.datasource.username", "postgres")
+            .with("spring.datasource.password", own.password()).with("lockstep.schema", "queues");
+        withArchive(System.getProperty("test.distribution"), () -> assertDelivers("hello"));
+        assertEquals(1, own.number("select count(*) from queues.message"));
+    }
+
+    private void assertDelivers(String... expected) {
+        try (ConfigurableApplicationContext context = application.start(Mails.class)) {
+            push(context, "mails", "hello");
+            await().until(context.getBean(Mails.class)::get, List.of(expected)::equals);
+        }
+    }
+
+    /** Afterwards it ends the servers, as the end of the JVM would. */
+    private static void withArchive(String archive, Runnable test) {
+        System.setProperty(ARCHIVE, archive);
+        try {
+            test.run();
+        } finally {
+            System.clearProperty(ARCHIVE);
+            Class<?> servers = ClassUtils.resolveClassName("dev.lockstep.testkit.SharedServers", null);
+            Map<?, ?> running = (Map<?, ?>) ReflectionTestUtils.getField(servers, "SERVERS");
+            running.values().forEach(server -> ReflectionTestUtils.invokeMethod(server, "stop"));
+            running.clear();
+        }
+    }
+}
