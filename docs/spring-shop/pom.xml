@@ -16,7 +16,8 @@
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-data-jpa</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId></dependency>
 
-    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-test</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-data-jpa-test</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-testkit</artifactId><version>${version.lockstep}</version><scope>test</scope></dependency>
   </dependencies>
 
@@ -28,7 +29,7 @@
   </build>
 
   <profiles>
-    <!-- the Lockstep that the test starts, unless -Dlockstep.archive names another -->
+    <!-- the Lockstep that tests and spring-boot:test-run start, unless -Dlockstep.archive names another -->
     <profile>
       <id>test-server</id>
       <activation><property><name>!lockstep.archive</name></property></activation>

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Builds docs/spring-shop, which runs its own test. Then it kills PostgreSQL, Lockstep and the shop, while customers go on ordering. */
+/** Builds docs/spring-shop, which runs its own tests. Then it kills PostgreSQL, Lockstep and the shop, while customers go on ordering. */
 @FullTier(Cost.STARTS)
 class SpringShopIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -54,7 +54,7 @@ class SpringShopIT {
         ExampleBuild build = new ExampleBuild("spring-shop");
         String log = build.verify("-pl", "example", "-am", "-Dmaven.javadoc.skip=true", "-Dmaven.source.skip=true",
             "-Dlockstep.archive=" + System.getProperty("test.distribution"));
-        assertTrue(log.contains("Tests run: 2, Failures: 0, Errors: 0, Skipped: 0"), log);
+        assertTrue(log.contains("Tests run: 3, Failures: 0, Errors: 0, Skipped: 0"), log);
         built = build.example().resolve("target");
     }
 
@@ -113,6 +113,7 @@ class SpringShopIT {
         List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
         command.addAll(ShortRun.OPTIONS);
         command.addAll(List.of("-jar", built.resolve("spring-shop.jar").toString(), "--server.port=" + port, "--server.address=localhost",
+            "--spring.profiles.active=server",
             "--lockstep.url=http://localhost:" + lockstep.httpPort(), "--lockstep.listener.lease-seconds=3",
             "--spring.datasource.url=" + database.url(), "--spring.datasource.password=" + database.password()));
         shop = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(Redirect.appendTo(log().toFile())).start();

@@ -3,32 +3,18 @@ package com.example.shop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.testkit.EmbeddedLockstep;
+import dev.lockstep.testkit.TestedLockstep;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.transaction.support.TransactionTemplate;
 
 @SpringBootTest
 class ShopTest {
-    @RegisterExtension
-    static final EmbeddedLockstep LOCKSTEP = new EmbeddedLockstep();
-
-    @DynamicPropertySource
-    static void connect(DynamicPropertyRegistry properties) {
-        properties.add("lockstep.url", LOCKSTEP::url);
-        properties.add("spring.datasource.url", LOCKSTEP::jdbcUrl);
-        properties.add("spring.datasource.username", LOCKSTEP::user);
-        properties.add("spring.datasource.password", LOCKSTEP::password);
-    }
-
     @Autowired
     private Shop shop;
     @Autowired
@@ -37,6 +23,8 @@ class ShopTest {
     private JdbcClient jdbc;
     @Autowired
     private TransactionTemplate transactions;
+    @Autowired
+    private TestedLockstep lockstep;
 
     @Test
     void anOrderIsPaidAndGetsAReceipt() {
@@ -55,7 +43,7 @@ class ShopTest {
         UUID next = shop.place("bob", BigDecimal.TEN).getId();
 
         await().untilAsserted(() -> assertThat(receipts(next)).hasSize(1));
-        assertThat(LOCKSTEP.tested().pushed("spring-payments")).filteredOn(message -> message.partition().equals("bob")).hasSize(1);
+        assertThat(lockstep.pushed("spring-payments")).filteredOn(message -> message.partition().equals("bob")).hasSize(1);
     }
 
     private List<BigDecimal> receipts(UUID order) {
