@@ -48,7 +48,8 @@ class Benchmark {
             if (baseline == null || !scenarios.stream().allMatch(one -> one instanceof ClosedLoop || one instanceof JobScenario)) {
                 bench.makeLimit();
             }
-            if (!scenarios.stream().allMatch(one -> one instanceof JobScenario || one instanceof MdbScenario)) {
+            if (!scenarios.stream().allMatch(one -> one instanceof JobScenario || one instanceof MdbScenario
+                || one instanceof SpringWakeScenario)) {
                 for (Bench build : baseline == null ? List.of(bench) : List.of(bench, baseline.bench())) {
                     build.fillSource(options.sized(500, 2000));
                     warmUp(build);

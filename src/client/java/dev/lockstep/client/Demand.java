@@ -70,10 +70,10 @@ final class Demand {
         forgetOld(now);
         boolean leasesAhead = subscription.leaseAhead() && queue.allowed();
         int soon = leasesAhead ? Math.min(doneAt.size(), doneIn(AHEAD * subscription.concurrency())) : 0;
-        if (unserved == 0 && (soon == 0 || waiting > soon / 2)) {
+        int ahead = waiting > soon / 2 ? 0 : soon;
+        if (unserved + ahead == 0) {
             return Optional.empty();
         }
-        int ahead = Math.max(0, soon - waiting);
         int inTurn = Math.max(1, doneIn(TURN));
         int perTransaction = Math.min(subscription.messagesPerTransaction(), takesLists ? MAX_BATCH : queue.allowed() ? inTurn : 1);
         int perPartition = Math.max(perTransaction, leasesAhead ? inTurn : 1);

@@ -33,7 +33,7 @@ class DemandTest {
     void leasesAheadWhatItHasDoneInTheLast50MillisOnceHalfOfThatIsLeft() {
         Demand demand = busy(FOUR, false, WORK_QUEUE);
         assertEquals(Optional.empty(), demand.next(0, 21, 0));
-        assertEquals(20, demand.next(0, 20, 50 * MILLI).orElseThrow().batch());
+        assertEquals(40, demand.next(0, 20, 50 * MILLI).orElseThrow().batch());
         assertEquals(Optional.empty(), demand.next(0, 0, 50 * MILLI + 1));
         assertEquals(3, demand.next(3, 0, 50 * MILLI + 1).orElseThrow().batch());
     }
