@@ -46,6 +46,7 @@ final class Scenarios {
         all.add(new SqlWakeScenario("sql-wake-idle", Duration.ofMillis(600), 30));
         all.add(new SpringWakeScenario("spring-wake"));
         all.add(new IntakeScenario("sql-backlog", false));
+        all.add(new SqlTurnsScenario("sql-turns"));
         all.add(new IntakeScenario("sql-snapshot", true));
         all.add(new ClosedLoop("many-partitions", false, 8, new ManyPartitionsComparison(8)));
         all.add(options("limits", "{\"maxLeased\":100,\"rateLimit\":1000000}"));

@@ -13,6 +13,7 @@ import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestQueue;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -157,6 +158,21 @@ class SqlPushIT extends SqlCase {
         sql.commit();
 
         assertEquals(List.of(expected.split(" ")), moved(queue).drain("g"));
+    }
+
+    @Test
+    void theManualsCastsAndItsCountWorkWithJdbc() throws SQLException {
+        TestQueue queue = new TestQueue();
+        assertEquals("42883", sql.attempt("select lockstep.push(?, 1, ?)", queue.name(), 7));
+        assertEquals("42883", sql.attempt("select lockstep.push(?, 1, options => ?)", queue.name(), "{}"));
+        sql.run("select lockstep.push(?, 1, ?::text, options => ?::jsonb)", queue.name(), 7, "{}");
+        try (Statement firstRow = sql.connection().createStatement()) {
+            firstRow.setMaxRows(1);
+            firstRow.execute("select count(lockstep.push('" + queue.name() + "', to_json(n))) from generate_series(1, 5) n");
+        }
+        sql.commit();
+
+        assertEquals(6, moved(queue).total());
     }
 
     @Test
