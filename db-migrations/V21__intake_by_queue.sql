@@ -116,7 +116,8 @@ begin
 end $$;
 
 -- The id of the queue to which the caller may send this message. Raises the error if there is none.
-create function ${schema}.accepting_queue(queue text, body text, partition_name text, transaction_id text, options jsonb) returns bigint
+create function ${schema}.accepting_queue(queue text, body text, partition_name text, transaction_id text, options jsonb,
+    heeds_backlog boolean) returns bigint
 language plpgsql as $$
 #variable_conflict use_variable
 declare
@@ -132,7 +133,7 @@ begin
         -- consumers must go on, or nothing could be deleted
         coalesce((select r.reason from ${schema}.intake_refusal r where r.queue_id = 0 and acked = ''),
             (select r.reason from ${schema}.intake_refusal r
-             where r.queue_id = q.id and q.max_backlog > 0 and strpos(acked, '<' || q.id || '>') = 0)) as refusal
+             where r.queue_id = q.id and heeds_backlog and q.max_backlog > 0 and strpos(acked, '<' || q.id || '>') = 0)) as refusal
     into target
     from (select) one
     left join ${schema}.queue q on q.tenant = '00000000-0000-0000-0000-000000000001' and q.name = queue
@@ -180,7 +181,7 @@ language plpgsql security definer set search_path = pg_catalog, pg_temp set enab
 declare
     body text := ${schema}.payload_text(payload);
     partition_name text := coalesce(nullif(partition, ''), 'Default');
-    queue_id bigint := ${schema}.accepting_queue(queue, body, partition_name, transaction_id, options);
+    queue_id bigint := ${schema}.accepting_queue(queue, body, partition_name, transaction_id, options, true);
 begin
     insert into ${schema}.intake (queue_id, partition_name, transaction_id, payload, options, producer)
     values (queue_id, partition_name, transaction_id, body, nullif(options, 'null'), session_user);

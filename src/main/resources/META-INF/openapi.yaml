@@ -381,6 +381,19 @@ paths:
         '403': {$ref: '#/components/responses/TimersTooFar'}
         '413': {$ref: '#/components/responses/TimersTooLarge'}
         '422': {$ref: '#/components/responses/IdempotencyKeyReused'}
+  /api/v1/bundles/{name}:
+    get:
+      operationId: getBundleProgress
+      tags: [Timers]
+      summary: Counts the members of a bundle
+      description: Those are the messages of the queues whose header `lockstep-bundle` is the name. It needs no timer.
+      parameters:
+        - {name: name, in: path, required: true, description: The bundle, schema: {type: string}, example: import-7}
+        - {name: queue, in: query, required: true, description: 'A queue of the members; up to 16 times', schema: {type: string}, example: rows}
+        - {name: consumerGroup, in: query, description: By default the consumers without a group, schema: {type: string}}
+      responses:
+        '200': {$ref: '#/components/responses/BundleProgress'}
+        '400': {$ref: '#/components/responses/BadRequest'}
   /api/v1/timers/{queue}:
     get:
       operationId: listQueueTimers
@@ -2395,6 +2408,29 @@ components:
             type: object
             required: [results]
             properties: {results: {type: array, items: {$ref: '#/components/schemas/TimerResult'}}}
+    BundleProgress:
+      description: How many members are in each state
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [open, settled, dead, exact]
+            properties:
+              open: {type: integer}
+              settled: {type: integer, description: Falls when retention deletes members}
+              dead: {type: integer}
+              exact: {type: boolean, description: 'False above 100,000 stored members'}
+              openMember:
+                type: object
+                description: One of the open members
+                required: [queue, waitsIn]
+                properties:
+                  queue: {type: string}
+                  waitsIn: {type: string, enum: [partition, delay, timer, buffer, intake]}
+                  partitionId: {type: string}
+                  offset: {type: integer}
+                  transactionId: {type: string}
+                  timerKey: {type: string}
     TimerCancelled:
       description: Whether the timer existed
       content: {application/json: {schema: {$ref: '#/components/schemas/TimerResult'}}}
@@ -3625,6 +3661,15 @@ components:
         kvReason: {type: string, enum: [exists, absent, version, limit, type]}
         version: {type: integer}
         value: {$ref: '#/components/schemas/AnyJson'}
+    TimerAfter:
+      type: object
+      description: The timer fires as soon as no member of this bundle is open, and at the latest at its time
+      required: [bundle, queues]
+      properties:
+        bundle: {type: string, pattern: '^[A-Za-z0-9._:-]{1,128}$'}
+        queues: {type: array, minItems: 1, maxItems: 16, items: {type: string}}
+        consumerGroup: {type: string, description: By default the consumers without a group}
+        waitForReplay: {type: boolean, default: false, description: Whether a dead letter keeps the timer waiting}
     TimerOperation:
       type: object
       required: [op, queue, timerKey]
@@ -3637,6 +3682,7 @@ components:
         txn: {type: string, description: The fired message's transactionId. Of schedule; a cancel may give one to be echoed}
         payload: {type: string, format: byte, description: 'Base64, at most 1 MiB decoded outside of a step. Of schedule'}
         headers: {$ref: '#/components/schemas/Headers'}
+        after: {$ref: '#/components/schemas/TimerAfter'}
         payloadZstd: {type: boolean, default: false, description: Whether the payload is compressed; it is decompressed before it is stored}
     TimerResult:
       type: object
@@ -3662,6 +3708,7 @@ components:
         messageId: {$ref: '#/components/schemas/Uuid'}
         payload: {type: string, format: byte, description: Only for a single timer}
         headers: {$ref: '#/components/schemas/Headers'}
+        after: {$ref: '#/components/schemas/TimerAfter'}
         payloadZstd: {type: boolean, description: Always false}
         encrypted: {type: boolean}
         producerSub: {type: [string, 'null']}

@@ -8,6 +8,7 @@ import org.junit.platform.suite.api.Suite;
 /** The tests of {@link ServerProcess#shared()}. They take longest, and in this package they come first. */
 @Suite
 @SelectClasses(names = {
+    "dev.lockstep.bundle.BundleCrashIT",
     "dev.lockstep.documents.SpringShopIT",
     "dev.lockstep.operations.OperationsIT",
     "dev.lockstep.operations.RetentionPromisesIT",

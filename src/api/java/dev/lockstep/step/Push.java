@@ -63,6 +63,11 @@ public record Push(String queue, String partition, String transactionId, UUID tr
         return headers(more);
     }
 
+    /** The same message as a member of a {@link Bundle}. */
+    public Push bundle(String name) {
+        return header(Bundle.HEADER, Bundle.requireName(name));
+    }
+
     /** The same message with these headers in place of its own. */
     public Push headers(Map<String, String> all) {
         return new Push(queue, partition, transactionId, traceId, payload, all, delay, priority, ttl);

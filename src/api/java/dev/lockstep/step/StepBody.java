@@ -118,6 +118,9 @@ public final class StepBody {
             .put("txn", timer.transactionId());
         if (timer instanceof Timer.Schedule schedule) {
             headers(node, schedule.headers());
+            if (schedule.after() != null) {
+                node.putRawValue("after", new RawValue(schedule.after().json()));
+            }
             node.put("partition", schedule.partition()).put("delayMs", millis(schedule.delay())).put("encrypted", schedule.isEncrypted())
                 .put("payload", Base64.getEncoder().encodeToString(schedule.payload()));
         }

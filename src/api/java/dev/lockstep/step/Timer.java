@@ -51,14 +51,21 @@ public sealed interface Timer {
      * @param payload JSON text in UTF-8. Other text becomes a JSON string, and other bytes an object with their base64.
      * @param isEncrypted whether the payload was encrypted by its sender. Such a step is refused if the queue encrypts too.
      * @param headers of the message, as those of a {@link Push}
+     * @param after the bundle that it waits for, at most for its delay; null if it waits for its delay alone
      */
     record Schedule(String queue, String timerKey, String partition, Duration delay, String transactionId, byte[] payload,
-                    boolean isEncrypted, Map<String, String> headers) implements Timer {
+                    boolean isEncrypted, Map<String, String> headers, Bundle after) implements Timer {
         public Schedule {
             partition = partition == null ? Push.DEFAULT_PARTITION : partition;
             Objects.requireNonNull(delay, "delay");
             Objects.requireNonNull(payload, "payload");
             headers = headers == null ? Map.of() : Map.copyOf(headers);
+        }
+
+        /** A timer that waits for no bundle. */
+        public Schedule(String queue, String timerKey, String partition, Duration delay, String transactionId, byte[] payload,
+                        boolean isEncrypted, Map<String, String> headers) {
+            this(queue, timerKey, partition, delay, transactionId, payload, isEncrypted, headers, null);
         }
 
         /** A timer whose message has no headers. */
@@ -74,12 +81,17 @@ public sealed interface Timer {
 
         /** The same timer, whose message has these headers. */
         public Schedule headers(Map<String, String> all) {
-            return new Schedule(queue, timerKey, partition, delay, transactionId, payload, isEncrypted, all);
+            return new Schedule(queue, timerKey, partition, delay, transactionId, payload, isEncrypted, all, after);
+        }
+
+        /** The same timer, which fires as soon as no member of the bundle is open. Its delay becomes the deadline. */
+        public Schedule after(Bundle bundle) {
+            return new Schedule(queue, timerKey, partition, delay, transactionId, payload, isEncrypted, headers, bundle);
         }
 
         /** The same timer for another partition. */
         public Schedule partition(String name) {
-            return new Schedule(queue, timerKey, name, delay, transactionId, payload, isEncrypted, headers);
+            return new Schedule(queue, timerKey, name, delay, transactionId, payload, isEncrypted, headers, after);
         }
 
         /** @deprecated Use {@link Timer#schedule}. */

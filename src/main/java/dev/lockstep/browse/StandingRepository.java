@@ -10,6 +10,7 @@ import dev.lockstep.group.FilteredPartition;
 import dev.lockstep.group.MatchRepository;
 import dev.lockstep.group.Retries;
 import dev.lockstep.group.SharedCursors;
+import dev.lockstep.group.SubscriptionStart;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -57,7 +58,7 @@ public class StandingRepository extends PipelineRepository {
           c.scanned is null and (q.ordered or p.name <> 'Default' or g.conflation is true or c.lease_id is not null or x.is_retry)
             as is_in_order,
           x.is_past, x.is_next, x.is_retry, x.leased_until, o.partition_id is not null as is_open,
-          g.mode <> 'all' and m.created_at < least(g.start_at, g.registered_at) as is_earlier,
+          %s as is_earlier,
           exists (select from lockstep.dead_letter d where d.partition_id = p.id and d.message_offset = m.message_offset
             and d.message_offset >= 0 and d.consumer_group = a.consumer_group offset 0) as is_dead,
           coalesce(o.attempts, case when x.is_next and c.attempt_offset = m.message_offset then c.attempt_count
@@ -84,7 +85,8 @@ public class StandingRepository extends PipelineRepository {
             coalesce(%s, false) or m.message_offset = n.next_read and %s as is_retry offset 0) x
         order by a.place""".formatted(Push.DEFAULT_PRIORITY,
             ExpiryRepository.hasExpired("clock_timestamp()", ExpiryRepository.headerOn("m.partition_id", "a.consumer_group")),
-            PartitionBrowseRepository.HELD_UNTIL, Newest.of("lockstep.partition", "id", "a.partition_id"),
+            SubscriptionStart.isAfter("g", "m"), PartitionBrowseRepository.HELD_UNTIL,
+            Newest.of("lockstep.partition", "id", "a.partition_id"),
             Newest.narrow("lockstep.cursor", "partition_id, consumer_group", "p.id, a.consumer_group", "*", "xmax"), Backlog.NEXT_READ,
             SharedCursors.hasSettled("c", "m"), SharedCursors.leasedUntil("c", "m", "clock_timestamp()"), Retries.OF_OPEN_MESSAGE,
             Retries.OF_NEXT_MESSAGE);

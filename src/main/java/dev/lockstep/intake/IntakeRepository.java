@@ -82,7 +82,8 @@ public class IntakeRepository extends PipelineRepository {
             payload == null ? null : new Pushed(row.getString("partition_name"), row.getString("transaction_id"), payload,
                 row.getString("options"), row.getString("producer"), Columns.instant(row, "now"),
                 row.getBoolean("is_detour") ? AttributesRepository.waiting(row, at) : null),
-            payload != null ? null : new Acked(row.getLong("acked_partition"), row.getString("acked_group"), row.getInt("acks")));
+            row.getString("acked_group") == null ? null
+                : new Acked(row.getLong("acked_partition"), row.getString("acked_group"), row.getInt("acks")));
     }
 
     /**

@@ -22,7 +22,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a call of {@code push} or {@code ack}, or a step on a detour, has left in the intake.
+ * What a call of {@code push} or {@code ack}, or a step on a detour, has left in the intake. A row with neither a push
+ * nor an ack says that its transaction has set timers.
  *
  * @param at the instant of the call
  * @param queue null if it has been deleted since
@@ -76,6 +77,10 @@ public record IntakeRow(long id, long queueId, Instant at, @Nullable String queu
     Optional<PartitionsReady> settled() {
         return queue == null || acked == null ? Optional.empty()
             : Optional.of(new PartitionsReady(Caller.DEFAULT_TENANT, queue, queueId, acked.group(), List.of(acked.partitionId())));
+    }
+
+    boolean tellsOfTimers() {
+        return pushed == null && acked == null;
     }
 
     Origin origin() {

@@ -15,11 +15,13 @@ import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.Caller;
+import dev.lockstep.timer.TimerFiring;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,8 @@ public class IntakeService {
     private MessageRepository partitions;
     @Inject
     private AckNotifier acks;
+    @Inject
+    private TimerFiring timers;
 
     /**
      * Appends the pushes in their order, and tells of the acks. False if another node has the turn, or has taken some of the rows.
@@ -62,6 +66,9 @@ public class IntakeService {
         delete(writing, rows);
         acks.notifyOfCompleted(rows.stream().flatMap(row -> row.settled().stream()).toList(),
             rows.stream().map(IntakeRow::acked).filter(Objects::nonNull).mapToInt(Acked::messages).sum());
+        // none of their timers was due before the first call
+        rows.stream().filter(IntakeRow::tellsOfTimers).map(IntakeRow::at).min(Instant::compareTo)
+            .ifPresent(first -> timers.notifyAfterCommit(Duration.between(intake.now(), first)));
         return true;
     }
 

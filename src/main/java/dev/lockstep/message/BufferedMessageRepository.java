@@ -155,8 +155,8 @@ public class BufferedMessageRepository extends PipelineRepository {
     }
 
     /** Adds the statement that deletes the messages of a queue. */
-    public void deleteOfQueue(Pipeline pipeline, UUID tenant, String queue) {
-        pipeline.update(DELETE_OF_QUEUE, tenant, queue);
+    public Rows<Void> deleteOfQueue(Pipeline pipeline, UUID tenant, String queue) {
+        return pipeline.update(DELETE_OF_QUEUE, tenant, queue);
     }
 
     public long count() {

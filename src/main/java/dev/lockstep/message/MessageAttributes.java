@@ -31,7 +31,12 @@ public record MessageAttributes(@Nullable UUID traceId, @Nullable String produce
 
     /** Those of a timer's message. */
     public static MessageAttributes of(@Nullable String producerSub, @Nullable String headers) {
-        return new MessageAttributes(null, producerSub, null, headers, null, null, null, null, null, null, null);
+        return of(producerSub, headers, null);
+    }
+
+    /** The same for one that continues a trace. */
+    public static MessageAttributes of(@Nullable String producerSub, @Nullable String headers, @Nullable TraceContext trace) {
+        return new MessageAttributes(null, producerSub, trace, headers, null, null, null, null, null, null, null);
     }
 
     static MessageAttributes of(Push push, @Nullable String producerSub, @Nullable TraceContext trace) {

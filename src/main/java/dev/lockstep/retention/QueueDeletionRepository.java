@@ -133,9 +133,9 @@ public class QueueDeletionRepository extends PipelineRepository {
         return runAlone(pipeline -> IntakeRepository.deleteOfQueue(pipeline, queue.id())).count();
     }
 
-    /** Deletes what was pushed in maintenance mode and is not stored yet; the queue itself may not exist. */
-    void deleteBuffered(UUID tenant, String queue) {
-        run(pipeline -> buffered.deleteOfQueue(pipeline, tenant, queue));
+    /** Deletes what was pushed in maintenance mode and is not stored yet; the queue itself may not exist. False if there was nothing. */
+    boolean deleteBuffered(UUID tenant, String queue) {
+        return runAlone(pipeline -> buffered.deleteOfQueue(pipeline, tenant, queue)).count() > 0;
     }
 
     /**

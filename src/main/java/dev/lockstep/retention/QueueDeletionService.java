@@ -5,6 +5,7 @@ import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.platform.wake.GroupDeleted;
 import dev.lockstep.platform.wake.PartitionsReady;
+import dev.lockstep.timer.WaitingTimerRepository;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -28,6 +29,8 @@ public class QueueDeletionService {
     private QueueDeletionRepository repository;
     @Inject
     private AfterCommit afterCommit;
+    @Inject
+    private WaitingTimerRepository waitingTimers;
 
     /** Whether there was such a queue. */
     public boolean delete(UUID tenant, String queue) {
@@ -38,7 +41,9 @@ public class QueueDeletionService {
             // all messages of a queue with the same name will be new
             afterCommit.fire(List.of(new GroupDeleted(tenant, queue, null, Instant.EPOCH)));
         });
-        repository.deleteBuffered(tenant, queue);
+        if (repository.deleteBuffered(tenant, queue) || locked.isPresent()) {
+            waitingTimers.notePurge(tenant, queue);
+        }
         return locked.isPresent();
     }
 
@@ -52,6 +57,7 @@ public class QueueDeletionService {
             .orElseThrow(() -> new Refusal(ErrorCode.NOT_FOUND, "Queue not found"));
         long purged = purges.purge(locked) + repository.deleteIncoming(locked);
         repository.deleteBuffered(tenant, queue);
+        waitingTimers.notePurge(tenant, queue);
         // pops must not wait for leases and delays that have ended
         afterCommit.fire(PartitionsReady.merged(locked.cursors().stream()
             .map(cursor -> new PartitionsReady(tenant, queue, locked.id(), cursor.group(), List.of(cursor.partitionId())))));

@@ -39,6 +39,9 @@ public class ScheduledMessage {
     @Column(name = "producer_sub")
     private String producerSub;
     private String headers;
+    @Column(columnDefinition = "jsonb")
+    private String waitsFor;
+    private String traceContext;
     private int attempts;
     @Column(name = "last_error")
     private String lastError;
@@ -63,7 +66,7 @@ public class ScheduledMessage {
     /** Everything but the payload. */
     TimerRow row() {
         return new TimerRow(queue, timerKey, partition, deliverAt, transactionId, messageId, encrypted, producerSub, attempts, lastError,
-            createdAt, updatedAt);
+            createdAt, updatedAt, waitsFor);
     }
 
     /** The primary key. */

@@ -288,7 +288,7 @@ public class TimerFiring implements PeriodicJob, Polled, DueMessages.Source<Due>
     }
 
     /** Fires a timer on time that is due after this delay, once the current transaction has committed. */
-    void notifyAfterCommit(Duration delay) {
+    public void notifyAfterCommit(Duration delay) {
         long due = nanosAfter(TimeUnit.MICROSECONDS.convert(delay));
         // an EJB timer that is created while a transaction ends would belong to it, so another thread creates it
         afterCommit.run(() -> {

@@ -13,6 +13,7 @@ import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.platform.trace.TraceContext;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +34,7 @@ public class TimerFiringRepository extends PipelineRepository {
 
     private static final String COLUMNS = """
         tenant, queue_name, timer_key, partition_name, transaction_id, message_id, payload, encrypted, producer_sub, headers, attempts,
+            trace_context,
             (extract(epoch from clock_timestamp() - deliver_at) * 1000000)::bigint as late_micros""";
 
     /** Only the next second and a half, because the search is repeated each second. */
@@ -42,14 +44,14 @@ public class TimerFiringRepository extends PipelineRepository {
         from moment m
         left join lateral (
             select t.due_at from lockstep.timer t
-            where t.due_at > m.now and t.due_at <= m.now + interval '1500 milliseconds'
+            where t.due_at > m.now and t.due_at <= m.now + interval '1500 milliseconds' and t.waits_for is null
             order by t.due_at
             limit 1) n on true""";
 
     private static final String DUE = """
         select t.tenant, t.queue_name, t.timer_key, t.due_at, octet_length(t.payload) as bytes
         from lockstep.timer t
-        where t.due_at >= ? and t.due_at <= (select clock_timestamp())
+        where t.due_at >= ? and t.due_at <= (select clock_timestamp()) and t.waits_for is null
         order by t.due_at
         limit ?""";
 
@@ -58,7 +60,7 @@ public class TimerFiringRepository extends PipelineRepository {
         from unnest(?::text[], ?::text[]) as a (queue, key)
         cross join lateral (
             select * from lockstep.timer k
-            where k.tenant = ? and k.queue_name = a.queue and k.timer_key = a.key and k.due_at <= clock_timestamp()
+            where k.tenant = ? and k.queue_name = a.queue and k.timer_key = a.key and k.due_at <= clock_timestamp() and k.waits_for is null
             for update skip locked) t
         order by t.due_at, t.queue_name, t.timer_key""".formatted(COLUMNS);
 
@@ -165,8 +167,9 @@ public class TimerFiringRepository extends PipelineRepository {
         Encryption encryption = !isEncrypted ? Encryption.AS_QUEUE
             : decrypted.isPresent() ? Encryption.ALWAYS : Encryption.DONE;
         return new DueTimer(tenant, key, partition, row.getString("transaction_id"), messageId, decrypted.orElse(stored), encryption,
-            MessageAttributes.of(row.getString("producer_sub"), row.getString("headers")), row.getInt("attempts"),
-            row.getLong("late_micros"));
+            MessageAttributes.of(row.getString("producer_sub"), row.getString("headers"),
+                Optional.ofNullable(row.getString("trace_context")).flatMap(parent -> TraceContext.of(parent, "")).orElse(null)),
+            row.getInt("attempts"), row.getLong("late_micros"));
     }
 
     /** Adds the statement that deletes locked timers of one tenant. */

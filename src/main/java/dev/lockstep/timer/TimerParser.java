@@ -51,7 +51,7 @@ public final class TimerParser {
     private static final int MAX_DIGITS = 20;
     private static final KnownNames CANCEL_FIELDS = KnownNames.of("field of this timer operation", "op", "queue", "timerKey", "txn");
     private static final KnownNames SCHEDULE_FIELDS = CANCEL_FIELDS.and("partition", "delayMs", "payload", "payloadZstd", "encrypted")
-        .and("headers")
+        .and("headers", "after")
         .advising("a timer fires once, a schedule again and again", "cron", "repeat", "everySeconds", "interval");
     private static final Set<String> SERVER_FIELDS = Set.of("producerSub", "producer_sub", "messageId", "message_id", "tenant", "tenantId",
         "_tenant", "tenant_id", "deliverAt", "deliver_at", "delaySeconds", "delay_seconds", "attempts", "claimToken", "claim_token",
@@ -108,6 +108,7 @@ public final class TimerParser {
                 rules.transactionId(schedule.transactionId());
                 MessageHeaders.check(schedule.headers(), rules::refusal);
                 rules.names(schedule.queue(), schedule.partition(), schedule.timerKey());
+                AfterParser.check(schedule, rules::refusal);
             }
         }
         requireEachOnce(timers, true);
@@ -275,8 +276,9 @@ public final class TimerParser {
             boolean isCompressed = flag("payloadZstd");
             boolean isEncrypted = flag("encrypted");
             rules.names(queue, partition, timerKey);
-            return new Schedule(queue, timerKey, partition, delay, transactionId, isCompressed ? decompressed(sent) : sent, isEncrypted,
-                MessageHeaders.parse(fields.get("headers"), rules::refusal));
+            return AfterParser.check(new Schedule(queue, timerKey, partition, delay, transactionId, isCompressed ? decompressed(sent) : sent,
+                isEncrypted, MessageHeaders.parse(fields.get("headers"), rules::refusal),
+                AfterParser.parse(fields.get("after"), rules::refusal)), rules::refusal);
         }
 
         /** @param underscoreOnly whether to look only at names that start with an underscore */

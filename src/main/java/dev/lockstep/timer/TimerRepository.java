@@ -4,6 +4,7 @@ import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.message.MessageIds;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
+import dev.lockstep.platform.database.DeferredIndexes;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -59,17 +60,17 @@ public class TimerRepository extends PipelineRepository {
      */
     private static final String SCHEDULE = """
         insert into lockstep.timer as t (tenant, queue_name, timer_key, partition_name, deliver_at, due_at, transaction_id, message_id, payload,
-            encrypted, headers, producer_sub, created_at, updated_at)
+            encrypted, headers, producer_sub, created_at, updated_at, waits_for)
         select ?::uuid, a.queue_name, a.timer_key, a.partition_name, a.at::timestamptz, a.at::timestamptz, a.transaction_id, a.message_id,
-            a.payload, a.encrypted, a.headers, ?::text, a.created_at::timestamptz, ?::timestamptz
-        from unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
-            as a (queue_name, timer_key, partition_name, at, transaction_id, message_id, payload, encrypted, headers, created_at)
+            a.payload, a.encrypted, a.headers, ?::text, a.created_at::timestamptz, ?::timestamptz, a.waits_for::jsonb
+        from unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+            as a (queue_name, timer_key, partition_name, at, transaction_id, message_id, payload, encrypted, headers, created_at, waits_for)
         order by a.queue_name collate "C", a.timer_key collate "C"
         on conflict (tenant, queue_name, timer_key) do update
         set partition_name = excluded.partition_name, deliver_at = excluded.deliver_at, due_at = excluded.due_at,
             transaction_id = excluded.transaction_id, message_id = excluded.message_id, payload = excluded.payload,
             encrypted = excluded.encrypted, producer_sub = excluded.producer_sub, attempts = 0, last_error = null,
-            headers = excluded.headers, updated_at = excluded.updated_at
+            headers = excluded.headers, updated_at = excluded.updated_at, waits_for = excluded.waits_for, trace_context = null
         where t.created_at = excluded.created_at""";
 
     /** The message keeps its id, to which its payload may be encrypted. */
@@ -84,7 +85,7 @@ public class TimerRepository extends PipelineRepository {
     /** The conditions of a filter come before the order. */
     private static final String UPCOMING = """
         select t.due_at, t.queue_name, t.timer_key, t.partition_name, t.deliver_at, t.transaction_id, t.message_id, t.encrypted, t.producer_sub,
-            t.attempts, t.last_error, t.created_at, t.updated_at
+            t.attempts, t.last_error, t.created_at, t.updated_at, t.waits_for::text as waits_for
         from lockstep.timer t
         where t.tenant::text = ?::text%s
         order by t.due_at, t.queue_name, t.timer_key
@@ -106,6 +107,8 @@ public class TimerRepository extends PipelineRepository {
     private PayloadCipher cipher;
     @Inject
     private OlderNodes olderNodes;
+    @Inject
+    private DeferredIndexes indexes;
 
     /** A timer with its payload as it is stored, and the id of its message, to which encryption binds it. */
     private record Scheduled(Schedule timer, Instant deliverAt, UUID messageId, byte[] payload, boolean isEncrypted) {
@@ -154,6 +157,10 @@ public class TimerRepository extends PipelineRepository {
         if (schedules(timers).anyMatch(schedule -> !schedule.headers().isEmpty())) {
             olderNodes.requireNone(OlderFormat.TWO, "headers");
         }
+        if (schedules(timers).anyMatch(schedule -> schedule.after() != null)) {
+            olderNodes.requireNone(OlderFormat.FOUR, "after");
+            indexes.require();
+        }
         // timers that are due at once fire in this order, and then their ids, which are created in it too, need no later created_at
         List<Scheduled> scheduled = schedules(timers).sorted(Comparator.comparing(Timer::queue).thenComparing(Timer::timerKey))
             .map(schedule -> scheduled(caller.tenant(), schedule, state)).toList();
@@ -192,7 +199,8 @@ public class TimerRepository extends PipelineRepository {
             SqlArray.instants(all, Scheduled::deliverAt), SqlArray.texts(timers, Schedule::transactionId),
             SqlArray.uuids(all, Scheduled::messageId), SqlArray.bytes(all, Scheduled::payload), SqlArray.booleans(all, Scheduled::isEncrypted),
             SqlArray.texts(timers, timer -> MessageHeaders.text(timer.headers())), SqlArray.instants(timers,
-                timer -> Optional.ofNullable(state.stored().get(TimerKey.of(timer))).map(Stored::createdAt).orElse(state.now())));
+                timer -> Optional.ofNullable(state.stored().get(TimerKey.of(timer))).map(Stored::createdAt).orElse(state.now())),
+            SqlArray.texts(timers, timer -> timer.after() == null ? null : timer.after().json()).emptyIfAllNull());
     }
 
     private Scheduled scheduled(UUID tenant, Schedule timer, TimerState state) {
@@ -253,7 +261,7 @@ public class TimerRepository extends PipelineRepository {
             new TimerRow(row.getString("queue_name"), row.getString("timer_key"), row.getString("partition_name"),
                 Columns.instant(row, "deliver_at"), row.getString("transaction_id"), Columns.uuid(row, "message_id"), row.getBoolean("encrypted"),
                 row.getString("producer_sub"), row.getInt("attempts"), row.getString("last_error"), Columns.instant(row, "created_at"),
-                Columns.instant(row, "updated_at"))), asked.between(List.of(tenant), limit + 1)).list();
+                Columns.instant(row, "updated_at"), row.getString("waits_for"))), asked.between(List.of(tenant), limit + 1)).list();
         List<TimerRow> timers = rows.stream().limit(limit).map(Row::timer).toList();
         return new Upcoming(timers, rows.size() > limit ? rows.get(limit - 1).place().text() : null);
     }
@@ -273,7 +281,7 @@ public class TimerRepository extends PipelineRepository {
     List<TimerRow> list(UUID tenant, String queue, String after, int limit) {
         return entities.createQuery("""
                 select new dev.lockstep.timer.TimerRow(t.queue, t.timerKey, t.partition, t.deliverAt, t.transactionId, t.messageId,
-                    t.encrypted, t.producerSub, t.attempts, t.lastError, t.createdAt, t.updatedAt)
+                    t.encrypted, t.producerSub, t.attempts, t.lastError, t.createdAt, t.updatedAt, t.waitsFor)
                 from ScheduledMessage t
                 where t.tenant = :tenant and t.queue = :queue and t.timerKey > :after
                 order by t.timerKey""", TimerRow.class)

@@ -74,6 +74,8 @@ public class TimerResource {
     private Settings settings;
     @Inject
     private RequestReader requests;
+    @Inject
+    private AfterWarnings warnings;
 
     /** The results of several timers. */
     record Results(List<TimerResponse> results) {
@@ -137,6 +139,7 @@ public class TimerResource {
             if (timers.stream().anyMatch(Timer.Schedule.class::isInstance)) {
                 calls.check(key, () -> switches.require(Switch.TIMERS_SCHEDULE));
             }
+            warnings.add(caller.get().tenant(), timers);
             return Response.ok(calls.commit(key, () -> new Results(service.apply(caller.get(), timers).stream().map(TimerResponse::of).toList())))
                 .build();
         } catch (LimitRefusal refusal) {

@@ -33,6 +33,7 @@ import dev.lockstep.pop.UndeliverablePops.WithMessages;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepRefusedException;
+import dev.lockstep.timer.AfterWarnings;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.POST;
@@ -63,6 +64,8 @@ public class TransactionResource {
     private Pops pops;
     @Inject
     private IdempotentCalls calls;
+    @Inject
+    private AfterWarnings afterWarnings;
     @Context
     private HttpHeaders headers;
 
@@ -92,6 +95,7 @@ public class TransactionResource {
             step = parsed;
             SpanLinks.ofThisCall().describe(() -> MessagingCall.of(parsed));
             calls.check(key, () -> StepParser.requireNotPaused(parsed, switches));
+            afterWarnings.add(caller.get().tenant(), parsed.timers());
             StepCall call = StepCall.of(caller.get(), step, TraceContext.of(headers).orElse(null)).with(key);
             JsonValue pop = root.fieldOrNull("pop");
             return pop == null ? ok(StepResponse.committed(step, steps.commit(call), null)) : commitAndPop(call, StepPop.parse(pop, settings));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ArquillianTest
 @RunAsClient
 class GuidesIT {
-    private static final String NAMES = "\\b(payments|mails|welcomed|carts|monthly-report|unpaid|receipts|morning-report|reports)\\b";
+    private static final String NAMES = "\\b(payments|mails|welcomed|carts|monthly-report|unpaid|receipts|morning-report|reports|rows)\\b";
 
     @TempDir
     private Path folder;
@@ -58,6 +58,11 @@ class GuidesIT {
         String output = run("keys-and-locks.md");
         assertInOrder(output, "\"success\":true", "\"success\":false", "\"acquired\":true", "\"guard\"");
         assertTrue(output.lines().anyMatch(line -> line.contains("\"applied\":true") && line.contains("{\"items\":2}")), output);
+    }
+
+    @Test
+    void aReportFollowsTheLastRow() throws IOException, InterruptedException {
+        assertInOrder(run("bundles.md"), "\"scheduled\"", "\"open\":2", "\"lockstep-outcome\":\"done\"");
     }
 
     @Test

@@ -2,7 +2,6 @@ package dev.lockstep.documents;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,7 +12,6 @@ import dev.lockstep.testing.Json;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Race;
 import dev.lockstep.testing.StepRequest;
-import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testkit.TestedLockstep;
 import dev.lockstep.worker.BesideArchive;
 import java.io.IOException;
@@ -22,13 +20,10 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -46,12 +41,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RecipesIT {
     private static final String PAGE = "recipes.md";
     private static final int MANY = 20;
-    private static final int HANDLERS = 4;
-    private static final String WAITING = "from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'"
-        + " and query like '%lockstep.kv%'";
 
     private final Broker broker = Broker.ofTestServer();
-    private final TestDatabase database = TestDatabase.ofTestServer();
     private final String run = Broker.unique("");
     @TempDir
     private Path folder;
@@ -85,72 +76,10 @@ class RecipesIT {
                 .replace("https://partner.example", partner.url()), folder);
 
             assertTrue(printed.contains("\"payload\":{\"total\":60}"), printed);
-            await().until(() -> shipments("order-7" + run) == 1);
             await().until(() -> payloads("trips", "trip-7" + run).stream().anyMatch(trip -> trip.get("step").textValue().equals("booked")));
             awaitHandled("changes", "document-7" + run, 2);
             await().until(() -> partner.received.contains("{\"shipped\":\"order-7" + run + "\"}"));
         }
-    }
-
-    private long shipments(String order) {
-        return payloads("shipments", "Default").stream().filter(shipped -> shipped.textValue().equals(order)).count();
-    }
-
-    /** All handlers are killed while they increment the counter. */
-    @Test
-    void aBatchHasOneCallback() throws SQLException {
-        String order = "order" + run;
-        List<Map<String, Object>> picks = IntStream.range(0, MANY)
-            .mapToObj(i -> Broker.item("picks", order + i, order + i, Map.of("order", order, "items", MANY))).toList();
-        broker.push(picks.subList(0, 1));
-        awaitHandled("picks", order + 0, 1);
-        try (Connection obstacle = database.open()) {
-            obstacle.setAutoCommit(false);
-            obstacle.createStatement().execute("select from lockstep.kv where namespace = 'picked' and key = '" + order + "' for update");
-            broker.push(picks);
-            await().until(() -> database.number("select count(*) " + WAITING) == HANDLERS);
-            database.execute("select pg_terminate_backend(pid) " + WAITING);
-            assertEquals(0, shipments(order));
-            obstacle.rollback();
-        }
-
-        IntStream.range(0, MANY).forEach(i -> awaitHandled("picks", order + i, 1));
-        assertEquals(1, shipments(order));
-        assertFalse(broker.key("picked", order).get("found").booleanValue());
-    }
-
-    @Test
-    void aBatchOfWorkersOutsideTheServerHasOneCallback() {
-        String queue = "picks" + run;
-        broker.push(IntStream.range(0, MANY).mapToObj(i -> Broker.item(queue, "p" + i, "m", i)).toList());
-        List<JsonNode> operations = Pattern.compile("`(\\{\"op\":[^`]*)`").matcher(PageCommands.page(PAGE)).results()
-            .map(match -> match.group(1).replace("order-7", "order" + run).replace("\"max\":1", "\"max\":" + (MANY - 1)))
-            .map(Json::read).toList();
-        assertEquals(List.of("incr", "delete"), operations.stream().map(operation -> operation.get("op").textValue()).toList());
-
-        List<Boolean> isLast = Race.of(MANY, worker -> {
-            JsonNode message = Broker.messages(broker.http().get("/api/v1/pop/queue/" + queue + "/partition/p" + worker)).get(0);
-            Map<String, Object> ack = Map.of("type", "ack", "transactionId", "m", "partitionId", message.get("partitionId"), "leaseId",
-                message.get("leaseId"));
-            JsonNode result = step(operations.get(0), ack);
-            if (result.get("success").booleanValue()) {
-                return false;
-            }
-            assertEquals("limit", result.get("kvReason").textValue());
-            Map<String, Object> callback = Map.of("type", "push", "queue", "callbacks" + run, "payload", worker);
-            assertTrue(step(operations.get(1), ack, callback).get("success").booleanValue());
-            assertEquals("rejected_ack", step(operations.get(1), ack, callback).get("reason").textValue());
-            return true;
-        });
-
-        assertEquals(1, isLast.stream().filter(last -> last).count());
-        assertEquals(1, payloads("callbacks" + run, "Default").size());
-        assertFalse(broker.key("picked", "order" + run).get("found").booleanValue());
-    }
-
-    @SafeVarargs
-    private JsonNode step(JsonNode key, Map<String, Object>... operations) {
-        return broker.http().post("/api/v1/transaction", Map.of("operations", List.of(operations), "kv", List.of(key))).json();
     }
 
     /** The agency loses the response to each first call. */

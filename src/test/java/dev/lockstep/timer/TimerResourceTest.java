@@ -59,7 +59,7 @@ class TimerResourceTest {
     }
 
     private static TimerRow row(String key) {
-        return new TimerRow("q", key, "p", Instant.EPOCH, "t", ID, false, null, 0, null, Instant.EPOCH, Instant.EPOCH);
+        return new TimerRow("q", key, "p", Instant.EPOCH, "t", ID, false, null, 0, null, Instant.EPOCH, Instant.EPOCH, null);
     }
 
     private static List<TimerRow> rows(String... keys) {

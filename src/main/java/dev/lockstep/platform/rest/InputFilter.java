@@ -28,6 +28,7 @@ import jakarta.ws.rs.ext.Provider;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,13 +64,17 @@ public class InputFilter implements ContainerRequestFilter, ContainerResponseFil
     @Context
     private ResourceInfo resource;
 
-    /** What a method reads. {@code parameters} is null if it checks them itself. */
-    private record Route(@Nullable KnownNames parameters, @Nullable Destructive destructive, boolean readsBody, FailureLog log) {
+    /** What a method reads. {@code parameters} is null if it checks them itself. Those in {@code lists} may repeat. */
+    private record Route(@Nullable KnownNames parameters, Set<String> lists, @Nullable Destructive destructive, boolean readsBody,
+                         FailureLog log) {
         static Route of(Method method) {
             List<String> names = Stream.of(method.getParameters()).map(parameter -> parameter.getAnnotation(QueryParam.class))
                 .filter(Objects::nonNull).map(QueryParam::value).toList();
+            Set<String> lists = Stream.of(method.getParameters()).filter(parameter -> parameter.getType() == List.class)
+                .map(parameter -> parameter.getAnnotation(QueryParam.class)).filter(Objects::nonNull).map(QueryParam::value)
+                .collect(Collectors.toSet());
             boolean readsQuery = method.getDeclaringClass().isAnnotationPresent(ReadsQuery.class);
-            return new Route(readsQuery ? null : KnownNames.of("parameter of this call's query", names),
+            return new Route(readsQuery ? null : KnownNames.of("parameter of this call's query", names), lists,
                 method.getAnnotation(Destructive.class), List.of(method.getParameterTypes()).contains(byte[].class),
                 new FailureLog(LOG, "A client was warned"));
         }
@@ -85,7 +90,9 @@ public class InputFilter implements ContainerRequestFilter, ContainerResponseFil
         request.setProperty(CALL, new Call(route, Warnings.begin(route.destructive(), route.destructive() == null ? Map.of() : path(uri))));
         KnownNames parameters = route.parameters();
         if (parameters != null && CurrentRequest.http().getQueryString() != null) {
-            parameters.checkQuery(uri.getQueryParameters());
+            Map<String, List<String>> single = new LinkedHashMap<>(uri.getQueryParameters());
+            single.keySet().removeAll(route.lists());
+            parameters.checkQuery(single);
         }
         if (!route.readsBody() && ClientConnection.of(CurrentRequest.http()).bodyRefusal() == ErrorCode.BAD_BODY) {
             throw RequestBodyReader.endedEarly();

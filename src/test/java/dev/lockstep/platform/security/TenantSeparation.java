@@ -127,6 +127,16 @@ interface TenantSeparation {
     }
 
     @Test
+    default void separatesBundlesWithTheSameName() {
+        red().post("/api/v1/push", Map.of("items", List.of(0, 3_600_000).stream().map(delay ->
+            Map.of("queue", "walls-bundle", "payload", 1, "delayMs", delay, "headers", Map.of("lockstep-bundle", "b"))).toList()));
+        blue().post("/api/v1/configure", Map.of("queue", "walls-bundle"));
+
+        assertEquals(2, red().get("/api/v1/bundles/b?queue=walls-bundle").json().get("open").asInt());
+        assertEquals(0, blue().get("/api/v1/bundles/b?queue=walls-bundle").json().get("open").asInt());
+    }
+
+    @Test
     default void separatesTimersWithTheSameName() {
         List<Map<String, Object>> timer = List.of(Map.of("op", "schedule", "queue", "walls-timer", "timerKey", "k", "txn", "t",
                 "delayMs", 3_600_000, "payload", "MQ=="));

@@ -1,0 +1,121 @@
+package dev.lockstep.platform.database;
+
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
+import jakarta.annotation.Resource;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import javax.sql.DataSource;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the indexes that the migrations have left out, because writes to a large table would have had to wait for them. PostgreSQL does
+ * that only outside a transaction.
+ */
+@NullMarked
+@ApplicationScoped
+public class DeferredIndexes {
+    /** Has a row for each that is not ready. */
+    public static final String MISSING = "select from lockstep.missing_indexes()";
+
+    private static final System.Logger LOG = System.getLogger(DeferredIndexes.class.getName());
+    /** A build that was interrupted leaves an invalid index. Nothing while another node builds one. */
+    private static final String COMMANDS = """
+        select format('drop index concurrently if exists %s.%I', c.relnamespace::regnamespace, m.name),
+            format('create index concurrently %I on %s %s', m.name, m.of_table, m.definition)
+        from lockstep.missing_indexes() m join pg_class c on c.oid = m.of_table
+        where not exists (select from pg_stat_progress_create_index p where p.datname = current_database() and p.relid = m.of_table)
+        limit 1""";
+
+    @Inject
+    private Schema schema;
+    @Resource(lookup = "java:comp/env/jdbc/lockstep")
+    private DataSource database;
+
+    private volatile boolean areReady;
+    private volatile @Nullable Statement running;
+
+    /** Asks the database, unless they were ready before. The thread has no transaction. */
+    public boolean check() {
+        if (!areReady) {
+            try (Connection connection = database.getConnection(); Statement statement = connection.createStatement();
+                    ResultSet missing = statement.executeQuery(schema.sql(MISSING))) {
+                areReady = !missing.next();
+            } catch (SQLException e) {
+                throw new DatabaseException(e);
+            }
+        }
+        return areReady;
+    }
+
+    /** As of the last check. Another node may know it earlier. */
+    public boolean areReady() {
+        return areReady;
+    }
+
+    /** @throws Refusal retry if they are not ready */
+    public void require() {
+        if (!areReady) {
+            throw new Refusal(ErrorCode.RETRY, "bundles cannot be used until their indexes are built (docs/upgrading.md)");
+        }
+    }
+
+    /** Builds those that no other node is building, however long that takes. The thread has no transaction. */
+    public void build() {
+        try (Connection connection = database.getConnection(); Statement statement = connection.createStatement()) {
+            running = statement;
+            int networkTimeout = connection.getNetworkTimeout();
+            List<String> limits = row(statement, "select current_setting('statement_timeout'), current_setting('lock_timeout')");
+            try {
+                connection.setNetworkTimeout(Runnable::run, 0);
+                statement.execute("set statement_timeout = 0; set lock_timeout = 0");
+                buildAll(statement);
+            } finally {
+                statement.execute("set statement_timeout = '%s'; set lock_timeout = '%s'".formatted(limits.get(0), limits.get(1)));
+                connection.setNetworkTimeout(Runnable::run, networkTimeout);
+            }
+        } catch (SQLException e) {
+            throw new DatabaseException(e);
+        } finally {
+            running = null;
+        }
+    }
+
+    private void buildAll(Statement statement) throws SQLException {
+        for (List<String> next = row(statement, schema.sql(COMMANDS)); !next.isEmpty(); next = row(statement, schema.sql(COMMANDS))) {
+            LOG.log(System.Logger.Level.INFO, "Building an index for bundles, while its table stays in use: " + next.get(1));
+            for (String command : next) {
+                statement.execute(command);
+            }
+        }
+    }
+
+    private static List<String> row(Statement statement, String query) throws SQLException {
+        try (ResultSet row = statement.executeQuery(query)) {
+            List<String> columns = new ArrayList<>();
+            if (row.next()) {
+                columns.addAll(List.of(row.getString(1), row.getString(2)));
+            }
+            return columns;
+        }
+    }
+
+    /** Ends a build. A later one begins anew. */
+    public void cancel() {
+        Statement statement = running;
+        try {
+            if (statement != null) {
+                statement.cancel();
+            }
+        } catch (SQLException e) {
+            LOG.log(System.Logger.Level.DEBUG, "the build has ended already", e);
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package dev.lockstep.platform.database;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
+import dev.lockstep.testing.ServerProcess;
+import dev.lockstep.testing.SqlSession;
+import dev.lockstep.testing.TestDatabase;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+/** An upgrade from 1.0.0 with many stored messages and a long transaction, while others go on writing. */
+@FullTier(Cost.VOLUME)
+class LargeUpgradeIT {
+    private static final String PROGRESS = "/api/v1/bundles/old?queue=orders&consumerGroup=none";
+    private static final String APPEND = """
+        insert into lockstep.message (partition_id, message_offset, created_at, message_id, transaction_id, payload, encrypted)
+        select -1, n, now(), gen_random_uuid(), n, '1', false from generate_series(?::int, ?::int) n""";
+
+    private final TestDatabase database = TestDatabase.create("large-upgrade");
+
+    @Test
+    void noWriteWaitsASecondForALock() {
+        ReleasedData.load(4, database);
+        int stored = Integer.getInteger("upgrade.messages", 100_000);
+        database.execute(APPEND, 1, stored);
+        AtomicBoolean isOver = new AtomicBoolean();
+        try (ServerProcess server = ServerProcess.named("large-upgrade").on(database).with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY);
+                SqlSession slow = SqlSession.open(database).push("orders", "slow"); SqlSession writer = SqlSession.open(database)) {
+            writer.run("set lock_timeout = '1s'").commit();
+            CompletableFuture<?> writes = CompletableFuture.runAsync(() -> {
+                for (int n = stored + 1; !isOver.get(); n++) {
+                    writer.push("orders", "beside").run(APPEND, n, n).commit().run("select pg_sleep(0.02)").commit();
+                }
+            }, task -> new Thread(task).start());
+            try {
+                server.launch();
+                await().atMost(Duration.ofMinutes(5)).until(() -> database.number(
+                    "select count(*) from pg_stat_activity where datname = current_database() and query like 'select %lock_for_migration%'") > 0);
+                slow.commit().run("set transaction isolation level repeatable read").run("select 1");
+                server.awaitHealthy(Duration.ofMinutes(5));
+                // a build waits for older snapshots
+                assertEquals(503, server.http().get(PROGRESS).status());
+                slow.commit();
+                await().atMost(Duration.ofMinutes(3)).until(() -> server.http().get(PROGRESS).status() == 200);
+            } finally {
+                isOver.set(true);
+            }
+            writes.join();
+        }
+    }
+}
