@@ -33,7 +33,8 @@ public class MemberRepository extends PipelineRepository {
     private static final String CURSOR =
         Newest.narrow("lockstep.cursor", "partition_id, consumer_group", "p.id, a.consumer_group", "partition_id", "consumer_group",
             "committed", "scanned");
-    private static final String GROUP = "(select * from lockstep.consumer_group where queue_id = p.queue_id and name = a.consumer_group offset 0)";
+    private static final String GROUP =
+        "(select * from lockstep.consumer_group where queue_id = p.queue_id and name = a.consumer_group offset 0)";
 
     /** For the stored message {@code m}, its cursor {@code c} and its group {@code g}. */
     private static final String IS_OPEN =
@@ -58,7 +59,8 @@ public class MemberRepository extends PipelineRepository {
         dead as (
             select 'dead' as kind, q.name as queue, null::bigint as owner, null::bigint as number, d.id::text as name, d.transaction_id
             from asked a
-            cross join lateral (select d.id, d.queue_id, d.consumer_group, d.transaction_id from lockstep.dead_letter d where %2$s offset 0) d
+            cross join lateral (select d.id, d.queue_id, d.consumer_group, d.transaction_id
+                                from lockstep.dead_letter d where %2$s offset 0) d
             join named q on q.id = d.queue_id
             where d.consumer_group in (a.consumer_group, '__timer__', '__sql__')),
         outside as (
@@ -127,7 +129,8 @@ public class MemberRepository extends PipelineRepository {
 
     private static final String PROGRESS = PLACES + """
         select s.open + (select count(*) from outside) as open, s.settled, (select count(*) from dead) as dead, s.stored <= %d as exact, h.*
-        from (select count(*) as stored, count(*) filter (where is_open) as open, count(*) filter (where not is_open and not is_dead) as settled
+        from (select count(*) as stored, count(*) filter (where is_open) as open,
+                  count(*) filter (where not is_open and not is_dead) as settled
               from (select %s as is_open, exists (
                         select from lockstep.dead_letter d where d.partition_id = p.id and d.message_offset = m.message_offset
                             and d.message_offset >= 0 and d.consumer_group = a.consumer_group offset 0) as is_dead
@@ -169,7 +172,8 @@ public class MemberRepository extends PipelineRepository {
 
     /** As the indexes have it. */
     private static String isMember(String row) {
-        return "strpos(%1$s.headers, '\"lockstep-bundle\"') > 0 and lockstep.bundle_of(%1$s.headers) collate \"C\" = a.bundle".formatted(row);
+        return "strpos(%1$s.headers, '\"lockstep-bundle\"') > 0 and lockstep.bundle_of(%1$s.headers) collate \"C\" = a.bundle"
+            .formatted(row);
     }
 
     /** Adds the statement that looks for a member that holds a timer. */

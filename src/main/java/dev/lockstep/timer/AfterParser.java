@@ -66,7 +66,8 @@ public final class AfterParser {
 
     private static Bundle withNamesChecked(Bundle bundle, Function<String, Refusal> refusal) {
         String group = Objects.requireNonNullElse(bundle.consumerGroup(), "");
-        if (Names.fault(group) != null || bundle.queues().stream().anyMatch(queue -> Names.fault(queue) != null || !Names.fit(queue, group))) {
+        if (Names.fault(group) != null
+            || bundle.queues().stream().anyMatch(queue -> Names.fault(queue) != null || !Names.fit(queue, group))) {
             throw refusal.apply("after: each queue is a name that takes at most " + Names.BUDGET_BYTES + " bytes together with the group");
         }
         return bundle;

@@ -47,7 +47,8 @@ class BundleCrashIT {
 
         await().ignoreExceptions().until(() -> server.database().number("select count(*) from lockstep.timer where timer_key = 'k'"
             + " and queue_name = 'crash-reports'") == 0);
-        assertEquals(List.of("done"), broker.drain("crash-reports").stream().map(end -> end.at("/headers/lockstep-outcome").asText()).toList());
+        assertEquals(List.of("done"),
+            broker.drain("crash-reports").stream().map(end -> end.at("/headers/lockstep-outcome").asText()).toList());
     }
 
     private void workUntil(int jobs) {

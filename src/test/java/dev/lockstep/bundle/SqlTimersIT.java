@@ -75,7 +75,8 @@ class SqlTimersIT {
                 after(",'queues':['']"), after(",'queues':[1]"), after(",'bundle':''"), after(",'bundle':'a b'"), after(",'bundle':7"),
                 after(",'bundle':'b\\n'"), after(",'bundle':'" + "n".repeat(129) + "'"), after(",'consumerGroup':1"),
                 after(",'consumerGroup':'" + "g".repeat(411) + "'"), after(",'waitForReplay':'yes'"), after(",'group':'g'"),
-                "{'headers':{'lockstep-dead':'0'}," + after("").substring(1), "{'headers':{'lockstep-outcome':''}," + after("").substring(1),
+                "{'headers':{'lockstep-dead':'0'}," + after("").substring(1),
+                "{'headers':{'lockstep-outcome':''}," + after("").substring(1),
                 "{'headers':{'lockstep-bundle':'b'}," + after(",'queues':['Q']").substring(1))
             .map(fields -> new Case(false, fields)));
     }
@@ -185,9 +186,11 @@ class SqlTimersIT {
         assertEquals("55000", switched("format_4_nodes", true).attempt(SET, queue, "k", 0, "1", null, null, waiting));
         assertEquals("55000", sql.run("drop index lockstep.timer_bundle").attempt(SET, queue, "k", 0, "1", null, null, waiting));
 
-        switched("format_4_nodes", true).run("insert into lockstep.intake_refusal select id, 'full' from lockstep.queue where name = ?", queue);
+        switched("format_4_nodes", true)
+            .run("insert into lockstep.intake_refusal select id, 'full' from lockstep.queue where name = ?", queue);
         assertEquals(SqlSession.OK, sql.attempt(SET, queue, "k", 0, "1", null, null, null));
-        assertEquals("LK003", sql.run("insert into lockstep.intake_refusal values (0, 'full')").attempt(SET, queue, "k", 0, "1", null, null, null));
+        assertEquals("LK003", sql.run("insert into lockstep.intake_refusal values (0, 'full')")
+            .attempt(SET, queue, "k", 0, "1", null, null, null));
     }
 
     private SqlSession switched(String name, boolean isOn) {

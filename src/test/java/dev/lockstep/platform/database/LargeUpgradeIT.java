@@ -39,8 +39,8 @@ class LargeUpgradeIT {
             }, task -> new Thread(task).start());
             try {
                 server.launch();
-                await().atMost(Duration.ofMinutes(5)).until(() -> database.number(
-                    "select count(*) from pg_stat_activity where datname = current_database() and query like 'select %lock_for_migration%'") > 0);
+                await().atMost(Duration.ofMinutes(5)).until(() -> database.number("select count(*) from pg_stat_activity"
+                    + " where datname = current_database() and pid <> pg_backend_pid() and query like 'select %lock_for_migration%'") > 0);
                 slow.commit().run("set transaction isolation level repeatable read").run("select 1");
                 server.awaitHealthy(Duration.ofMinutes(5));
                 // a build waits for older snapshots
