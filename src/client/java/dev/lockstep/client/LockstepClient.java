@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.queues.Queues;
+import dev.lockstep.step.Bundle;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.KeyOperation;
 import dev.lockstep.step.KeyResult;
@@ -12,6 +13,7 @@ import dev.lockstep.step.Step;
 import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.step.StepResult;
+import dev.lockstep.step.Timer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.sql.Connection;
@@ -24,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -245,6 +248,25 @@ public final class LockstepClient implements RemoteLockstep {
     @Override
     public void push(Connection connection, Push message, @Nullable String traceparent) throws SQLException {
         new SqlFunctions(schema).push(connection, message, traceparent);
+    }
+
+    @Override
+    public boolean timer(Connection connection, Timer timer) throws SQLException {
+        return timer(connection, timer, calls.traceparent());
+    }
+
+    @Override
+    public boolean timer(Connection connection, Timer timer, @Nullable String traceparent) throws SQLException {
+        return new SqlFunctions(schema).timer(connection, timer, traceparent);
+    }
+
+    @Override
+    public Bundle.Progress progress(Bundle bundle) {
+        JsonNode counts = repeatable.get("/api/v1/bundles/" + bundle.name() + "?consumerGroup="
+            + Calls.encoded(Objects.toString(bundle.consumerGroup(), ""))
+            + bundle.queues().stream().map(queue -> "&queue=" + Calls.encoded(queue)).collect(Collectors.joining()));
+        return new Bundle.Progress(counts.required("open").asLong(), counts.required("settled").asLong(), counts.required("dead").asLong(),
+            counts.required("exact").asBoolean());
     }
 
     /**

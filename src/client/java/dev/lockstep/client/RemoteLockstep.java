@@ -1,5 +1,6 @@
 package dev.lockstep.client;
 
+import dev.lockstep.step.Bundle;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.KeyOperation;
 import dev.lockstep.step.KeyResult;
@@ -7,6 +8,7 @@ import dev.lockstep.step.Lockstep;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepResult;
+import dev.lockstep.step.Timer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All that a {@code LockstepClient} does. Let a service depend on this, so that its tests can replace the client. Methods other than
- * {@code apply}, {@code push} and those that consume throw a {@link CallFailedException}.
+ * {@code apply}, those with a connection and those that consume throw a {@link CallFailedException}.
  */
 @NullMarked
 public interface RemoteLockstep extends Lockstep {
@@ -85,6 +87,26 @@ public interface RemoteLockstep extends Lockstep {
     /** The same in a trace. Consumers get its W3C {@code traceparent} with the message, unless that is null or malformed. */
     default void push(Connection connection, Push message, @Nullable String traceparent) throws SQLException {
         push(connection, message);
+    }
+
+    /**
+     * Sets or cancels a timer in the open transaction of a connection, as {@link #push(Connection, Push)} pushes.
+     *
+     * @return false if there was no timer to cancel
+     * @throws IllegalArgumentException if the payload is encrypted, or no text
+     */
+    default boolean timer(Connection connection, Timer timer) throws SQLException {
+        throw new UnsupportedOperationException("timer");
+    }
+
+    /** The same in a trace, which the timer's message keeps. */
+    default boolean timer(Connection connection, Timer timer, @Nullable String traceparent) throws SQLException {
+        return timer(connection, timer);
+    }
+
+    /** Counts the members of a bundle. */
+    default Bundle.Progress progress(Bundle bundle) {
+        throw new UnsupportedOperationException("progress");
     }
 
     /**

@@ -4,6 +4,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepBody;
+import dev.lockstep.step.Timer;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -15,7 +21,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Calls Lockstep's functions {@code push} and {@code ack} in the application's transaction. */
+/** Calls Lockstep's SQL functions in the application's transaction. */
 @NullMarked
 final class SqlFunctions {
     /** To a statement that begins so, {@code push} answers LK005 instead of 0A000, which HikariCP takes for a broken connection. */
@@ -62,6 +68,31 @@ final class SqlFunctions {
         }
         call(connection, push, message.queue(), message.payload().text(), message.partition(), message.transactionId(),
             options.isEmpty() ? null : options.toString());
+    }
+
+    /** Returns false if there was no timer to cancel. */
+    boolean timer(Connection connection, Timer timer, @Nullable String traceparent) throws SQLException {
+        String select = OF_CLIENT + "select \"" + schema + "\".";
+        if (!(timer instanceof Timer.Schedule schedule)) {
+            return "true".equals(call(connection, select + "cancel_timer(?::text, ?::text)::text", timer.queue(), timer.timerKey()));
+        }
+        if (schedule.isEncrypted()) {
+            throw new IllegalArgumentException("a timer in SQL cannot have an encrypted payload; set it over HTTP");
+        }
+        ObjectNode options = (ObjectNode) StepBody.of(new Step().timer(timer)).at("/timers/0");
+        BigDecimal millis = options.get("delayMs").decimalValue().max(BigDecimal.ZERO).min(BigDecimal.valueOf(Long.MAX_VALUE));
+        call(connection, select + "set_timer(?::text, ?::text, ?::bigint, ?::json, ?::text, ?::text, ?::jsonb)", timer.queue(),
+            timer.timerKey(), millis.setScale(0, RoundingMode.UP).toPlainString(), text(schedule.payload()), schedule.partition(),
+            timer.transactionId(), options.retain("headers", "after").put("traceparent", traceparent).toString());
+        return true;
+    }
+
+    private static String text(byte[] payload) {
+        try {
+            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(payload)).toString();
+        } catch (CharacterCodingException e) {
+            throw new IllegalArgumentException("the payload of a timer in SQL must be JSON in UTF-8", e);
+        }
     }
 
     /** Acks messages. From here on the transaction cannot commit until {@link #allowCommit}. */
@@ -149,13 +180,16 @@ final class SqlFunctions {
         }
     }
 
-    private void call(Connection connection, String sql, @Nullable String... arguments) throws SQLException {
+    /** Returns the function's result as text. */
+    private @Nullable String call(Connection connection, String sql, @Nullable String... arguments) throws SQLException {
         requireTransaction(connection);
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             for (int i = 0; i < arguments.length; i++) {
                 statement.setString(i + 1, arguments[i]);
             }
             statement.execute();
+            ResultSet result = statement.getResultSet();
+            return result.next() ? result.getString(1) : null;
         } catch (SQLException e) {
             throw explained(connection, e);
         }
@@ -177,11 +211,11 @@ final class SqlFunctions {
             return new SQLFeatureNotSupportedException(failure.getMessage(), "0A000", failure);
         }
         if (state.equals("3F000") || state.equals("42883") || isOtherProduct(connection)) {
-            return new SetUpException("this is not Lockstep's database: it has no functions push and ack in the schema " + schema
+            return new SetUpException("this is not Lockstep's database: it lacks a function in the schema " + schema
                 + ". Connect to the database of a current Lockstep, and name its schema", failure.getSQLState(), failure);
         }
         return !state.equals("42501") ? failure : new SetUpException("the database user needs usage on the schema " + schema
-            + " and execute on its functions push and ack: " + failure.getMessage(), state, failure);
+            + " and execute on its functions: " + failure.getMessage(), state, failure);
     }
 
     private static boolean isOtherProduct(Connection connection) {

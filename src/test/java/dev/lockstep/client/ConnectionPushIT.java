@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.lockstep.step.Bundle;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
+import dev.lockstep.step.Timer;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
@@ -94,6 +96,48 @@ class ConnectionPushIT {
         queue.awaitStored(0, 1, 2, 3);
         assertEquals(Arrays.asList(trace + "1-01", trace + "1-01", trace + "3-01", null), client
             .pop(Subscription.to(queue.name(), "g"), 4, Duration.ZERO).stream().map(one -> one.message().traceparent()).toList());
+    }
+
+    @Test
+    void setsAndCancelsTimersWithItsTransaction() throws SQLException {
+        Timer.Cancel cancel = Timer.cancel(queue.name(), "t");
+        assertTrue(client.timer(connection, Timer.schedule(queue.name(), "t", Duration.ZERO, "undone", 1)));
+        connection.rollback();
+        assertFalse(client.timer(connection, cancel));
+        client.timer(connection, Timer.schedule(queue.name(), "t", Duration.ofSeconds(Long.MAX_VALUE), "cancelled", 2));
+        connection.commit();
+        assertTrue(client.timer(connection, cancel));
+        String trace = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
+        client.timer(connection, Timer.schedule(queue.name(), "u", Duration.ofNanos(1), "fired", "ü").partition("p")
+            .headers(Map.of("a", "b")), trace);
+        connection.commit();
+        Message fired = client.pop(Subscription.to(queue.name(), "g"), 9, Duration.ofSeconds(30)).get(0).message();
+        assertEquals(List.of("fired", "\"ü\"", "p", Map.of("a", "b"), trace),
+            List.of(fired.transactionId(), fired.payload(), fired.partition(), fired.headers(), fired.traceparent()));
+        for (boolean isEncrypted : new boolean[] {true, false}) {
+            byte[] payload = {(byte) (isEncrypted ? '1' : -1)};
+            assertThrows(IllegalArgumentException.class, () -> client.timer(connection,
+                new Timer.Schedule(queue.name(), "v", null, Duration.ZERO, "v", payload, isEncrypted)));
+        }
+    }
+
+    @Test
+    void aTimerWaitsForABundleWhoseProgressIsShown() throws SQLException {
+        TestQueue reports = new TestQueue();
+        Bundle bundle = Bundle.of("import:7", "no such & queue", queue.name()).group("g");
+        for (int row = 0; row < 3; row++) {
+            client.push(connection, Push.to(queue.name(), row).bundle(bundle.name()));
+        }
+        client.timer(connection, Timer.schedule(reports.name(), "r", Duration.ofHours(1), "r", 7).after(bundle));
+        connection.commit();
+        queue.awaitStored(0, 1, 2);
+        assertTrue(queue.ack(queue.one(), "completed"));
+        assertEquals(new Bundle.Progress(2, 1, 0, true), client.progress(bundle));
+        assertEquals(new Bundle.Progress(3, 0, 0, true), client.progress(bundle.group("")));
+        assertTrue(queue.ack(queue.one(), "dlq") && queue.ack(queue.one(), "completed"));
+        assertEquals(new Bundle.Progress(0, 2, 1, true), client.progress(bundle));
+        assertEquals("failed", client.pop(Subscription.to(reports.name(), "g"), 1, Duration.ofSeconds(30)).get(0).message().headers()
+            .get(Bundle.OUTCOME_HEADER));
     }
 
     @Test
