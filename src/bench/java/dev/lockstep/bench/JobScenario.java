@@ -49,6 +49,7 @@ record JobScenario(String name, Side product, String against, Side other) implem
                 ordered),
             new JobScenario("jobs-backlog", bench -> new HandlerJobs(bench, "jobs_backlog", 0).behind(1_000_000, 100_000), "small queue",
                 single),
+            new JobScenario("jobs-members", bench -> new HandlerJobs(bench, "jobs_members", 0).inBundle(), "no members", single),
             new JobScenario("jobs-outside", OutsideJobs::new, "handler", single),
             new JobScenario("jobs-snapshot", single, NO_SNAPSHOT, single));
     }

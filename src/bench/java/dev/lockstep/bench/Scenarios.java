@@ -48,6 +48,8 @@ final class Scenarios {
         all.add(new IntakeScenario("sql-backlog", false));
         all.add(new SqlTurnsScenario("sql-turns"));
         all.add(new IntakeScenario("sql-snapshot", true));
+        all.add(new BundleScenario("bundle-idle", true));
+        all.add(new BundleScenario("bundle-end", false));
         all.add(new ClosedLoop("many-partitions", false, 8, new ManyPartitionsComparison(8)));
         all.add(options("limits", "{\"maxLeased\":100,\"rateLimit\":1000000}"));
         all.add(options("limits-field", "{\"maxLeased\":100,\"rateLimit\":1000000,\"limitKey\":\"/pad\"}"));

@@ -95,6 +95,12 @@ public final class JobHandlers {
     public static class Behind extends Single {
     }
 
+    /** For a work queue whose jobs are members of a bundle. */
+    @ApplicationScoped
+    @QueueHandler(queue = "jobs_members", concurrency = 16)
+    public static class Members extends Single {
+    }
+
     /** For a work queue whose jobs wait 20 ms. */
     @ApplicationScoped
     @QueueHandler(queue = "jobs_slow", concurrency = 16)
