@@ -116,12 +116,12 @@ begin
 end $$;
 
 -- The id of the queue to which the caller may send this message. Raises the error if there is none.
+-- PostgreSQL prepares each expression and each table of a function anew in each transaction, so the usual case meets few of them.
 create function ${schema}.accepting_queue(queue text, body text, partition_name text, transaction_id text, options jsonb,
     heeds_backlog boolean) returns bigint
 language plpgsql as $$
 #variable_conflict use_variable
 declare
-    acked text := coalesce(current_setting('lockstep.acked_queues', true), '');
     target record;
     fault text;
     checked json;
@@ -129,15 +129,11 @@ begin
     if current_setting('citus.version', true) is not null then
         perform ${schema}.refuse_if_distributed();
     end if;
-    select q.id, q.xmax <> '0' as was_touched, q.encryption_enabled, l.payload_bytes, l.headers, l.header_bytes,
-        -- consumers must go on, or nothing could be deleted
-        coalesce((select r.reason from ${schema}.intake_refusal r where r.queue_id = 0 and acked = ''),
-            (select r.reason from ${schema}.intake_refusal r
-             where r.queue_id = q.id and heeds_backlog and q.max_backlog > 0 and strpos(acked, '<' || q.id || '>') = 0)) as refusal
+    select q.id, q.xmax <> '0' as was_touched, q.encryption_enabled, q.max_backlog > 0 as has_bound,
+        (select l.payload_bytes from ${schema}.intake_limit l where l.id) as payload_bytes,
+        (select r.reason from ${schema}.intake_refusal r where r.queue_id = 0) as no_room
     into target
-    from (select) one
-    left join ${schema}.queue q on q.tenant = '00000000-0000-0000-0000-000000000001' and q.name = queue
-    left join ${schema}.intake_limit l on l.id;
+    from ${schema}.queue q where q.tenant = '00000000-0000-0000-0000-000000000001' and q.name = queue;
     fault := case
         when coalesce(queue, '') = '' then 'queue is required'
         when body is null then 'payload is required; the JSON value null is written ''null'''
@@ -146,12 +142,15 @@ begin
         when octet_length(body) > target.payload_bytes then format('the payload has more than %s bytes', target.payload_bytes)
         when octet_length(body) > 1994 or strpos(body, E'\\u') > 0 then ${schema}.payload_fault(body) end;
     if fault is null and options <> 'null' then
-        fault := ${schema}.options_fault(options, target.headers, target.header_bytes);
+        select ${schema}.options_fault(options, l.headers, l.header_bytes) into fault from ${schema}.intake_limit l where l.id;
     end if;
     if fault is not null then
         raise exception '%', fault using errcode = '22023';
     end if;
     checked := body;
+    if not (target.was_touched or target.encryption_enabled or target.has_bound or target.no_room is not null) then
+        return target.id;
+    end if;
     -- An older snapshot may show a queue that is gone. The lock then raises 40001; the rollback of the block gives it back.
     if target.was_touched and current_setting('transaction_isolation') in ('repeatable read', 'serializable') then
         begin
@@ -167,8 +166,16 @@ begin
     elsif target.encryption_enabled then
         raise exception 'the queue % is encrypted, and a push in SQL would leave its payload in the database as plain text',
             quote_literal(queue) using errcode = ${schema}.state_of_unsupported(), hint = 'Push over HTTP.';
-    elsif target.refusal is not null then
-        raise exception '%', target.refusal using errcode = 'LK003';
+    end if;
+    -- consumers must go on, or nothing could be deleted
+    if target.no_room is not null and coalesce(current_setting('lockstep.acked_queues', true), '') = '' then
+        fault := target.no_room;
+    elsif target.has_bound and heeds_backlog
+        and strpos(coalesce(current_setting('lockstep.acked_queues', true), ''), '<' || target.id || '>') = 0 then
+        select r.reason into fault from ${schema}.intake_refusal r where r.queue_id = target.id;
+    end if;
+    if fault is not null then
+        raise exception '%', fault using errcode = 'LK003';
     end if;
     return target.id;
 end $$;
@@ -235,7 +242,7 @@ declare
     keeps_lease boolean;
     settled int := 0;
     until timestamptz;
-    acked text := coalesce(current_setting('lockstep.acked_queues', true), '');
+    acked text;
 begin
     select q.id, pg_advisory_xact_lock_shared(${schema}.ack_gate(q.name, null)),
         pg_advisory_xact_lock_shared(${schema}.ack_gate(null, in_group)), pg_advisory_xact_lock_shared(${schema}.ack_gate(q.name, in_group))
@@ -302,9 +309,9 @@ begin
         raise exception 'the lease is lost or has expired, or the message is settled' using errcode = 'LK002';
     end if;
     insert into ${schema}.intake (queue_id, acked_partition, acked_group, acks) values (in_queue, in_partition, in_group, settled);
-    if strpos(acked, '<' || in_queue || '>') = 0 then
-        acked := set_config('lockstep.acked_queues', acked || '<' || in_queue || '>', true);
-    end if;
+    acked := '<' || in_queue::text || '>';
+    acked := set_config('lockstep.acked_queues', replace(coalesce(current_setting('lockstep.acked_queues', true), ''), acked, '') || acked,
+        true);
 end $$;
 
 -- Completes the message of a receipt, or those of the text of an array of receipts. A receipt has the token of the lease, the partition,
@@ -313,13 +320,15 @@ create or replace function ${schema}.ack(receipt text) returns void
 language plpgsql security definer set search_path = pg_catalog, pg_temp set enable_seqscan = off set enable_bitmapscan = off set jit = off
 as $$
 declare
-    receipts text[] := array[receipt];
-    one text;
+    receipts text[];
     part text[];
+    token uuid;
+    in_partition bigint;
     in_group text;
-    lease text[];
     previous bigint[];
     offsets bigint[];
+    lease text[];
+    is_whole boolean;
     nothing text;
 begin
     if current_setting('citus.version', true) is not null then
@@ -335,25 +344,35 @@ begin
             raise exception 'a call acks 1 to 1000 receipts, not %', cardinality(receipts) using errcode = '22023';
         end if;
     end if;
-    foreach one in array receipts loop
-        part := string_to_array(one, '.');
-        in_group := array_to_string(part[6:], '.');
-        if not (case when one collate "C" ~ '^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}(?:[.]-?[0-9]{1,18}){4}[.]'
-                then part[5]::bigint = (7 * (part[2]::bigint % 9973) + 11 * ((part[3]::bigint + 1) % 9973) + 13 * (part[4]::bigint % 9973)
-                    + octet_length(in_group)) % 9973
-                else false end) then
+    foreach receipt in array coalesce(receipts, array[receipt]) loop
+        part := string_to_array(receipt, '.');
+        -- those of one lease and partition that follow each other are completed together
+        if lease is not null then
+            if lease <> part[1:2] || part[6:] then
+                nothing := ${schema}.complete_leased(token, in_partition, in_group, previous, offsets);
+                previous := null;
+                offsets := null;
+            end if;
+        end if;
+        -- a regular expression would take a fifth of the time
+        begin
+            token := part[1];
+            in_partition := part[2];
+            in_group := array_to_string(part[6:], '.');
+            previous := previous || part[3]::bigint;
+            offsets := offsets || part[4]::bigint;
+            is_whole := cardinality(part) > 5 and part[5]::bigint = (7 * (in_partition % 9973) + 11 * ((part[3]::bigint + 1) % 9973)
+                + 13 * (part[4]::bigint % 9973) + octet_length(in_group)) % 9973;
+        exception when data_exception then
+            is_whole := false;
+        end;
+        if is_whole is not true then
             raise exception 'this is not the whole receipt of a popped message' using errcode = '22023';
         end if;
-        if lease <> array[part[1], part[2], in_group] then
-            nothing := ${schema}.complete_leased(lease[1]::uuid, lease[2]::bigint, lease[3], previous, offsets);
-            previous := null;
-            offsets := null;
-        end if;
-        lease := array[part[1], part[2], in_group];
-        previous := previous || part[3]::bigint;
-        offsets := offsets || part[4]::bigint;
+        exit when receipts is null;
+        lease := part[1:2] || part[6:];
     end loop;
-    nothing := ${schema}.complete_leased(lease[1]::uuid, lease[2]::bigint, lease[3], previous, offsets);
+    nothing := ${schema}.complete_leased(token, in_partition, in_group, previous, offsets);
 end $$;
 
 -- Whether another transaction that has locked a row is still open. The xmax of a row may also be a number that is no transaction's.
