@@ -1,7 +1,10 @@
 -- For migrations. Takes the strongest lock of a table, and lets others pass while a long transaction is in the way.
 create function ${schema}.lock_for_migration(name regclass) returns void
-language plpgsql set lock_timeout = '200ms' as $$
+language plpgsql set lock_timeout = '2min' as $$
 begin
+    -- stops no writer, and makes an autovacuum give way
+    execute format('lock table %s in share update exclusive mode', name);
+    set local lock_timeout = '200ms';
     for attempt in 1..120 loop
         begin
             execute format('lock table %s', name);
@@ -19,12 +22,12 @@ revoke all on function ${schema}.lock_for_migration from public;
 select ${schema}.lock_for_migration('${schema}.intake');
 
 -- Queues take turns, so each is read by itself. The times of a push count from its call, not from the start of its statement.
-alter table ${schema}.intake
-    drop constraint intake_pkey,
-    add primary key (queue_id, id),
-    alter column pushed_at set default clock_timestamp(),
-    -- how many messages the row of an ack stands for; null for one
-    add column acks int;
+alter table ${schema}.intake drop constraint intake_pkey;
+alter table ${schema}.intake add constraint intake_pkey primary key (queue_id, id);
+alter table ${schema}.intake alter column pushed_at set default clock_timestamp();
+
+-- How many messages the row of an ack stands for; null for one.
+alter table ${schema}.intake add column acks int;
 
 -- Leads to the first row that a transaction has written for each queue. The sums keep it out of the plans of other statements.
 drop index ${schema}.intake_writer;
