@@ -3,6 +3,7 @@ package dev.lockstep.spring;
 import dev.lockstep.client.RemoteLockstep;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
+import dev.lockstep.step.Timer;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -60,23 +61,48 @@ public class LockstepTemplate {
 
     /** The same with options, such as {@code push -> push.partition(customer).delay(Duration.ofMinutes(5))}. */
     public void push(String queue, Object payload, UnaryOperator<Push> options) {
-        if (recorded != null ? recorded.lacksTransaction() : !sql().isInTransaction()) {
-            throw new IllegalTransactionStateException("a push to " + queue + " needs an open transaction on Lockstep's data source. Call"
-                + " it in a @Transactional method, through its bean and before the commit; or push over HTTP with LockstepClient.apply");
-        }
+        requireTransaction(queue);
         Push message = options.apply(Push.to(queue, json(payload)));
         if (recorded != null) {
             recorded.add(message);
-        } else {
-            Observations.send(observations.get(), message, traceparent -> sql().push(message, traceparent));
+            return;
         }
+        Observations.send(observations.get(), queue, message.partition(), traceparent -> {
+            sql().push(message, traceparent);
+            return true;
+        });
     }
 
-    private Json json(Object payload) {
+    /**
+     * Sets or cancels a timer in the current transaction, with the exceptions of {@link #push}. Pass its payload through {@link #json}, so
+     * that it is written as that of a push.
+     *
+     * @return false if there was no timer to cancel
+     */
+    public boolean timer(Timer timer) {
+        requireTransaction(timer.queue());
+        if (recorded != null) {
+            return recorded.add(timer);
+        }
+        return timer instanceof Timer.Schedule set
+            ? Observations.send(observations.get(), set.queue(), set.partition(), traceparent -> sql().timer(set, traceparent))
+            : sql().timer(timer, null);
+    }
+
+    /** The payload as the application's {@link PayloadConverter} writes it. */
+    public Json json(Object payload) {
         try {
             return payload instanceof Json json ? json : new Json(payloads.write(payload));
         } catch (Exception e) {
             throw new IllegalArgumentException("the payload cannot be written as JSON: " + e.getMessage(), e);
+        }
+    }
+
+    private void requireTransaction(String queue) {
+        if (recorded != null ? recorded.lacksTransaction() : !sql().isInTransaction()) {
+            throw new IllegalTransactionStateException("a push or a timer for " + queue + " needs an open transaction on Lockstep's data"
+                + " source. Call it in a @Transactional method, through its bean and before the commit; or use LockstepClient.apply,"
+                + " which goes over HTTP");
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -46,25 +46,24 @@ final class Observations {
         return SingletonSupplier.of(() -> beans.getIfUnique(() -> ObservationRegistry.NOOP))::obtain;
     }
 
-    /** Runs a push, and gives it the {@code traceparent} of its span, if it has one. */
-    static void send(ObservationRegistry registry, Push message, Consumer<@Nullable String> push) {
+    /** Runs a push or sets a timer, and gives it the {@code traceparent} of its span, if it has one. */
+    static boolean send(ObservationRegistry registry, String queue, @Nullable String partition, Predicate<@Nullable String> push) {
         if (registry.isNoop()) {
-            push.accept(null);
-            return;
+            return push.test(null);
         }
         Map<String, String> carrier = new HashMap<>();
         SenderContext<Map<String, String>> context = new SenderContext<>((same, name, value) -> carrier.put(name, value), Kind.PRODUCER);
         context.setCarrier(carrier);
-        Observation observation = create("messaging.client.operation.duration", "send", message.queue(), context, registry)
-            .highCardinalityKeyValue(PARTITION, Objects.toString(message.partition(), Push.DEFAULT_PARTITION));
-        observation.observe(() -> {
+        Observation observation = create("messaging.client.operation.duration", "send", queue, context, registry)
+            .highCardinalityKeyValue(PARTITION, Objects.toString(partition, Push.DEFAULT_PARTITION));
+        return Boolean.TRUE.equals(observation.observe(() -> {
             try {
-                push.accept(carrier.get(TRACEPARENT));
+                return push.test(carrier.get(TRACEPARENT));
             } catch (RuntimeException e) {
                 observation.lowCardinalityKeyValue(ERROR, e.getClass().getName());
                 throw e;
             }
-        });
+        }));
     }
 
     /** Starts the observation of a call, in the trace of its first message. */

@@ -1,17 +1,22 @@
 package dev.lockstep.spring;
 
 import dev.lockstep.step.Push;
+import dev.lockstep.step.Timer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * What the {@link LockstepTemplate} would have pushed, with {@code lockstep.enabled=false} or {@link LockstepRecording}. A push is here at
- * once, and is gone if its transaction rolls back. The last {@value #MOST} are kept.
+ * What the {@link LockstepTemplate} would have pushed, and its timers, with {@code lockstep.enabled=false} or
+ * {@link LockstepRecording}. Each is here at once, and is gone if its transaction rolls back.
+ * The last {@value #MOST} are kept.
  */
 @NullMarked
 public final class RecordedPushes {
@@ -22,10 +27,10 @@ public final class RecordedPushes {
     private final Deque<Recorded> pushes = new ArrayDeque<>();
 
     private final class Recorded implements TransactionSynchronization {
-        private final Push message;
+        private final Object operation;
 
-        Recorded(Push message) {
-            this.message = message;
+        Recorded(Object operation) {
+            this.operation = operation;
         }
 
         @Override
@@ -45,7 +50,11 @@ public final class RecordedPushes {
 
     /** The pushes to a queue, in their order. */
     public synchronized List<Push> to(String queue) {
-        return pushes.stream().map(one -> one.message).filter(message -> message.queue().equals(queue)).toList();
+        return all(Push.class).filter(message -> message.queue().equals(queue)).toList();
+    }
+
+    private <T> Stream<T> all(Class<T> kind) {
+        return pushes.stream().map(one -> one.operation).filter(kind::isInstance).map(kind::cast);
     }
 
     /** Their payloads, as a listener would get them. */
@@ -61,7 +70,14 @@ public final class RecordedPushes {
         }
     }
 
-    /** Forgets all pushes. Tests that share an application share its pushes too. */
+    /** The timers of a queue that are set, and neither replaced nor cancelled. None of them fires. */
+    public synchronized List<Timer.Schedule> timers(String queue) {
+        Map<String, Timer> last = new LinkedHashMap<>();
+        all(Timer.class).filter(timer -> timer.queue().equals(queue)).forEach(timer -> last.put(timer.timerKey(), timer));
+        return last.values().stream().filter(Timer.Schedule.class::isInstance).map(Timer.Schedule.class::cast).toList();
+    }
+
+    /** Forgets all pushes and timers. Tests that share an application share its pushes too. */
     public synchronized void clear() {
         pushes.clear();
     }
@@ -73,7 +89,18 @@ public final class RecordedPushes {
     }
 
     synchronized void add(Push message) {
-        Recorded recorded = new Recorded(message);
+        keep(new Recorded(message));
+    }
+
+    /** Returns false if there is no timer to cancel. */
+    synchronized boolean add(Timer timer) {
+        boolean isFound = timer instanceof Timer.Schedule
+            || timers(timer.queue()).stream().anyMatch(set -> set.timerKey().equals(timer.timerKey()));
+        keep(new Recorded(timer));
+        return isFound;
+    }
+
+    private void keep(Recorded recorded) {
         if (pushes.size() == MOST) {
             pushes.removeFirst();
         }

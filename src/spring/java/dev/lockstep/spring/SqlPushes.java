@@ -3,6 +3,7 @@ package dev.lockstep.spring;
 import dev.lockstep.client.RemoteLockstep;
 import dev.lockstep.client.SqlQueueFullException;
 import dev.lockstep.step.Push;
+import dev.lockstep.step.Timer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -10,11 +11,12 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Writes pushes in the current transaction of a data source. */
+/** Writes pushes and timers in the current transaction of a data source. */
 @NullMarked
 final class SqlPushes {
     private final RemoteLockstep client;
@@ -30,33 +32,43 @@ final class SqlPushes {
     }
 
     void push(Push message, @Nullable String traceparent) {
-        CommitCheck check = CommitCheck.of(database);
-        try {
-            jdbc.execute((Connection connection) -> {
-                push(connection, message, traceparent);
-                return null;
-            });
-        } catch (RuntimeException e) {
-            check.look();
-            throw e;
-        }
-        LatePushes.watch(jdbc);
-    }
-
-    private void push(Connection connection, Push message, @Nullable String traceparent) throws SQLException {
-        try {
+        write(message.queue(), connection -> {
             if (traceparent == null) {
                 client.push(connection, message);
             } else {
                 client.push(connection, message, traceparent);
             }
+            return true;
+        });
+    }
+
+    boolean timer(Timer timer, @Nullable String traceparent) {
+        return write(timer.queue(),
+            connection -> traceparent == null ? client.timer(connection, timer) : client.timer(connection, timer, traceparent));
+    }
+
+    private boolean write(String queue, ConnectionCallback<Boolean> call) {
+        CommitCheck check = CommitCheck.of(database);
+        try {
+            Boolean result = jdbc.execute((Connection connection) -> explained(queue, call, connection));
+            LatePushes.watch(jdbc);
+            return Boolean.TRUE.equals(result);
+        } catch (RuntimeException e) {
+            check.look();
+            throw e;
+        }
+    }
+
+    private static @Nullable Boolean explained(String queue, ConnectionCallback<Boolean> call, Connection connection) throws SQLException {
+        try {
+            return call.doInConnection(connection);
         } catch (SqlQueueFullException e) {
             throw new QueueFullDataAccessException(e);
         } catch (SQLException e) {
             // Spring would call these bad SQL grammar, and not say why
             if (String.valueOf(e.getSQLState()).startsWith("42")) {
                 throw new InvalidDataAccessResourceUsageException("42704".equals(e.getSQLState())
-                    ? "there is no queue " + message.queue() + ". Check the name, or declare it with @QueueDefinition" : e.getMessage(), e);
+                    ? "there is no queue " + queue + ". Check the name, or declare it with @QueueDefinition" : e.getMessage(), e);
             }
             throw e;
         }

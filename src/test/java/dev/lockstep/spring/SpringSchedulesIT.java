@@ -2,22 +2,33 @@ package dev.lockstep.spring;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.client.Recurrence;
 import dev.lockstep.client.ScheduleState;
 import dev.lockstep.step.Push;
+import dev.lockstep.step.Timer;
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testkit.TestedLockstep;
 import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.Scheduled;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.dao.DataAccessException;
+import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.TransactionTemplate;
 
-/** Lockstep's {@link Scheduled} on a bean. */
+/** Lockstep's {@link Scheduled} on a bean, and the timers of the template. */
 class SpringSchedulesIT extends OnSharedServer {
     record Report(String kind) {
     }
@@ -87,6 +98,33 @@ class SpringSchedulesIT extends OnSharedServer {
 
     private List<String> schedules() {
         return client.schedules().stream().map(ScheduleState::name).filter(one -> one.startsWith(name)).toList();
+    }
+
+    @SpringTest
+    void aTimerIsSetAndCancelledInTheTransaction() {
+        try (ConfigurableApplicationContext context = application.start(SpringDiscoveryIT.Mails.class)) {
+            LockstepTemplate lockstep = context.getBean(LockstepTemplate.class);
+            TransactionTemplate transactions = context.getBean(TransactionTemplate.class);
+            Function<String, Timer> later = key -> Timer.schedule(name, key, Duration.ofHours(1), key, lockstep.json(key));
+            assertThrows(IllegalTransactionStateException.class, () -> lockstep.timer(later.apply("outside")));
+            transactions.executeWithoutResult(status -> Stream.of("kept", "cancelled").map(later).forEach(lockstep::timer));
+            transactions.executeWithoutResult(status -> {
+                lockstep.timer(later.apply("undone"));
+                lockstep.timer(Timer.cancel(name, "kept"));
+                status.setRollbackOnly();
+            });
+            assertThrows(UnexpectedRollbackException.class, () -> transactions.executeWithoutResult(status -> {
+                lockstep.timer(later.apply("aborted"));
+                assertThrows(DataAccessException.class, () -> lockstep.timer(later.apply("k".repeat(3000))));
+            }));
+            transactions.executeWithoutResult(status -> {
+                assertTrue(lockstep.timer(Timer.cancel(name, "cancelled")));
+                assertFalse(lockstep.timer(Timer.cancel(name, "undone")));
+            });
+
+            assertEquals(1, TestedLockstep.at(URI.create(Application.SERVER)).fireTimers(name));
+            await().until(context.getBean(SpringDiscoveryIT.Mails.class)::get, List.of("kept")::equals);
+        }
     }
 
     @SpringTest

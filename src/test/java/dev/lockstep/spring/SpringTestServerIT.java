@@ -10,12 +10,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.spring.SpringDiscoveryIT.Mails;
 import dev.lockstep.step.Json;
+import dev.lockstep.step.Timer;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.FullTier;
 import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.testkit.TestedLockstep;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -83,6 +85,26 @@ class SpringTestServerIT extends OnSharedServer {
             assertThrows(IllegalTransactionStateException.class, () -> lockstep.push("mails", new Order("outside")));
             assertEquals(List.of(new Order("kept")), recorded.payloads("mails", Order.class));
             assertEquals(List.of(), context.getBean(Mails.class).get());
+        }
+    }
+
+    @SpringTest
+    void timersAreRecordedToo() {
+        try (ConfigurableApplicationContext context = application.with("lockstep.enabled", false).start()) {
+            LockstepTemplate lockstep = context.getBean(LockstepTemplate.class);
+            TransactionTemplate transactions = context.getBean(TransactionTemplate.class);
+            Timer.Schedule kept = Timer.schedule("mails", "kept", Duration.ofHours(1), "t", 1);
+            transactions.executeWithoutResult(status -> {
+                lockstep.timer(kept);
+                lockstep.timer(Timer.schedule("mails", "cancelled", Duration.ofHours(1), "t", 1));
+                assertTrue(lockstep.timer(Timer.cancel("mails", "cancelled")));
+                assertFalse(lockstep.timer(Timer.cancel("mails", "cancelled")));
+            });
+            transactions.executeWithoutResult(status -> {
+                lockstep.timer(Timer.cancel("mails", "kept"));
+                status.setRollbackOnly();
+            });
+            assertEquals(List.of(kept), context.getBean(RecordedPushes.class).timers("mails"));
         }
     }
 
