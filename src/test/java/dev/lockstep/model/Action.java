@@ -6,6 +6,7 @@ import static dev.lockstep.model.ServedQueue.ok;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.model.History.Feature;
+import dev.lockstep.step.Bundle;
 import dev.lockstep.testing.Json;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ enum Action {
     RETRY(2, history -> help(history, "retry", Reader::retry)),
     RELEASE(2, history -> help(history, "release", Reader::release)),
     PURGE(1, Action::purge),
+    TIMER(10, history -> history.waiter.act()),
     BESIDE(6, Action::beside),
     REPLAY(4, Action::replay),
     BACKOFF(2, Action::backoff),
@@ -89,6 +91,7 @@ enum Action {
     private static void push(History history, Way way) {
         List<Message> messages = new ArrayList<>();
         List<Map<String, Object>> items = new ArrayList<>();
+        Map<Integer, String> bundles = new TreeMap<>();
         Dice dice = history.dice;
         long now = history.model().now;
         for (int count = dice.of(1, 1, 2, 3); count > 0; count--) {
@@ -99,14 +102,18 @@ enum Action {
             Long delay = history.features.contains(Feature.DELAYS) && dice.percent(30) ? dice.duration() : null;
             Long ttl = history.features.contains(Feature.EXPIRY) && dice.percent(40) ? dice.duration() : null;
             Integer priority = history.features.contains(Feature.PRIORITIES) && dice.percent(50) ? dice.of(0, 3, 4, 5, 9) : null;
+            String bundle = history.waiter.bundleOfPush();
+            bundles.put(number, bundle);
             messages.add(new Message(number, partition, -1, id, id, kind, priority == null ? Message.USUAL_PRIORITY : priority,
                 delay == null ? now : now + delay, ttl == null ? Message.NEVER : now + ttl, false, Set.of()));
             items.add(fields("queue", history.queue.name, "partition", partition.equals(Model.DEFAULT) ? null : partition,
-                "transactionId", id, "payload", Map.of("number", number, "kind", kind), "headers", Map.of("kind", Integer.toString(kind)),
+                "transactionId", id, "payload", Map.of("number", number, "kind", kind),
+                "headers", fields("kind", Integer.toString(kind), Bundle.HEADER, bundle),
                 "priority", priority, "delayMs", delay == null ? null : delay * 60_000, "ttlMs", ttl == null ? null : ttl * 60_000));
             history.log("push %s/%s%s %s", partition, id, way == Way.HTTP ? "" : " in " + way,
-                fields("kind", kind, "priority", priority, "delay", delay, "ttl", ttl));
+                fields("kind", kind, "priority", priority, "delay", delay, "ttl", ttl, "bundle", bundle));
         }
+        history.tell(model -> bundles.forEach(model.bundles::mark));
         if (way != Way.HTTP) {
             if (way == Way.SQL) {
                 history.queue.pushInSql(items);

@@ -74,8 +74,11 @@ public class CrowdedSender {
     private static Push push(JsonNode item) {
         Push push = Push.to(item.get("queue").asText(), new Json(item.get("payload").toString()))
             .partition(item.path("partition").asText(Push.DEFAULT_PARTITION)).transactionId(item.get("transactionId").asText())
-            .header("kind", item.at("/headers/kind").asText()).priority(item.path("priority").asInt(Push.DEFAULT_PRIORITY))
+            .priority(item.path("priority").asInt(Push.DEFAULT_PRIORITY))
             .delay(Duration.ofMillis(item.path("delayMs").asLong()));
+        for (Map.Entry<String, JsonNode> header : item.get("headers").properties()) {
+            push = push.header(header.getKey(), header.getValue().asText());
+        }
         return item.hasNonNull("ttlMs") ? push.ttl(Duration.ofMillis(item.get("ttlMs").asLong())) : push;
     }
 }

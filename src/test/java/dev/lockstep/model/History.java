@@ -29,7 +29,7 @@ final class History {
         }
     }
 
-    enum Feature { DELAYS, PRIORITIES, EXPIRY, REPEATED_IDS }
+    enum Feature { DELAYS, PRIORITIES, EXPIRY, REPEATED_IDS, BUNDLES }
 
     private static final List<String> LEFT_OUT = List.of(System.getProperty("model.without", "").split(","));
 
@@ -39,6 +39,7 @@ final class History {
     final List<String> partitions;
     final Set<Feature> features = EnumSet.noneOf(Feature.class);
     final Popper popper = new Popper(this);
+    final Waiter waiter = new Waiter(this);
     Dice dice;
     /** The dead letters after the last step. */
     List<Letters.Seen> letters = List.of();
@@ -61,7 +62,8 @@ final class History {
             List.of(Model.DEFAULT, "p", "q"));
         Stream.of(Feature.values()).filter(feature -> dice.percent(50)).forEach(features::add);
         for (Action action : Action.values()) {
-            for (int i = action.isEssential() || dice.percent(65) ? action.weight : 0; i > 0; i--) {
+            boolean isIn = action == Action.TIMER ? features.contains(Feature.BUNDLES) : action.isEssential() || dice.percent(65);
+            for (int i = isIn ? action.weight : 0; i > 0; i--) {
                 actions.add(action);
             }
         }
@@ -90,6 +92,7 @@ final class History {
             if (!LEFT_OUT.contains(action.name())) {
                 action.run(this);
                 compareLetters();
+                waiter.check();
             }
         }
         step = 0;
@@ -169,6 +172,7 @@ final class History {
             model.readers().forEach(reader -> require(reader.open.isEmpty(), "messages are lost: %s", reader));
             model.letters.requireAllFiled();
         });
+        waiter.drain();
         pass(1);
         retain(30, true);
     }

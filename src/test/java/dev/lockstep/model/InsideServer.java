@@ -2,10 +2,12 @@ package dev.lockstep.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.append.DelayedMessageService;
+import dev.lockstep.bundle.BundleJob;
 import dev.lockstep.message.PartitionName;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Planner;
+import dev.lockstep.platform.job.PeriodicJob.Run;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.retention.RetentionService;
 import dev.lockstep.step.Push;
@@ -17,6 +19,8 @@ import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.MessageHandler;
 import dev.lockstep.worker.spi.Mode;
 import dev.lockstep.worker.spi.Subscribe;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.annotation.WebServlet;
@@ -24,6 +28,7 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -54,6 +59,8 @@ public class InsideServer extends HttpServlet {
     private Planner planner;
     @Inject
     private CrowdedSender crowdedSender;
+    @Inject
+    private BeanManager beans;
 
     private final Map<String, Puppet> handlers = new ConcurrentHashMap<>();
 
@@ -74,6 +81,7 @@ public class InsideServer extends HttpServlet {
             case "functions" -> useFunctions(parameter.apply("on"));
             case "append" -> append(new PartitionName(queue, parameter.apply("partition")));
             case "retain" -> retention.deleteFrom(Long.parseLong(parameter.apply("partitionId")), 10_000);
+            case "look" -> wakeBundleJob();
             case "relay" -> crowdedSender.push(queue, Json.read(parameter.apply("items")));
             case "start" -> {
                 handlers.put(queue, new Puppet(parameter));
@@ -91,6 +99,14 @@ public class InsideServer extends HttpServlet {
         configure.setAccessible(true);
         configure.invoke(planner, Settings.of(Map.of("LOCKSTEP_PG_PLANNER_SETTINGS", on)));
         return planner.makesSettings();
+    }
+
+    /** Ends the pause of the job, which then runs in its own thread. The injected proxy would not have the field. */
+    private boolean wakeBundleJob() throws ReflectiveOperationException {
+        Field latest = BundleJob.class.getDeclaredField("latest");
+        latest.setAccessible(true);
+        ((Run) latest.get(beans.getContext(ApplicationScoped.class).get(beans.resolve(beans.getBeans(BundleJob.class))))).repeat();
+        return true;
     }
 
     private int append(PartitionName partition) {

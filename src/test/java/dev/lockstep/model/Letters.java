@@ -66,6 +66,19 @@ final class Letters {
             .map(place -> expired.get(place).message());
     }
 
+    Stream<Message> filed(String group) {
+        return filed.keySet().stream().filter(place -> place.group().equals(group)).map(place -> filed.get(place).message());
+    }
+
+    boolean isFiled(Place place) {
+        return filed.containsKey(place);
+    }
+
+    /** Whether the message has expired, and must still be filed. */
+    boolean isOwed(Place place) {
+        return expired.containsKey(place) && expired.get(place).isOwed();
+    }
+
     Message remove(Place place) {
         return filed.remove(place).message();
     }

@@ -39,6 +39,7 @@ final class Model {
     final Map<String, Partition> partitions = new TreeMap<>();
     final List<Message> delayed = new ArrayList<>();
     final Letters letters = new Letters();
+    final Bundles bundles = new Bundles(this);
     /** What handlers have committed. */
     final List<String> work = new ArrayList<>();
 
@@ -81,6 +82,7 @@ final class Model {
             append(delayed.remove(0));
         }
         readers().forEach(Reader::tidy);
+        bundles.tidy();
     }
 
     void pass(long minutes) {
@@ -125,6 +127,9 @@ final class Model {
     void replay(Letters.Place place, boolean onlyFailedGroup, String newId) {
         Message again = letters.remove(place).replayed(newId);
         partitions.get(again.partition()).ids.add(newId);
+        if (onlyFailedGroup) {
+            bundles.replayForOneGroup(newId);
+        }
         append(again.sentTo(onlyFailedGroup ? Set.of(place.group()) : receivers(again)));
     }
 
@@ -158,6 +163,7 @@ final class Model {
     }
 
     void purge() {
+        bundles.purge();
         delayed.forEach(this::freeId);
         delayed.clear();
         for (Partition partition : partitions.values()) {
@@ -207,7 +213,7 @@ final class Model {
     /** All that can differ between two states after the same history. The {@link Judge} keeps one of those with the same text. */
     @Override
     public String toString() {
-        return "at minute " + now + ", dead letters " + letters + ", " + work.size() + " committed by handlers"
+        return "at minute " + now + ", dead letters " + letters + ", " + work.size() + " committed by handlers, timers " + bundles
             + ", delayed " + delayed + partitions.values().stream().map(one -> ", stored " + one.stored.keySet() + " of " + one.ids.size())
                 .collect(Collectors.joining())
             + readers().map(reader -> "\n" + reader).collect(Collectors.joining());

@@ -45,6 +45,8 @@ final class ServedQueue implements AutoCloseable {
     final String name = Broker.unique("model");
     /** Gets a message for each one that a handler completes. */
     final String ledger = name + "-ledger";
+    /** Gets the messages of timers that wait for bundles. */
+    final String reports = name + "-reports";
     private final Http http = Http.ofTestServer();
     private final Connection database;
     private final Map<String, String> partitionIds = new HashMap<>();
@@ -121,7 +123,7 @@ final class ServedQueue implements AutoCloseable {
         return shifts;
     }
 
-    private static void await(Callable<Boolean> condition) {
+    static void await(Callable<Boolean> condition) {
         Awaitility.await().dontCatchUncaughtExceptions().pollInSameThread().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(5))
             .until(condition);
     }
@@ -183,6 +185,12 @@ final class ServedQueue implements AutoCloseable {
             + " join lockstep.message m on m.partition_id = p.id where q.name = ? order by message_offset", ledger);
     }
 
+    /** Payload and headers of each. */
+    List<List<String>> reports() {
+        return rows("select payload, headers from lockstep.queue q join lockstep.partition p on p.queue_id = q.id"
+            + " join lockstep.message m on m.partition_id = p.id where q.name = ? order by message_offset", reports);
+    }
+
     private List<String> column(String sql, String... values) {
         return rows(sql, values).stream().map(row -> row.get(0)).toList();
     }
@@ -215,5 +223,6 @@ final class ServedQueue implements AutoCloseable {
     void remove() {
         delete("resources/queues/" + name);
         delete("resources/queues/" + ledger);
+        delete("resources/queues/" + reports);
     }
 }
