@@ -1,6 +1,7 @@
 // What a queue gets later.
 import { ask } from './actions.js'
 import { encode, now, path } from './api.js'
+import { Counts } from './bundles.js'
 import { bars } from './chart.js'
 import { moment, number, relative } from './format.js'
 import { filter, to } from './route.js'
@@ -9,21 +10,23 @@ import { cell, empty, heading, html, icon, mark, named, nothing, repeat, when } 
 const LIMIT = 50
 const HOUR = 3_600_000
 
-export async function load({ get, query }) {
+export async function load({ get, query }, before) {
   const { timers } = await get('api/v1/resources/activity?minutes=1')
   const page = await get(path('api/v1/timers', { queue: query.queue, from: query.from && new Date(query.from).toISOString(), after: query.after, limit: LIMIT }))
-  return { timers, page }
+  const counts = before?.counts ?? new Counts()
+  counts.follow(page.rows)
+  return { timers, page, counts }
 }
 
 const address = one => `api/v1/timers/${encode(one.queue)}/${encode(one.timerKey)}`
 const told = answer => answer.status === 'absent' ? 'It has fired already, or somebody cancelled it.' : `It fires ${relative(answer.deliverAt)}.`
 
 const fire = one => ask({
-  title: 'Fire this timer now?', button: 'Fire now', text: html`Its message goes to ${named(one.queue)} at once, instead of ${relative(one.deliverAt)}.`,
+  title: 'Fire this timer now?', button: 'Fire now', text: html`Its message goes to ${named(one.queue)} at once, instead of ${relative(one.deliverAt)}.${one.after ? html` If a member of ${one.after.bundle} still holds it, the outcome is <code>timeout</code>.` : nothing}`,
   request: () => ['POST', address(one), { delayMs: 0 }], told: answer => answer.status === 'absent' ? told(answer) : 'Fired.'
 })
 const move = one => ask({
-  title: 'Move this timer?', button: 'Move', text: html`It would fire ${relative(one.deliverAt)}, at ${moment(one.deliverAt)}. One timer changes.`,
+  title: 'Move this timer?', button: 'Move', text: html`It would fire ${one.after ? 'at the latest ' : ''}${relative(one.deliverAt)}, at ${moment(one.deliverAt)}. One timer changes.`,
   fields: [{ name: 'at', label: 'New time', type: 'datetime-local', required: true }], told,
   request: ({ at }) => {
     if (!at) throw new Error('Choose a time.')
@@ -35,9 +38,11 @@ const cancel = one => ask({
   request: () => ['DELETE', address(one)], told: answer => answer.status === 'absent' ? 'It has fired already, or somebody cancelled it.' : 'Cancelled.'
 })
 
-const table = (timers, me) => html`<table class="rows"><thead><tr><th scope="col">Timer</th><th scope="col">Queue</th><th scope="col" class="n">Fires</th><th scope="col" class="n">At</th><th scope="col"><span class="hidden">Actions</span></th></tr></thead>
+const table = (timers, counts, me, anyWaits = timers.some(one => one.after)) => html`<table class="rows"><thead><tr><th scope="col">Timer</th><th scope="col">Queue</th>${anyWaits ? html`<th scope="col">Waits for</th>` : nothing}<th scope="col" class="n">Fires</th><th scope="col" class="n">At</th><th scope="col"><span class="hidden">Actions</span></th></tr></thead>
   <tbody>${repeat(timers, one => JSON.stringify([one.queue, one.timerKey]), one => html`<tr data-row><th scope="row"><span class="code">${named(one.timerKey)}</span>${one.lastError ? html`<small class="problem">${mark('failed')}${one.lastError}, ${number(one.attempts)} attempts</small>` : nothing}</th>
-    <td data-label="Queue"><a href=${to(['queues', one.queue])}>${named(one.queue)}</a><small>${named(one.partition)}</small></td>${cell('Fires', when(one.deliverAt))}${cell('At', moment(one.deliverAt))}
+    <td data-label="Queue"><a href=${to(['queues', one.queue])}>${named(one.queue)}</a><small>${named(one.partition)}</small></td>
+    ${one.after ? cell('Waits for', counts.view(one.after), 'bundle') : anyWaits ? html`<td class="bundle none"></td>` : nothing}
+    ${cell('Fires', html`${when(one.deliverAt)}${one.after ? html`<small>at the latest</small>` : nothing}`)}${cell('At', moment(one.deliverAt))}
     <td class="do">${me.mayOperate ? html`<button class="plain" @click=${() => fire(one)}>Fire now…</button><button class="plain" @click=${() => move(one)}>Move…</button><button class="plain" @click=${() => cancel(one)}>Cancel…</button>` : nothing}</td></tr>`)}</tbody></table>`
 
 /** The value of an input for a local time. */
@@ -58,13 +63,13 @@ function hours({ hours: counts, hoursFrom }) {
 
 const EXAMPLE = ['POST', 'api/v1/timers', { operations: [{ op: 'schedule', queue: 'reminders', timerKey: 'order-7', delayMs: 3600000, txn: 'reminder-order-7', payload: btoa('{"order":"order-7"}') }] }]
 
-export function view({ timers, page }, { query, me }) {
+export function view({ timers, page, counts }, { query, me }) {
   const chosen = query.queue || query.from
   return html`${heading('Timers', { beside: html`<span class="soft">${number(timers.pending)}${timers.overdue ? html` · <span class="bad">${number(timers.overdue)} late</span>` : nothing}</span>` })}
     ${query.queue ? nothing : hours(timers)}
     ${page.rows.length || chosen || query.after ? html`<div class="filters"><label class="search">${icon('search')}<input type="search" aria-label="Queue" placeholder="Name of a queue" autocomplete="off" spellcheck="false" .value=${query.queue ?? ''} @change=${event => filter({ queue: event.target.value, after: null })}></label>
       <label>From <input type="datetime-local" .value=${query.from ?? ''} @change=${event => filter({ from: event.target.value, after: null })}></label></div>` : nothing}
-    ${page.rows.length ? html`${table(page.rows, me)}${page.next || query.after ? html`<nav class="pages" aria-label="More of the list">${query.after ? html`<a class="button" href=${to(['timers'], { ...query, after: null })}>First page</a>` : nothing}
+    ${page.rows.length ? html`${table(page.rows, counts, me)}${page.next || query.after ? html`<nav class="pages" aria-label="More of the list">${query.after ? html`<a class="button" href=${to(['timers'], { ...query, after: null })}>First page</a>` : nothing}
         ${page.next ? html`<a class="button" href=${to(['timers'], { ...query, after: page.next })}>Next</a>` : nothing}</nav>` : nothing}`
       : chosen || query.after ? empty('No timers here', html`Nothing is scheduled${query.queue ? html` for ${named(query.queue)}` : nothing}${query.from ? ' from then on' : ''}. <a href=${to(['timers'])}>Show all timers</a>`)
       : empty('Nothing is scheduled', 'A timer pushes a message later. It is part of the transaction that schedules it.', EXAMPLE)}`

@@ -34,7 +34,7 @@ import org.openqa.selenium.Keys;
 @RunAsClient
 @EnabledIf(value = "dev.lockstep.console.Browser#isWanted", disabledReason = "there is no chromium or no chromedriver on the PATH")
 @FullTier(Cost.BROWSER)
-class ConsoleIT implements QueueJobs, QueueStates {
+class ConsoleIT implements QueueJobs, QueueStates, WaitingTimers {
     private static final String ODD = "a \"b\"/c&d='e' <script>alert(1)</script> \uD83D\uDED2";
 
     private static Browser browser;
