@@ -20,7 +20,7 @@ final class Bundles {
     private final Model queue;
     /** By the number of a message, which a replay keeps. */
     private final Map<Integer, String> names = new HashMap<>();
-    private final Set<String> replaysForOneGroup = new HashSet<>();
+    private final Set<Message> replaysForOneGroup = new HashSet<>();
     /** By a number that the timer's message has as its payload. */
     private final Map<Integer, Wait> waits = new TreeMap<>();
 
@@ -73,8 +73,8 @@ final class Bundles {
         names.put(number, bundle);
     }
 
-    void replayForOneGroup(String id) {
-        replaysForOneGroup.add(id);
+    void replayForOneGroup(Message stored) {
+        replaysForOneGroup.add(stored);
     }
 
     private Members members(String bundle, String group) {
@@ -94,7 +94,7 @@ final class Bundles {
 
     private void count(Members members, Reader reader, Message message) {
         boolean isForGroup = message.groups().contains(reader.group);
-        if (!isForGroup && replaysForOneGroup.contains(message.id())) {
+        if (!isForGroup && replaysForOneGroup.contains(message)) {
             return;
         }
         Place place = Place.of(reader.group, message);

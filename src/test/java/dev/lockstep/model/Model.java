@@ -127,10 +127,10 @@ final class Model {
     void replay(Letters.Place place, boolean onlyFailedGroup, String newId) {
         Message again = letters.remove(place).replayed(newId);
         partitions.get(again.partition()).ids.add(newId);
-        if (onlyFailedGroup) {
-            bundles.replayForOneGroup(newId);
-        }
         append(again.sentTo(onlyFailedGroup ? Set.of(place.group()) : receivers(again)));
+        if (onlyFailedGroup) {
+            bundles.replayForOneGroup(partitions.get(again.partition()).stored.lastEntry().getValue());
+        }
     }
 
     /** Going back to order is refused while a message is leased or waits for a retry, and may be while any is unsettled. */

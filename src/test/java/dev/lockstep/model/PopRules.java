@@ -19,11 +19,15 @@ record PopRules(Reader reader) {
     /** @param atMost whether to add those that were delivered before {@code delayedProcessing} was raised */
     private List<Task> deliverable(boolean atMost) {
         Model queue = reader.queue;
-        Predicate<Task> isRipe = task -> task.message.createdAt() + queue.delayedProcessing <= queue.now || atMost && task.wasDelivered;
+        Predicate<Task> isRipe = task -> isRipe(task.message) || atMost && task.wasDelivered;
         if (reader.shared) {
             return reader.tasks(isRipe.and(task -> !reader.isLeased(task) && task.retries.notBefore() <= queue.now));
         }
         return reader.isLeased() || reader.waitsForRetry() ? List.of() : reader.open.values().stream().takeWhile(isRipe).toList();
+    }
+
+    private boolean isRipe(Message message) {
+        return message.createdAt() + reader.queue.delayedProcessing <= reader.queue.now;
     }
 
     private Stream<Task> next() {
@@ -54,7 +58,9 @@ record PopRules(Reader reader) {
             .allMatch(message -> message.expiresAt() == Message.NEVER && Collections.frequency(partition.ids, message.id()) == 1);
         require(got.size() >= Math.min(due.size(), isPlain ? batch : 1) && got.size() <= batch, "%s can be delivered", due);
         if (got.isEmpty() && reader.tasks(task -> !reader.shared || !task.wasDelivered).isEmpty()) {
-            reader.passed = partition.end;
+            long firstUnripe = partition.stored.values().stream().filter(message -> !isRipe(message)).mapToLong(Message::offset)
+                .findFirst().orElse(partition.end);
+            reader.passed = Math.max(reader.passed, firstUnripe);
             reader.isRegainingOrder = false;
         }
         deliver(got, lease, true);
