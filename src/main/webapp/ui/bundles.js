@@ -58,7 +58,7 @@ export class Counts {
 }
 
 function figures({ open, settled, dead, exact, openMember }, after) {
-  return html`<p class="figures-of-bundle">${exact ? html`<progress max=${Math.max(1, open + settled + dead)} value=${settled + dead} aria-label="Progress of ${after.bundle}"></progress>` : nothing}
+  return html`<p class="figures-of-bundle">${exact ? html`<progress max=${Math.max(1, open + settled + dead)} value=${settled + (after.waitForReplay ? 0 : dead)} aria-label="Progress of ${after.bundle}"></progress>` : nothing}
     <span>${exact ? '' : 'At least '}${number(open)} open, ${number(settled)} settled${dead ? html`, <span class="dead">${number(dead)} dead</span>` : nothing}</span></p>
     ${openMember ? html`<small>Still open: ${member(openMember)}</small>` : nothing}`
 }

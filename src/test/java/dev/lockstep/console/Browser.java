@@ -118,6 +118,12 @@ public final class Browser implements AutoCloseable {
         driver.executeCdpCommand("Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", folder.toString()));
     }
 
+    /** From now on, requests to these addresses fail, and no others. */
+    void block(String... patterns) {
+        driver.executeCdpCommand("Network.enable", Map.of());
+        driver.executeCdpCommand("Network.setBlockedURLs", Map.of("urls", List.of(patterns)));
+    }
+
     String hash() {
         return (String) run("return location.hash");
     }

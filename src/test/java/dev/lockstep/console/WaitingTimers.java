@@ -100,22 +100,18 @@ interface WaitingTimers {
         browser.wide("light");
         browser.open("#/timers?queue=" + reports.name());
         browser.awaitText(row(5), "1 open");
-        // a server that builds its indexes answers like this, and a test cannot make the shared one do so again
-        browser.run("""
-            const real = window.fetch
-            window.fetch = (url, options) => /bundles.b2/.test(url) && !window.isBuilt
-              ? Promise.resolve(new Response('{"error": "the indexes are not built", "code": "retry"}', {status: 503}))
-              : real(url, options)""");
-        browser.awaitText(row(2), "Not counted: the indexes are not built");
+        browser.block("*/bundles/b2*");
+        browser.awaitText(row(2), "Not counted: the server does not answer");
         browser.await(row(7) + " button").click();
         browser.awaitText(row(7), "1 open");
         browser.picture("timers-bundles-error");
         assertEquals(8, browser.all("tbody tr").size());
         assertTrue(browser.all("main.old").isEmpty());
 
-        browser.run("window.isBuilt = true");
+        browser.block();
         browser.awaitText(row(2), "1 open");
         assertFalse(browser.await(row(2)).getText().contains("Not counted"));
+        assertTrue(browser.complaints().stream().allMatch(complaint -> complaint.contains("bundles/b2")));
         assertEquals(List.of("b7"), browser.run(
             "return performance.getEntriesByType('resource').flatMap(one => one.name.match(/(?<=bundles.)b[678]/) ?? [])"));
         delete(rows, reports);
