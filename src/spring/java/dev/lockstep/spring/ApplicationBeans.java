@@ -71,12 +71,15 @@ final class ApplicationBeans {
     }
 
     private static boolean isAnnotated(@Nullable Class<?> type) {
-        return type != null && !isOfSpring(type) && AnnotationUtils.isCandidateClass(type, LockstepListener.class)
+        return type != null && AnnotationUtils.isCandidateClass(type, LockstepListener.class)
             && (!listenersOf(type).isEmpty() || !queuesOf(type).isEmpty() || AnnotatedElementUtils.hasAnnotation(type, Scheduled.class));
     }
 
-    private static boolean isOfSpring(Class<?> type) {
-        return type.getName().startsWith("org.springframework.");
+    /** Whose packages are too large to search for listeners. An application may be below {@code org.springframework} too. */
+    private boolean isOfSpring(Class<?> type) {
+        String name = type.getName();
+        return name.startsWith("org.springframework.") && !name.startsWith("org.springframework.samples.")
+            && packages().stream().noneMatch(own -> name.startsWith(own + "."));
     }
 
     /** What the definitions tell while the application is being built. No bean is created for this. */

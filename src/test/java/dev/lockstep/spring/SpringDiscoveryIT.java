@@ -18,6 +18,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.samples.lockstep.SampleBeans;
 
 /** Which listeners and queues the starter finds, and when. */
 class SpringDiscoveryIT extends OnSharedServer {
@@ -108,6 +109,16 @@ class SpringDiscoveryIT extends OnSharedServer {
         assertRuns(new Application().with("spring.main.lazy-initialization", true), Mails.class);
         assertRuns(new Application(), Notifiers.class);
         assertRuns(new Application(), LazyNotifiers.class);
+    }
+
+    @SpringTest
+    void anApplicationMayHaveAPackageOfSpring() {
+        TestQueue queue = new TestQueue();
+        queue.push("hello");
+        try (ConfigurableApplicationContext context = new Application().with("queue", queue.name()).start(SampleBeans.class)) {
+            assertTrue(context.getBean(LockstepClient.class).options(queue.name() + "-sent").isPresent());
+            await().until(() -> queue.depth("g") == 0);
+        }
     }
 
     private static void assertRuns(Application lazy, Class<?> beans) {
