@@ -309,7 +309,8 @@ begin
         end loop;
     end if;
     if settled < cardinality(offsets) then
-        raise exception 'the lease is lost or has expired, or the message is settled' using errcode = 'LK002';
+        raise exception 'the lease is lost or has expired, or the message is settled' using errcode = 'LK002',
+            detail = format('It is the message at the offset %s of the partition %s.', offsets[settled + 1], in_partition);
     end if;
     insert into ${schema}.intake (queue_id, acked_partition, acked_group, acks) values (in_queue, in_partition, in_group, settled);
     acked := '<' || in_queue::text || '>';
@@ -370,7 +371,8 @@ begin
             is_whole := false;
         end;
         if is_whole is not true then
-            raise exception 'this is not the whole receipt of a popped message' using errcode = '22023';
+            raise exception 'this is not the whole receipt of a popped message' using errcode = '22023',
+                hint = 'Pass the field receipt. For several, pass the text of an array: array[first, second]::text.';
         end if;
         exit when receipts is null;
         lease := part[1:2] || part[6:];

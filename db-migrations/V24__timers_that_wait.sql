@@ -62,7 +62,7 @@ begin
     elsif jsonb_typeof(after -> 'waitForReplay') not in ('boolean', 'null') then
         return 'after: waitForReplay must be a boolean';
     elsif jsonb_typeof(after -> 'queues') is distinct from 'array' then
-        return 'a bundle has 1 to 16 queues';
+        return 'after: queues must be an array of names';
     elsif jsonb_array_length(after -> 'queues') not between 1 and 16 then
         return 'a bundle has 1 to 16 queues';
     elsif exists (select from jsonb_array_elements(after -> 'queues') q (name)
@@ -98,6 +98,7 @@ declare
         when octet_length(timer_key) > 2048 then 'timer_key has more than 2048 bytes'
         when delay_ms is null then 'delay_ms is required'
         when partition = '' or transaction_id = '' then 'partition and transaction_id must not be empty; leave them out instead'
+        when starts_with(partition collate "C", '{"') then 'the fifth argument is the partition; write options => before the options'
         when jsonb_typeof(given) <> 'object' then 'options must be an object'
         when given - array['headers', 'after', 'traceparent'] <> '{}' then 'a timer has the options headers, after and traceparent'
         when after is not null then ${schema}.after_fault(after, queue, given -> 'headers') end;

@@ -57,8 +57,13 @@ public record Bundle(String name, List<String> queues, @Nullable String consumer
         return new Bundle(name, queues, null, false);
     }
 
+    /** Whether a bundle can have this name. */
+    public static boolean isName(String name) {
+        return NAME.matcher(name).matches();
+    }
+
     static String requireName(String name) {
-        if (!NAME.matcher(name).matches()) {
+        if (!isName(name)) {
             throw new IllegalArgumentException("the name of a bundle has 1 to 128 of A-Z a-z 0-9 . _ : -");
         }
         return name;

@@ -62,6 +62,9 @@ public class BundleResource {
     @Path("{name}")
     public Progress progress(@Encoded @PathParam("name") String name, @QueryParam("queue") List<String> queues,
                              @QueryParam("consumerGroup") @Nullable String group) {
+        if (queues.isEmpty()) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, "the parameter queue is required, once for each queue of the bundle");
+        }
         Bundle bundle = AfterParser.bundle(Names.ofSegment(name), queues, group, why -> new Refusal(ErrorCode.BAD_REQUEST, why));
         UUID tenant = caller.get().tenant();
         indexes.require();

@@ -10,6 +10,7 @@ import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
 import dev.lockstep.step.Ack;
+import dev.lockstep.step.Bundle;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
 import java.nio.charset.StandardCharsets;
@@ -65,6 +66,9 @@ public final class PushItemParser {
             priority == null ? Push.DEFAULT_PRIORITY : priority.intValue(), ttl == null ? null : Duration.ofMillis(ttl));
         checkNames(push, where);
         warnOfEarlyExpiry(push, where);
+        if (!Bundle.isName(push.headers().getOrDefault(Bundle.HEADER, "none"))) {
+            Warnings.add("no timer can wait for " + where + ": the name of a bundle has 1 to 128 of A-Z a-z 0-9 . _ : -");
+        }
         if (push.traceId() == null && item.fieldOrNull("traceId") != null) {
             Warnings.add("traceId is no UUID and was ignored");
         }

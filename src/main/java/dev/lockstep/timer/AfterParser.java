@@ -45,8 +45,10 @@ public final class AfterParser {
             throw refusal.apply("after: waitForReplay must be a boolean");
         }
         JsonValue queues = after.fieldOrNull("queues");
-        Bundle bundle = bundle(text(after.fieldOrNull("bundle")),
-            queues == null || !queues.is(Kind.ARRAY) ? List.of() : queues.elements().stream().map(AfterParser::text).toList(),
+        if (queues == null || !queues.is(Kind.ARRAY)) {
+            throw refusal.apply("after: queues must be an array of names");
+        }
+        Bundle bundle = bundle(text(after.fieldOrNull("bundle")), queues.elements().stream().map(AfterParser::text).toList(),
             group == null ? null : group.string(), refusal);
         return replay != null && replay.is(Kind.TRUE) ? bundle.waitForReplay() : bundle;
     }

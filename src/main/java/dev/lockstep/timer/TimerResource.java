@@ -139,7 +139,7 @@ public class TimerResource {
             if (timers.stream().anyMatch(Timer.Schedule.class::isInstance)) {
                 calls.check(key, () -> switches.require(Switch.TIMERS_SCHEDULE));
             }
-            warnings.add(caller.get().tenant(), timers);
+            warnings.add(caller.get().tenant(), timers, List.of());
             return Response.ok(calls.commit(key, () -> new Results(service.apply(caller.get(), timers).stream().map(TimerResponse::of).toList())))
                 .build();
         } catch (LimitRefusal refusal) {

@@ -55,11 +55,12 @@ public class WaitingTimerRepository extends PipelineRepository {
         .formatted(id("t"));
 
     private static final String DROPPING = """
-        select q.name, case when not q.dead_letter_queue then 'deadLetterQueue=false'
+        select a.name, case when q.id is null then '' when not q.dead_letter_queue then 'deadLetterQueue=false'
                             when q.max_wait_time_seconds > 0 then 'maxWaitTimeSeconds' else 'retentionSeconds' end as option
         from unnest(?) as a (name)
-        cross join lateral (select * from lockstep.queue where tenant = ? and name = a.name offset 0) q
-        where not q.dead_letter_queue or q.max_wait_time_seconds > 0 or q.retention_enabled and q.retention_seconds > 0""";
+        left join lateral (select * from lockstep.queue where tenant = ? and name = a.name offset 0) q on true
+        where q.id is null or not q.dead_letter_queue or q.max_wait_time_seconds > 0
+            or q.retention_enabled and q.retention_seconds > 0""";
 
     @Inject
     private TimerFiring firing;
@@ -123,7 +124,7 @@ public class WaitingTimerRepository extends PipelineRepository {
         return change(FORGET_PURGES).count();
     }
 
-    /** By queue, an option by which it deletes messages that nobody has completed. */
+    /** By queue, an option by which it deletes messages that nobody has completed; empty if there is no such queue. */
     Map<String, String> optionsThatDropWork(UUID tenant, List<String> queues) {
         Map<String, String> options = new TreeMap<>();
         select(DROPPING, row -> options.put(row.getString("name"), row.getString("option")), SqlArray.texts(queues), tenant);

@@ -95,7 +95,7 @@ public class TransactionResource {
             step = parsed;
             SpanLinks.ofThisCall().describe(() -> MessagingCall.of(parsed));
             calls.check(key, () -> StepParser.requireNotPaused(parsed, switches));
-            afterWarnings.add(caller.get().tenant(), parsed.timers());
+            afterWarnings.add(caller.get().tenant(), parsed);
             StepCall call = StepCall.of(caller.get(), step, TraceContext.of(headers).orElse(null)).with(key);
             JsonValue pop = root.fieldOrNull("pop");
             return pop == null ? ok(StepResponse.committed(step, steps.commit(call), null)) : commitAndPop(call, StepPop.parse(pop, settings));

@@ -188,6 +188,13 @@ class BundlesIT {
     }
 
     @Test
+    void aMissingQueueAndAWrongNameGiveWarnings() {
+        TestBundle x = new TestBundle();
+        assertTrue(x.send(x.timer().after(Bundle.of("b", Broker.unique("typo")))).text().contains("there is no queue"));
+        assertTrue(x.jobs().push(1, "headers", Map.of(Bundle.HEADER, "import 7")).toString().contains("no timer can wait"));
+    }
+
+    @Test
     void progressTakesUpTo16Queues() {
         TestBundle x = new TestBundle().push(1);
         String queues = "queue=" + x.jobs().name() + IntStream.range(0, 15).mapToObj(i -> "&queue=missing" + i).reduce("", String::concat);

@@ -182,6 +182,7 @@ class SqlTimersIT {
         assertEquals("22P02", sql.attempt(SET, queue, "k", 0, "{", null, null, null));
         assertEquals("22023", sql.attempt(SET, queue, "k", 0, "1", null, null, "{\"priority\":1}"));
         assertEquals("22023", sql.attempt(SET, queue, "k", 0, "1", null, null, "[]"));
+        assertEquals("22023", sql.attempt(SET, queue, "k", 0, "1", waiting, null, null));
         assertEquals("55000", switched("timers_schedule", false).attempt(SET, queue, "k", 0, "1", null, null, null));
         assertEquals("55000", switched("format_4_nodes", true).attempt(SET, queue, "k", 0, "1", null, null, waiting));
         assertEquals("55000", sql.run("drop index lockstep.timer_bundle").attempt(SET, queue, "k", 0, "1", null, null, waiting));
