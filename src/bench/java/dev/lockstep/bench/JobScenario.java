@@ -89,7 +89,7 @@ record JobScenario(String name, Side product, String against, Side other) implem
         if (server == null) {
             server = Bench.prepared(options, ServerProcess.builtIn(target, "bench-jobs-" + SERVERS.size()));
             SERVERS.put(target, server);
-            server.with("LOCKSTEP_POOL_MAX", "140")
+            server.with("LOCKSTEP_POOL_MAX", "150")
                 .running(LockstepArchive.fileWith(target.resolve("lockstep.war"), JobHandlers.class.getPackageName())).start();
         }
         return Bench.of(options, server);
