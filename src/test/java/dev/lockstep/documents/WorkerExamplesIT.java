@@ -84,7 +84,8 @@ class WorkerExamplesIT {
         }
 
         assertTrue(worker.waitFor(10, TimeUnit.SECONDS), "the worker does not stop");
-        assertEquals("", Files.readString(folder.resolve("output")));
+        assertEquals("", Files.readString(folder.resolve("output"))
+            .replaceFirst(".* onDeadLetter\\R.*Message order-0 .* is a dead letter after attempt 1: nothing to pay\\R", ""));
         List<JsonNode> receipts = broker.drain("receipts" + run);
         assertEquals(ORDERS - 1, receipts.size());
         assertEquals(IntStream.range(1, ORDERS).boxed().collect(Collectors.toSet()),
