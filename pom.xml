@@ -11,7 +11,7 @@
     <license><name>Apache-2.0</name></license>
   </licenses>
 
-  <!-- see docs/build.md -->
+  <!-- see docs/contributing.md -->
   <modules>
     <module>src</module>
     <module>src/jms/wildfly</module>

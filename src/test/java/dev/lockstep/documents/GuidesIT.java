@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 @ArquillianTest
 @RunAsClient
 class GuidesIT {
-    private static final String NAMES = "\\b(payments|mails|welcomed|carts|monthly-report|unpaid|receipts|morning-report|reports|rows)\\b";
+    private static final String NAMES = "\\b(payments|mails|welcomed|carts|monthly-report|unpaid|receipts|morning-report|reports|rows"
+        + "|thumbnails)\\b";
 
     @TempDir
     private Path folder;
@@ -50,7 +51,7 @@ class GuidesIT {
 
     @Test
     void limitsAreSet() throws IOException, InterruptedException {
-        assertInOrder(run("limits.md"), "\"rateLimit\":100", "\"limitKey\":\"/customer/id\"", "\"queued\"");
+        assertInOrder(run("work-queues.md"), "\"ordered\":false", "\"rateLimit\":100", "\"limitKey\":\"/customer/id\"", "\"queued\"");
     }
 
     @Test
