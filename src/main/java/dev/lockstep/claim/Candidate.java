@@ -49,12 +49,6 @@ public record Candidate(long partitionId, String partition, long queueId, String
     record Measured(long messages, long bytes) {
     }
 
-    /** Whether {@code FastClaimRepository} is worth a try for its next message. */
-    public boolean isPlain() {
-        return ripeAt == null && quietAt == null && !conflation && !isAging && !rule.countsDeliveries() && sharing == null
-            && filter() == null;
-    }
-
     Candidate with(Sieve sifted) {
         return new Candidate(partitionId, partition, queueId, queue, tenant, logStart, nextOffset, lastCreatedAt, rule,
             registered, hasCursor, locked, nextRead, ripeEnd, ripeAt, quietAt, conflation, isAging, lease, notBefore, attemptOffset,

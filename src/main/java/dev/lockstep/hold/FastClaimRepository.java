@@ -57,7 +57,8 @@ public class FastClaimRepository extends PipelineRepository {
         if (!planner.makesSettings()) {
             return Optional.empty();
         }
-        Optional<Version> version = queues.lastSeen(tenant, queue).filter(seen -> knows(seen.setOptions()));
+        Optional<Version> version = queues.lastSeen(tenant, queue).filter(seen -> knows(seen.setOptions()))
+            .filter(seen -> seen.retentionSeconds() == null || seen.retentionSeconds() > AGING_SECONDS);
         Optional<HeldMessage> held = version.flatMap(seen -> take(tenant, queue, seen, new CursorKey(partitionId, group)));
         if (held.isPresent()) {
             planner.share();

@@ -50,7 +50,7 @@ public sealed interface HeldMessage {
      */
     record Locked(Taken taken, String session, boolean isSettled, @Nullable LeasedBatch lease) implements HeldMessage {
         @Override
-        public Supplier<Optional<String>> complete(Pipeline pipeline, List<HeldMessage> all, boolean byFunction) {
+        public Supplier<Optional<String>> complete(Pipeline pipeline, List<HeldMessage> all) {
             if (isSettled) {
                 HeldRepository.endGuard(pipeline);
                 return HeldRepository.session(pipeline)::first;
@@ -75,11 +75,8 @@ public sealed interface HeldMessage {
     /** A message that nothing but its lease holds: in regular mode, and on a work queue in both modes. */
     record Leased(Taken taken, @Nullable String session, LeasedBatch lease) implements HeldMessage {
         @Override
-        public Supplier<Optional<String>> complete(Pipeline pipeline, List<HeldMessage> all, boolean byFunction) {
+        public Supplier<Optional<String>> complete(Pipeline pipeline, List<HeldMessage> all) {
             HeldRepository.endGuard(pipeline);
-            if (all.size() == 1 && byFunction) {
-                return HeldRepository.closeByFunction(pipeline, taken.cursor(), message().offset(), token())::first;
-            }
             Rows<String> now = HeldRepository.session(pipeline);
             Rows<Void> closed = OpenMessageWriteRepository.close(pipeline,
                 all.stream().map(one -> new Closed(one.taken().cursor(), one.message().offset(), one.token())).toList());
@@ -156,10 +153,9 @@ public sealed interface HeldMessage {
     /**
      * Adds the statements that complete the messages of a handler's transaction, of which this is the last, and let it commit.
      *
-     * @param byFunction whether the database has functions with planner settings of their own
      * @return once the pipeline has run, the settings of the session; empty unless the worker still had all of the messages
      */
-    Supplier<Optional<String>> complete(Pipeline pipeline, List<HeldMessage> all, boolean byFunction);
+    Supplier<Optional<String>> complete(Pipeline pipeline, List<HeldMessage> all);
 
     /** Adds the statements that give messages of this one's lease back, outside the handler's transaction. No attempt counts. */
     void undo(Pipeline pipeline, List<HeldMessage> all, long delayMillis);

@@ -1,7 +1,6 @@
 package dev.lockstep.hold;
 
 import dev.lockstep.ack.AckNotifier;
-import dev.lockstep.claim.Candidate;
 import dev.lockstep.claim.CandidateRepository;
 import dev.lockstep.claim.ClaimDecision;
 import dev.lockstep.claim.ClaimDecision.Candidates;
@@ -10,25 +9,31 @@ import dev.lockstep.claim.Delivery;
 import dev.lockstep.claim.PopRepository;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.Sifter;
+import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.CursorLockRepository;
 import dev.lockstep.cursor.CursorWriteRepository;
-import dev.lockstep.hold.HeldMessage.LeasedBatch;
-import dev.lockstep.hold.WorkQueue.HoldAttempt;
+import dev.lockstep.hold.HandlerQueue.Found;
 import dev.lockstep.platform.database.BeforeCommit;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.wake.AfterCommit;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
-/** Claims and completes the message that a worker holds in its transaction. Every method joins the current transaction. */
+/** Locks and completes the messages of a handler's transaction. Every method joins the current transaction. */
+@NullMarked
 @ApplicationScoped
 public class HeldMessages {
     @Inject
@@ -57,62 +62,73 @@ public class HeldMessages {
     }
 
     /**
-     * Claims the partition's next message until the transaction ends, and sets a savepoint after the claim. A crash of the server undoes
-     * such a claim and nobody could count it, so a message that may have crashed a consumer has to be leased first. So has each message of
-     * a queue with limits: no other transaction sees such a claim.
+     * Claims the partition's next messages until the transaction ends, and sets a savepoint after the claim. If it finds none, it may have
+     * created or moved the cursor instead, which the caller commits: a failure of the handler must not undo that.
      *
-     * @param most how many messages to hold, unless the first has failed before or the queue counts crashes
+     * @param most how many, unless the first has failed before or the queue counts crashes
+     * @return empty if they must be leased first. No other transaction sees this claim, so limits would not count it; and a crash of the
+     *     server undoes it, so {@code maxDeliveries} would not count that
      */
-    public HoldAttempt hold(WorkQueue queue, long partitionId, int most) {
+    public Optional<Found> lock(HandlerQueue queue, long partitionId, int most) {
         PopRequest request = queue.request().withBatch(most);
-        if (most == 1 && queue.isPlain() && request.where() == null) {
-            Optional<HeldMessage> next = fast.holdNext(queue.caller().tenant(), queue.name(), request.group(), partitionId);
-            if (next.isPresent()) {
-                return HoldAttempt.of(List.of(next.get()));
-            }
+        Optional<HeldMessage> next = most == 1 && request.where() == null
+            ? fast.holdNext(Caller.DEFAULT_TENANT, queue.name(), request.group(), partitionId) : Optional.empty();
+        if (next.isPresent()) {
+            return Optional.of(new Found(List.of(next.get()), null));
         }
-        Supplier<Candidates> load = () -> partitions.lockById(queue.caller().tenant(), List.of(request), List.of(partitionId));
+        Supplier<Candidates> load = () -> partitions.lockById(Caller.DEFAULT_TENANT, List.of(request), List.of(partitionId));
         Sifter.Sifted sifted = sifter.sift(load.get(), List.of(request), load);
-        Candidates candidates = sifted.candidates();
-        queue.setPlain(candidates.byId().values().stream().allMatch(Candidate::isPlain));
         if (sifted.moved()) {
-            // committed first, so that a failure of the handler does not undo it
-            return HoldAttempt.MOVED;
+            return Optional.of(new Found(List.of(), Duration.ZERO));
         }
-        ClaimDecision decision = candidates.decide(request);
+        ClaimDecision decision = sifted.candidates().decide(request);
         if (decision.claims().stream().anyMatch(claim -> claim.attempt() > 1 || claim.candidate().cap() != null)) {
-            decision = candidates.decide(request.withBatch(1));
+            decision = sifted.candidates().decide(request.withBatch(1));
         }
-        Instant claimingSince = candidates.now().minusNanos(System.nanoTime() - startedAt);
-        if (decision.shared() != null
-            || decision.claims().stream().anyMatch(claim -> claim.candidate().limits() != null || claim.isSuspect(claimingSince))) {
-            return HoldAttempt.MUST_LEASE;
-        }
-        boolean holdable = decision.claims().stream().anyMatch(claim -> claim.candidate().hasCursor());
+        Instant claimingSince = sifted.candidates().now().minusNanos(System.nanoTime() - startedAt);
+        boolean mustLease = decision.shared() != null
+            || decision.claims().stream().anyMatch(claim -> claim.candidate().limits() != null || claim.isSuspect(claimingSince));
+        return mustLease ? Optional.empty() : Optional.of(write(queue, partitionId, decision));
+    }
+
+    private Found write(HandlerQueue queue, long partitionId, ClaimDecision decision) {
         Pipeline pipeline = new Pipeline();
-        if (holdable && decision.passed().isEmpty()) {
+        if (decision.claims().isEmpty() || !decision.passed().isEmpty()) {
+            pops.move(pipeline, List.of(decision));
+        } else if (!decision.claims().get(0).candidate().hasCursor()) {
+            createCursors(pipeline, queue, partitionId);
+        } else {
             Supplier<List<Delivery>> claimed = pops.claim(pipeline, Claims.of(List.of(decision)), true);
             String session = held.beginHandler(pipeline);
             Delivery delivery = claimed.get().get(0);
-            return HoldAttempt.of(delivery.messages().stream()
-                .<HeldMessage>map(message -> new HeldMessage.Locked(HeldMessage.Taken.of(delivery, message), session, false, null)).toList());
+            return new Found(delivery.messages().stream().<HeldMessage>map(message ->
+                new HeldMessage.Locked(HeldMessage.Taken.of(delivery, message), session, false, null)).toList(), ClaimDecision.BUSY);
         }
-        pops.move(pipeline, List.of(decision));
         held.run(pipeline);
-        return holdable ? HoldAttempt.MOVED : HoldAttempt.of(decision);
+        return decision.claims().isEmpty() ? Found.of(List.of(), decision) : new Found(List.of(), Duration.ZERO);
     }
 
-    /** The same with a message that this worker has leased. On a queue with limits the lease must be live: another may have the place. */
-    public HoldAttempt hold(LeasedBatch lease) {
-        HeldMessage.Taken taken = lease.messages().get(0).taken();
+    /** Also for the partitions that come next. Beside a handler's work nobody would see the row, so others would wait, not skip it. */
+    private void createCursors(Pipeline pipeline, HandlerQueue queue, long partitionId) {
+        List<Long> ids = Stream.concat(Stream.of(partitionId), queue.upcoming(partitionId).stream()).distinct().toList();
+        PopRepository.createCursors(pipeline, queue.request().group(),
+            partitions.lockById(Caller.DEFAULT_TENANT, List.of(queue.request()), ids).byId().values().stream()
+                .filter(partition -> partition.registered() && !partition.hasCursor() && partition.nextRead() < partition.nextOffset())
+                .toList());
+    }
+
+    /** Locks the cursor of a leased message. On a queue with limits the lease must be live: another may have the place. */
+    public Found lock(HeldMessage leased) {
+        HeldMessage.LeasedBatch lease = Objects.requireNonNull(leased.lease());
+        List<CursorKey> cursor = List.of(leased.taken().cursor());
         Pipeline pipeline = new Pipeline();
-        CursorLockRepository.lock(pipeline, List.of(taken.cursor()));
-        Rows<Instant> kept = CursorWriteRepository.extend(pipeline, List.of(taken.cursor()), taken.token(), null, lease.isLimited());
-        String session = held.beginHandler(pipeline);
-        return HoldAttempt.of(kept.count() == 0 ? List.of() : List.of(new HeldMessage.Locked(taken, session, false, lease)));
+        CursorLockRepository.lock(pipeline, cursor);
+        Rows<Instant> kept = CursorWriteRepository.extend(pipeline, cursor, leased.token(), null, lease.isLimited());
+        HeldMessage locked = new HeldMessage.Locked(leased.taken(), held.beginHandler(pipeline), false, lease);
+        return new Found(kept.count() == 0 ? List.of() : List.of(locked), ClaimDecision.BUSY);
     }
 
-    /** Prepares the transaction for messages that a shared cursor has handed out. Returns the settings of its session. */
+    /** Prepares the transaction for messages that only their lease holds. Returns the settings of its session. */
     public String guard() {
         return held.guard();
     }
@@ -135,7 +151,7 @@ public class HeldMessages {
      */
     public BooleanSupplier complete(Pipeline pipeline, List<HeldMessage> all) {
         HeldMessage message = all.get(all.size() - 1);
-        Supplier<Optional<String>> session = message.complete(pipeline, all, held.hasFunctions());
+        Supplier<Optional<String>> session = message.complete(pipeline, all);
         notifier.countCompletedAfterCommit(all.size());
         if (message.lease() != null && message.lease().holdsOthersBack()) {
             afterCommit.fire(List.of(message.lease().released()));

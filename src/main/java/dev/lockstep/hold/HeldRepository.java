@@ -32,8 +32,6 @@ public class HeldRepository extends PipelineRepository {
     static final String GUARD = "declare lockstep_guard cursor with hold for select lockstep.refuse_commit()";
     private static final String END_GUARD = "close lockstep_guard";
 
-    private static final String CLOSE_ONE = "select " + SESSION + " where lockstep.close_open_message(?, ?, ?, ?)";
-
     private static final String ARCHIVE = "select lockstep.archive_message(?, ?, ?)";
 
     /** In lock order, like all statements that lock cursors. */
@@ -69,10 +67,6 @@ public class HeldRepository extends PipelineRepository {
         return session.list().get(0);
     }
 
-    boolean hasFunctions() {
-        return planner.makesSettings();
-    }
-
     /** Adds the statement that lets the handler's transaction commit. */
     static void endGuard(Pipeline pipeline) {
         pipeline.command(END_GUARD);
@@ -81,11 +75,6 @@ public class HeldRepository extends PipelineRepository {
     /** Adds the statement that reads the settings of the session. */
     static Rows<String> session(Pipeline pipeline) {
         return pipeline.call("select " + SESSION, SETTINGS);
-    }
-
-    /** The same after it has settled a message of a work queue. It has no row if the message has lost this lease. */
-    static Rows<String> closeByFunction(Pipeline pipeline, CursorKey cursor, long offset, UUID token) {
-        return pipeline.call(CLOSE_ONE, SETTINGS, cursor.partitionId(), cursor.group(), offset, token);
     }
 
     /** Adds the statement that copies a message to the archive. */

@@ -1,8 +1,5 @@
 package dev.lockstep.hold;
 
-import dev.lockstep.claim.CandidateRepository;
-import dev.lockstep.claim.PopRepository;
-import dev.lockstep.cursor.LeaseId;
 import dev.lockstep.hold.HeldMessage.LeasedBatch;
 import dev.lockstep.platform.wake.AfterCommit;
 import jakarta.ejb.Stateless;
@@ -12,7 +9,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /** Renews and releases the leases of this server's workers. */
 @Stateless
@@ -20,10 +16,6 @@ import java.util.stream.Stream;
 public class LeaseService {
     @Inject
     private HeldRepository held;
-    @Inject
-    private ReleaseRepository releases;
-    @Inject
-    private CandidateRepository partitions;
     @Inject
     private AfterCommit afterCommit;
 
@@ -41,23 +33,5 @@ public class LeaseService {
     public void release(LeasedBatch batch, List<HeldMessage> messages, long delayMillis) {
         held.run(pipeline -> messages.get(0).undo(pipeline, messages, delayMillis));
         afterCommit.fire(List.of(batch.released()));
-    }
-
-    /** The same for a lease that a client names. The offsets matter only on a work queue. */
-    public void release(UUID tenant, String group, LeaseId lease, List<Long> offsets) {
-        afterCommit.fire(releases.release(tenant, group, lease, offsets));
-    }
-
-    /**
-     * Creates the cursor of a group that is new on a partition, and on those that come next. Inside a handler's transaction nobody would see
-     * the row, so other consumers would wait for it instead of skipping it.
-     */
-    @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
-    public void createCursors(WorkQueue queue, long partitionId) {
-        List<Long> ids = Stream.concat(Stream.of(partitionId), queue.upcoming(partitionId).stream()).distinct().toList();
-        held.run(pipeline -> PopRepository.createCursors(pipeline, queue.request().group(),
-            partitions.lockById(queue.caller().tenant(), List.of(queue.request()), ids).byId().values().stream()
-                .filter(partition -> partition.registered() && !partition.hasCursor() && partition.nextRead() < partition.nextOffset())
-                .toList()));
     }
 }

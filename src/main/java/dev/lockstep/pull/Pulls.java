@@ -9,11 +9,11 @@ import dev.lockstep.cursor.LeaseId;
 import dev.lockstep.cursor.LeaseRepository;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.hold.HeldMessage.LeasedBatch;
-import dev.lockstep.hold.LeaseService;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.Caller;
+import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.pop.PopCall;
 import dev.lockstep.pop.Pops;
 import dev.lockstep.pop.WaitingPops;
@@ -43,7 +43,9 @@ public class Pulls {
     private WaitingPops waiting;
 
     @Inject
-    private LeaseService leases;
+    private ReleaseRepository releases;
+    @Inject
+    private AfterCommit afterCommit;
 
     @Inject
     private PeekRepository peeks;
@@ -95,8 +97,8 @@ public class Pulls {
         LeaseId lease = new LeaseId(whole.token(),
             whole.partitionIds().stream().filter(id -> partitionId == null || partitionId.equals(id.toString())).toList());
         require(!lease.partitionIds().isEmpty(), "partitionId is none of the lease");
-        transactions.retry(() -> {
-            leases.release(caller.tenant(), group.isEmpty() ? Ack.QUEUE_MODE : group, lease, offsets);
+        transactions.call(() -> {
+            afterCommit.fire(releases.release(caller.tenant(), group.isEmpty() ? Ack.QUEUE_MODE : group, lease, offsets));
             return true;
         });
     }

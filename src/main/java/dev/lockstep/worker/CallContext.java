@@ -54,7 +54,7 @@ final class CallContext implements HandlerContext {
      * @param leaseLost whether another consumer may have the message
      * @param hasTransaction whether the current thread has the handler's transaction; null in regular mode
      */
-    record Signals(BooleanSupplier stopRequested, BooleanSupplier leaseLost, BooleanSupplier hasTransaction) {
+    record Signals(BooleanSupplier stopRequested, BooleanSupplier leaseLost, @Nullable BooleanSupplier hasTransaction) {
     }
 
     void close() {

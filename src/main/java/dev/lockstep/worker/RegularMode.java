@@ -1,132 +1,87 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.hold.HeldMessage;
-import dev.lockstep.hold.HeldMessage.LeasedBatch;
-import dev.lockstep.hold.LeaseService;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.step.StepRefusedException;
+import dev.lockstep.worker.Assignment.Ending;
 import dev.lockstep.worker.Disposition.Action;
-import dev.lockstep.worker.LeaseRenewals.RenewedLease;
 import dev.lockstep.worker.spi.WorkerEvent.Kind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongConsumer;
+import org.jspecify.annotations.NullMarked;
 
-/**
- * Regular mode: the handler runs outside any transaction, under a lease that is renewed while it runs. The settlement is a step that
- * checks the lease.
- */
+/** Regular mode: the handler runs outside any transaction, under a lease. The settlement is a step that checks the lease. */
+@NullMarked
 @ApplicationScoped
 public class RegularMode {
-    private static final System.Logger LOG = System.getLogger(RegularMode.class.getName());
-
-    /** @param release gives back what is not settled yet, after so many milliseconds. From then on the handler's result has no effect */
-    private record Hold(BooleanSupplier isLost, LongConsumer release) {
-    }
-
-    @Inject
-    private LeaseService leases;
     @Inject
     private HandlerSettlementService settlements;
     @Inject
     private UncountedFailures uncounted;
-    @Inject
-    private LeaseRenewals renewals;
 
-    /** Handles the messages of a lease in order, up to the first that is not completed. That one and the rest are delivered again. */
-    void handle(RunningHandler worker, LeasedBatch batch) {
-        RenewedLease renewed = renewals.begin(batch);
-        Hold hold = new Hold(renewed::isLost, delayMillis -> {
-            renewals.end(renewed);
-            release(batch, batch.messages(), delayMillis);
-        });
-        Runnable release = () -> hold.release().accept(0);
-        worker.addLease(release);
+    /** Takes messages, calls the handler and settles. False if there are none. In order, the first that is not completed is the last. */
+    boolean handleNext(RunningHandler worker, MessageSource source) {
+        Assignment taken = source.next().orElse(null);
+        if (taken == null) {
+            return false;
+        }
+        boolean isHandedOver = false;
         try {
-            worker.aftermath().awaitRoom();
-            List<HeldMessage> messages = batch.messages();
-            int handled = 0;
-            boolean leased = true;
-            while (leased && handled < messages.size() && worker.isWorking()) {
-                HandlerCall call = worker.call(messages.get(handled++), hold.isLost(), null);
-                leased = finish(worker, hold, call, call.run());
+            boolean goesOn = true;
+            while (goesOn && taken.hasNext() && worker.isWorking()) {
+                HandlerCall call = worker.call(taken.next(), null);
+                Disposition disposition = call.run();
+                isHandedOver = call.held().isShared() && !taken.hasNext() && source.prefetch().size() > 0;
+                if (isHandedOver) {
+                    worker.completer().submit(() -> settleAndEnd(worker, source, taken, new Handled(call, disposition)));
+                } else {
+                    worker.completer().awaitRoom();
+                    goesOn = settle(worker, source, taken, new Handled(call, disposition));
+                }
             }
-            if (leased && handled < messages.size()) {
-                release.run();
+            if (goesOn && taken.hasNext()) {
+                source.release(taken.messages(), Duration.ZERO);
             }
+            return true;
         } finally {
-            worker.removeLease(release);
-            renewals.end(renewed);
+            if (!isHandedOver) {
+                source.end(taken, Ending.after(null));
+            }
         }
     }
 
-    /** Handles a message of the worker's stock. Returns false if it has none. If more wait, the slot does not wait for the settlement. */
-    boolean handleStock(RunningHandler worker) {
-        HeldMessage held = worker.stock().take().orElse(null);
-        if (held == null) {
-            return false;
-        }
-        AtomicBoolean isOver = new AtomicBoolean();
-        Hold hold = new Hold(() -> isOver.get() || worker.stock().isLost(held), delayMillis -> {
-            isOver.set(true);
-            release(held.lease(), List.of(held), delayMillis);
-        });
-        Runnable release = () -> hold.release().accept(0);
-        worker.addLease(release);
-        Runnable end = () -> {
-            isOver.set(true);
-            worker.removeLease(release);
-            worker.stock().done(List.of(held));
-        };
-        Handled handled;
+    private void settleAndEnd(RunningHandler worker, MessageSource source, Assignment taken, Handled last) {
         try {
-            HandlerCall call = worker.call(held, hold.isLost(), null);
-            handled = new Handled(call, call.run());
-        } catch (RuntimeException | Error e) {
-            end.run();
-            throw e;
+            settle(worker, source, taken, last);
+        } finally {
+            source.end(taken, Ending.after(null));
         }
-        Runnable settlement = () -> {
-            try {
-                finish(worker, hold, handled.call(), handled.disposition());
-            } finally {
-                end.run();
-            }
-        };
-        if (worker.stock().size() > 0) {
-            worker.aftermath().after(CompletableFuture.completedFuture(true), settlement);
-        } else {
-            worker.aftermath().awaitRoom();
-            settlement.run();
-        }
-        return true;
     }
 
     /** Returns whether the rest of the lease can be handled. */
-    private boolean finish(RunningHandler worker, Hold hold, HandlerCall call, Disposition disposition) {
-        if (hold.isLost().getAsBoolean()) {
+    private boolean settle(RunningHandler worker, MessageSource source, Assignment taken, Handled handled) {
+        HandlerCall call = handled.call();
+        Disposition disposition = handled.disposition();
+        if (source.prefetch().isLost(call.held())) {
             call.reportAbandoned(disposition, "the lease is lost");
             return false;
         }
         if (disposition.action() == Action.ABANDON) {
-            hold.release().accept(HandlerTransactions.PAUSE.toMillis());
+            source.release(taken.messages(), MessageSource.PAUSE);
             call.reportAbandoned(disposition, disposition.reason());
             return false;
         }
         try {
-            Kind outcome = settle(worker, hold, call, disposition);
+            Kind outcome = commit(handled, () -> worker.isWorking() && !source.prefetch().isLost(call.held()));
             uncounted.forget(call);
             call.report(disposition, outcome);
             return outcome == Kind.SUCCEEDED || call.held().isShared();
         } catch (RuntimeException e) {
             boolean isLost = e instanceof StepRefusedException refused && refused.reason() == StepRefusedException.Reason.REJECTED_ACK;
             if (disposition.keepsWork() && !isLost) {
-                return finish(worker, hold, call, uncounted.judge(call, call.dispositionOfStep(e)));
+                return settle(worker, source, taken, new Handled(call, uncounted.judge(call, call.dispositionOfStep(e))));
             }
             // the message is delivered again when the lease ends
             call.reportAbandoned(disposition, isLost ? "the lease is lost" : Disposition.text(e));
@@ -134,28 +89,20 @@ public class RegularMode {
         }
     }
 
-    /** Waits for the end of a pause or an outage while it has the lease, because the handler's work would be done again otherwise. */
-    private Kind settle(RunningHandler worker, Hold hold, HandlerCall call, Disposition disposition) {
+    /** Waits for the end of a pause or an outage, because the handler's work would be done again otherwise. */
+    private Kind commit(Handled handled, BooleanSupplier mayWait) {
         while (true) {
             try {
-                return settlements.settleAndCommit(call, disposition);
+                return settlements.settleAndCommit(handled.call(), handled.disposition());
             } catch (RuntimeException e) {
                 DatabaseFailure failure = DatabaseFailure.of(e);
                 boolean passes = Disposition.isPause(e) || failure == DatabaseFailure.POOL_EXHAUSTED
                     || failure == DatabaseFailure.DISCONNECTED;
-                if (!passes || hold.isLost().getAsBoolean() || !worker.isWorking()) {
+                if (!passes || !mayWait.getAsBoolean()) {
                     throw e;
                 }
             }
-            LockSupport.parkNanos(HandlerTransactions.PAUSE.toNanos());
-        }
-    }
-
-    private void release(LeasedBatch batch, List<HeldMessage> messages, long delayMillis) {
-        try {
-            leases.release(batch, messages, delayMillis);
-        } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.DEBUG, "a lease was not released; it will end by itself", e);
+            LockSupport.parkNanos(MessageSource.PAUSE.toNanos());
         }
     }
 }

@@ -1,33 +1,26 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.hold.HeldMessage;
-import dev.lockstep.hold.WorkQueue;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A worker, as the modes that handle its messages see it. */
+/** A worker, as its source and its mode see it. */
 @NullMarked
 interface RunningHandler {
     HandlerPlan plan();
 
-    WorkQueue queue();
+    Completer completer();
 
-    Stock stock();
-
-    Aftermath aftermath();
-
-    /** Whether the next message may be claimed. */
+    /** Whether the next message may be taken. */
     boolean isWorking();
 
     /** Whether running handlers were abandoned, so that their results have no effect. */
     boolean isAbandoned();
 
-    /** @param release releases a lease whose handler is abandoned */
-    void addLease(Runnable release);
+    /** Starts at most so many slots that have nothing to do. */
+    void wake(int most);
 
-    void removeLease(Runnable release);
-
-    /** @param hasTransaction whether the current thread has the handler's transaction; null in regular mode */
-    HandlerCall call(HeldMessage message, BooleanSupplier leaseLost, @Nullable BooleanSupplier hasTransaction);
+    /** Prepares a call. {@code hasTransaction} says whether the current thread has the handler's transaction; null in regular mode. */
+    HandlerCall call(HeldMessage message, @Nullable BooleanSupplier hasTransaction);
 }

@@ -1,12 +1,13 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.hold.WorkQueue;
+import dev.lockstep.hold.HandlerQueue;
+import dev.lockstep.hold.HeldMessages;
+import dev.lockstep.hold.LeaseService;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.metrics.ConnectionPool;
-import dev.lockstep.platform.security.Caller;
 import dev.lockstep.pull.Pulls;
 import dev.lockstep.schedule.ScheduleDefinition;
 import dev.lockstep.schedule.ScheduleJob;
@@ -51,7 +52,7 @@ public class WorkerRuntime extends HandlerHost {
     }
 
     @Inject
-    private TransactionalModeService transactional;
+    private TransactionalMode transactional;
     @Inject
     private RegularMode regular;
     @Inject
@@ -63,12 +64,19 @@ public class WorkerRuntime extends HandlerHost {
     @Inject
     private WorkerThreads threads;
     @Inject
-    private WorkQueue.Factory queues;
+    private HandlerQueue.Factory queues;
     @Inject
     private ScheduleJob scheduling;
     @Inject
     private DeclaredQueues declared;
-
+    @Inject
+    private HeldMessages messages;
+    @Inject
+    private LeaseService leases;
+    @Inject
+    private LeaseRenewals renewals;
+    @Inject
+    private WorkerTransactionService transaction;
     @Inject
     private Pulls pulls;
     @Inject
@@ -103,12 +111,13 @@ public class WorkerRuntime extends HandlerHost {
     }
 
     private void deployInCell(HandlerDeployment deployment, List<DeployedHandler> handlers) {
-        Worker.Services services = new Worker.Services(transactional, regular, steps, sql, metrics, threads,
-            Cell.bound(threads::isSuspended)::get, pulls);
+        Worker.Services services = new Worker.Services(transactional, regular,
+            new MessageSource.Services(messages, leases, renewals, transaction, pulls), new HandlerCall.Services(steps, sql, metrics), threads,
+            Cell.bound(threads::isSuspended)::get);
         List<Worker> workers = handlers.stream().map(handler -> {
             HandlerPlan plan = HandlerPlan.of(handler.type(), handler.options());
             return new Worker(handler, plan,
-                queues.of(Caller.ANONYMOUS, plan.queue(), plan.group(), plan.fromStart(), plan.batch(), plan.leaseSeconds(), plan.where()),
+                queues.of(plan.queue(), plan.group(), plan.fromStart(), plan.batch(), plan.leaseSeconds(), plan.where()),
                 services);
         }).toList();
         List<ScheduleDefinition> schedules = handlers.stream().filter(handler -> handler.schedule() != null).map(HandlerPlan::schedule).toList();

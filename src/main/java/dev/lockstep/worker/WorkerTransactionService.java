@@ -36,8 +36,8 @@ public class WorkerTransactionService {
         return registry.getTransactionStatus() == Status.STATUS_MARKED_ROLLBACK && isCurrent(key);
     }
 
-    /** Begins a transaction on this thread, after rolling back any that is left on it. Returns its key. */
-    Object begin(int timeoutSeconds) {
+    /** Begins a transaction on this thread, after rolling back any that is left on it. */
+    void begin(int timeoutSeconds) {
         rollBack();
         try {
             transaction.setTransactionTimeout(timeoutSeconds);
@@ -46,10 +46,14 @@ public class WorkerTransactionService {
             } finally {
                 transaction.setTransactionTimeout(0);
             }
-            return registry.getTransactionKey();
         } catch (NotSupportedException | SystemException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /** The key of this thread's transaction. */
+    Object key() {
+        return registry.getTransactionKey();
     }
 
     /** Whether this thread has that transaction. */

@@ -7,24 +7,29 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What is left to do for messages whose slots have gone on to the next: a settlement in regular mode, or the report of a transaction whose
- * messages are on a detour. Both mostly wait for a commit.
+ * Finishes messages whose slots have gone on to the next: with a settlement in regular mode, or with the report of a transaction whose
+ * pushes are on a detour. Both mostly wait for a commit.
  */
 @NullMarked
-final class Aftermath {
+final class Completer {
     private final Executor threads;
     private final IntSupplier most;
     private final Consumer<Throwable> failed;
     private int pending;
 
     /** @param most for how many messages something may be left */
-    Aftermath(Executor threads, IntSupplier most, Consumer<Throwable> failed) {
+    Completer(Executor threads, IntSupplier most, Consumer<Throwable> failed) {
         this.threads = threads;
         this.most = most;
         this.failed = failed;
     }
 
-    /** Runs the rest in another thread, once the condition has completed. Waits while too much is left; an interrupt ends that. */
+    /** Runs the rest in another thread. Waits while too much is left; an interrupt ends that. */
+    void submit(Runnable rest) {
+        after(CompletableFuture.completedFuture(true), rest);
+    }
+
+    /** The same, once the condition has completed. */
     @SuppressWarnings("FutureReturnValueIgnored") // the action throws nothing
     void after(CompletableFuture<?> condition, Runnable rest) {
         enter();

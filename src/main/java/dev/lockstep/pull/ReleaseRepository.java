@@ -1,4 +1,4 @@
-package dev.lockstep.hold;
+package dev.lockstep.pull;
 
 import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.LeaseId;

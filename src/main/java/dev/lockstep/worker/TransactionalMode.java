@@ -3,9 +3,9 @@ package dev.lockstep.worker;
 import dev.lockstep.append.Detours;
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.hold.HeldMessages;
-import dev.lockstep.hold.LeaseService;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.NewTransactionService;
+import dev.lockstep.worker.Assignment.Ending;
 import dev.lockstep.worker.Disposition.Action;
 import dev.lockstep.worker.spi.WorkerEvent.Kind;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -16,37 +16,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Calls a handler in the transaction that has its messages, and ends that transaction. Work that must be undone ends in a JTA rollback, so
- * that caches, observers and other resources undo it too. A reservation or a lease keeps the message until a new transaction settles it.
+ * Transactional mode: the handler's work and the settlement are one transaction. Work that must be undone ends in a JTA rollback, so that
+ * caches, observers and other resources undo it too. A reservation or a lease keeps the message until a new transaction settles it.
+ *
+ * <p>This is no EJB: an instance pool would limit the number of handlers, and a failure that leaves an EJB ends its transaction.
  */
 @NullMarked
 @ApplicationScoped
-public class HandlerTransactions {
-    /** The delay before a message is handled again whose attempt does not count. */
-    static final Duration PAUSE = Duration.ofMillis(200);
+public class TransactionalMode {
     /** After so long a transaction takes no further message. */
     private static final Duration MAX_SHARED = Duration.ofMillis(100);
     /** To settle a failed message while connections are lost. */
     private static final int MAX_TRIES = 3;
-    private static final System.Logger LOG = System.getLogger(HandlerTransactions.class.getName());
-
-    /**
-     * How a transaction ended.
-     *
-     * @param lookAgain when to look at the partition again; empty to wait for an event
-     * @param undone messages that shared the transaction and are not settled; they have to be handled one by one
-     */
-    record Ended(Optional<Duration> lookAgain, List<HeldMessage> undone) {
-    }
+    private static final System.Logger LOG = System.getLogger(TransactionalMode.class.getName());
 
     @Inject
     private HeldMessages messages;
-    @Inject
-    private LeaseService leases;
     @Inject
     private HandlerSettlementService settlements;
     @Inject
@@ -58,24 +46,29 @@ public class HandlerTransactions {
     @Inject
     private Detours detours;
 
-    /** Handles the first message in the current transaction, which has the key, and as many more as may share it. */
-    Ended run(RunningHandler worker, Object key, HeldMessage first, Supplier<Optional<HeldMessage>> more) {
-        Handled last = call(worker, key, first);
-        List<Handled> all = new ArrayList<>(List.of(last));
-        while (last.disposition().keepsWork() && !last.call().output().endsTransaction() && all.size() < worker.plan().batch()
-            && worker.isWorking() && all.get(0).call().age().compareTo(MAX_SHARED) < 0) {
-            Optional<HeldMessage> next = more.get();
-            if (next.isEmpty()) {
-                break;
-            }
-            last = call(worker, key, next.get());
-            all.add(last);
+    /** Takes the messages of one transaction, calls the handler and settles. False if there are none. */
+    boolean handleNext(RunningHandler worker, MessageSource source) {
+        Assignment taken = source.next().orElse(null);
+        if (taken == null) {
+            return false;
         }
-        return finish(worker, key, all, last);
+        Ending ending = Ending.after(MessageSource.PAUSE);
+        try {
+            Object key = transaction.key();
+            List<Handled> all = new ArrayList<>();
+            do {
+                all.add(call(worker, key, taken.next()));
+            } while (hasRoom(worker, all) && taken.hasNext());
+            ending = settle(worker, source, key, all);
+            return true;
+        } finally {
+            transaction.rollBack();
+            source.end(taken, ending);
+        }
     }
 
     private Handled call(RunningHandler worker, Object key, HeldMessage held) {
-        HandlerCall call = worker.call(held, () -> held.isShared() && worker.stock().isLost(held), () -> transaction.isCurrent(key));
+        HandlerCall call = worker.call(held, () -> transaction.isCurrent(key));
         Disposition returned = call.run();
         if (worker.isAbandoned()) {
             return new Handled(call, Disposition.abandoned("stopped"));
@@ -84,8 +77,15 @@ public class HandlerTransactions {
         return new Handled(call, isSpoilt ? call.spoilt(whyNotActive(call, key)) : returned);
     }
 
-    private Ended finish(RunningHandler worker, Object key, List<Handled> all, Handled last) {
-        Disposition disposition = last.disposition();
+    private static boolean hasRoom(RunningHandler worker, List<Handled> all) {
+        Handled last = all.get(all.size() - 1);
+        return last.disposition().keepsWork() && !last.call().output().endsTransaction() && all.size() < worker.plan().batch()
+            && worker.isWorking() && all.get(0).call().age().compareTo(MAX_SHARED) < 0;
+    }
+
+    private Ending settle(RunningHandler worker, MessageSource source, Object key, List<Handled> all) {
+        HandlerCall last = all.get(all.size() - 1).call();
+        Disposition disposition = all.get(all.size() - 1).disposition();
         Optional<CompletableFuture<?>> appended = Optional.empty();
         try {
             if (disposition.keepsWork()) {
@@ -95,30 +95,20 @@ public class HandlerTransactions {
                 appended = detoured.get();
             }
         } catch (RuntimeException e) {
-            disposition = last.call().dispositionOfStep(e);
+            disposition = last.dispositionOfStep(e);
         }
         if (disposition.keepsWork()) {
             Runnable reports = () -> all.forEach(one -> report(one.call(), one.disposition(), Kind.SUCCEEDED));
-            appended.ifPresentOrElse(condition -> worker.aftermath().after(condition, reports), reports);
-            return new Ended(whenMore(last.call()), List.of());
+            appended.ifPresentOrElse(condition -> worker.completer().after(condition, reports), reports);
+            return whenMore(last);
         }
         if (all.size() == 1) {
-            return new Ended(undo(last.call(), key, disposition), List.of());
+            return undo(source, last, key, uncounted.judge(last, disposition));
         }
         transaction.rollBack();
         Disposition again = Disposition.abandoned("its shared transaction was undone: " + disposition.reason());
         all.forEach(one -> one.call().reportAbandoned(again, again.reason()));
-        return new Ended(Optional.of(Duration.ZERO), all.stream().map(one -> one.call().held()).toList());
-    }
-
-    /** Releases those of the messages that have a lease. Their attempt does not count. */
-    void release(List<HeldMessage> all, Duration delay) {
-        try {
-            all.stream().filter(held -> held.lease() != null).collect(Collectors.groupingBy(HeldMessage::lease))
-                .forEach((lease, some) -> leases.release(lease, some, delay.toMillis()));
-        } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.DEBUG, "a lease could not be released, and will expire", e);
-        }
+        return new Ending(Duration.ZERO, all.stream().map(one -> one.call().held()).toList());
     }
 
     private String whyNotActive(HandlerCall call, Object key) {
@@ -131,10 +121,9 @@ public class HandlerTransactions {
     }
 
     /** Rolls everything back, and settles the message at the same attempt. */
-    private Optional<Duration> undo(HandlerCall call, Object key, Disposition asked) {
-        Disposition disposition = uncounted.judge(call, asked);
+    private Ending undo(MessageSource source, HandlerCall call, Object key, Disposition disposition) {
         if (disposition.action() == Action.ABANDON) {
-            return lose(call, disposition, disposition.reason());
+            return lose(source, call, disposition, disposition.reason());
         }
         if (!call.held().isShared() && (transaction.isActive(key) || transaction.isMarkedForRollback(key))) {
             reserve(call.held());
@@ -144,10 +133,11 @@ public class HandlerTransactions {
                 transaction.begin(0);
                 Kind outcome = messages.takeBack(call.held()) ? settlements.settle(call, disposition) : null;
                 transaction.commit();
-                return outcome == null ? lose(call, disposition, "another worker has the message now") : report(call, disposition, outcome);
+                return outcome == null ? lose(source, call, disposition, "another worker has the message now")
+                    : report(call, disposition, outcome);
             } catch (RuntimeException e) {
                 if (tries == MAX_TRIES || !DatabaseFailure.of(e).isOutage()) {
-                    return lose(call, disposition, Disposition.text(e));
+                    return lose(source, call, disposition, Disposition.text(e));
                 }
             }
         }
@@ -158,30 +148,27 @@ public class HandlerTransactions {
         try {
             otherTransaction.call(() -> {
                 messages.reserve(held);
-                return null;
+                return true;
             });
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.WARNING, "a failed message was not reserved, and may come before its delay: {0}", e.toString());
         }
     }
 
-    private Optional<Duration> lose(HandlerCall call, Disposition disposition, String why) {
+    private Ending lose(MessageSource source, HandlerCall call, Disposition disposition, String why) {
         transaction.rollBack();
-        release(List.of(call.held()), PAUSE);
+        source.release(List.of(call.held()), MessageSource.PAUSE);
         call.reportAbandoned(disposition, why);
-        return Optional.of(PAUSE);
+        return Ending.after(MessageSource.PAUSE);
     }
 
-    private Optional<Duration> report(HandlerCall call, Disposition disposition, Kind outcome) {
+    private Ending report(HandlerCall call, Disposition disposition, Kind outcome) {
         uncounted.forget(call);
         call.report(disposition, outcome);
-        if (outcome == Kind.RETRIED) {
-            return Optional.of(Duration.ofMillis(disposition.delayMillis()));
-        }
-        return whenMore(call);
+        return outcome == Kind.RETRIED ? Ending.after(Duration.ofMillis(disposition.delayMillis())) : whenMore(call);
     }
 
-    private static Optional<Duration> whenMore(HandlerCall call) {
-        return call.held().more() ? Optional.of(Duration.ZERO) : Optional.empty();
+    private static Ending whenMore(HandlerCall call) {
+        return Ending.after(call.held().more() ? Duration.ZERO : null);
     }
 }

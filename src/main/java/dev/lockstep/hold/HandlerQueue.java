@@ -1,0 +1,186 @@
+package dev.lockstep.hold;
+
+import dev.lockstep.claim.Candidate;
+import dev.lockstep.claim.ClaimDecision;
+import dev.lockstep.claim.Delivery;
+import dev.lockstep.claim.PopRequest;
+import dev.lockstep.claim.PopRequest.Subscription;
+import dev.lockstep.claim.PopTarget;
+import dev.lockstep.group.SubscriptionMode;
+import dev.lockstep.hold.HeldMessage.LeasedBatch;
+import dev.lockstep.platform.configuration.Setting;
+import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.json.CallMemory;
+import dev.lockstep.platform.security.Caller;
+import dev.lockstep.pop.Pops;
+import dev.lockstep.pop.WaitingPops;
+import dev.lockstep.ready.ReadinessIndex;
+import dev.lockstep.ready.ReadinessIndexes;
+import dev.lockstep.ready.WaitingPop;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** A queue as one handler sees it on this node: where there may be messages, leasing them, and waiting for them. */
+@NullMarked
+public final class HandlerQueue {
+    private static final int CURSORS_AT_ONCE = 256;
+
+    /** Opens queues for handlers. */
+    @ApplicationScoped
+    public static class Factory {
+        @Inject
+        private Pops pops;
+        @Inject
+        private WaitingPops waitingPops;
+        @Inject
+        private ReadinessIndexes indexes;
+        @Inject
+        private Settings settings;
+
+        /**
+         * A queue for the handlers of a group.
+         *
+         * @param fromStart whether a new group starts at the first message or at its registration; null for the server's default
+         * @param batch the most messages of a lease
+         * @param leaseSeconds 0 for the queue's leaseTime
+         * @param where the stored form of the group's filter
+         */
+        public HandlerQueue of(String queue, String group, @Nullable Boolean fromStart, int batch, long leaseSeconds,
+                               @Nullable String where) {
+            SubscriptionMode mode = fromStart == null ? SubscriptionMode.of(settings.text(Setting.DEFAULT_SUBSCRIPTION_MODE))
+                : fromStart ? SubscriptionMode.ALL : SubscriptionMode.NEW;
+            return new HandlerQueue(this, PopTarget.queue(queue), new PopRequest(batch, 1, true, 0, group, false, leaseSeconds,
+                new Subscription(mode, null), false, where, PopRequest.Autopilot.OFF, 0));
+        }
+    }
+
+    /**
+     * What a look at a partition has brought.
+     *
+     * @param messages in order; maybe none
+     * @param lookAgain when to look again, null to wait for an event
+     */
+    public record Found(List<HeldMessage> messages, @Nullable Duration lookAgain) {
+        static Found of(List<HeldMessage> messages, ClaimDecision decision) {
+            // if the group was deleted, the index will notice and register it
+            return new Found(messages, decision.isUnregistered() ? ClaimDecision.BUSY
+                : decision.later().stream().map(ClaimDecision.Later::delay).findFirst().orElse(null));
+        }
+    }
+
+    private final Factory node;
+    private final PopTarget target;
+    private final PopRequest request;
+    private volatile @Nullable Candidate lastLeased;
+    /** Until when the filter of the group need not be compared again, by {@link System#nanoTime()}. */
+    private volatile long admittedUntil = System.nanoTime();
+    private Set<Long> upcoming = Set.of();
+
+    private HandlerQueue(Factory node, PopTarget target, PopRequest request) {
+        this.node = node;
+        this.target = target;
+        this.request = request;
+    }
+
+    String name() {
+        return Objects.requireNonNull(target.queue());
+    }
+
+    PopRequest request() {
+        return request;
+    }
+
+    /** Creates the queue and registers the group if they are missing. Throws if the group has another filter. */
+    public void open() {
+        node.indexes.prepare(index(), request);
+        if (request.where() != null && System.nanoTime() - admittedUntil >= 0) {
+            node.pops.admit(Caller.ANONYMOUS, target, request);
+            admittedUntil = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+        }
+    }
+
+    /** Whether pops are in maintenance, and nothing is delivered. */
+    public boolean isClosed() {
+        return node.pops.areClosed();
+    }
+
+    /** A partition that may have a message. Nobody else on this node gets it until it is released. */
+    public Optional<Long> nextPartition() {
+        open();
+        return index().hold();
+    }
+
+    /** Releases a partition. It is looked at again after that time, or without one at the next event. */
+    public void release(long partitionId, @Nullable Duration lookAgain) {
+        index().release(partitionId, lookAgain);
+    }
+
+    /** Whether consumers share the partition message by message, as far as this node knows. */
+    public boolean isShared(long partitionId) {
+        return !index().shared(List.of(partitionId)).isEmpty();
+    }
+
+    /** The partition that a lease has read last, with the options of the queue at that time. */
+    public Optional<Candidate> lastLeased() {
+        return Optional.ofNullable(lastLeased);
+    }
+
+    /** Leases messages of any partition, as a client's pop does. */
+    public List<HeldMessage> pop() {
+        if (request.where() != null) {
+            // a pop with a filter creates no queue
+            open();
+        }
+        return lease(() -> node.pops.attempt(Caller.ANONYMOUS, target, request)).messages();
+    }
+
+    /** Leases messages of a partition that the caller has, in a transaction of its own. */
+    public Found lease(long partitionId, int most) {
+        return lease(() -> node.pops.attempt(index(), request.withBatch(most), partitionId));
+    }
+
+    private Found lease(Supplier<Delivery> pop) {
+        try {
+            Delivery delivery = pop.get();
+            delivery.decision().candidates().forEach(candidate -> lastLeased = candidate);
+            return Found.of(new LeasedBatch(request, delivery).messages(), delivery.decision());
+        } finally {
+            // the number of handlers limits what they hold
+            CallMemory.release();
+        }
+    }
+
+    /** Partitions that this node's slots will come to soon. None for one of those, whose slot would only repeat another's work. */
+    synchronized Set<Long> upcoming(long partitionId) {
+        if (upcoming.contains(partitionId)) {
+            return Set.of();
+        }
+        Set<Long> next = index().peek(CURSORS_AT_ONCE).stream().filter(id -> !upcoming.contains(id)).collect(Collectors.toSet());
+        upcoming = next.size() < CURSORS_AT_ONCE / 2 && !upcoming.isEmpty() ? upcoming : next;
+        return next;
+    }
+
+    /** Prepares a wait for a ready partition. When one is ready, the action runs once. It must be short. */
+    public Wait waiting(Runnable whenReady) {
+        WaitingPop pop = WaitingPop.ofWorker(Caller.ANONYMOUS, target, request, whenReady);
+        return new Wait(() -> node.waitingPops.await(pop), () -> node.waitingPops.leave(pop));
+    }
+
+    /** One wait. It may be ended before it begins, and its action may run before {@code begin} returns. */
+    public record Wait(Runnable begin, Runnable end) {
+    }
+
+    private ReadinessIndex index() {
+        return node.indexes.of(Caller.DEFAULT_TENANT, target, request.group());
+    }
+}
