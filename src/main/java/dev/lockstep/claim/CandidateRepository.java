@@ -11,7 +11,6 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.RareNeeds;
 import dev.lockstep.platform.database.RowReader;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
@@ -26,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** Locks and loads what pops may claim. {@link ClaimDecision} chooses among it, and {@link PopRepository} claims that. */
 @ApplicationScoped
@@ -56,24 +54,16 @@ public class CandidateRepository extends PipelineRepository {
         order by c.partition_id
         for no key update of c skip locked""";
 
-    /** A column that is null unless its condition holds, which it does for few queues. */
-    private record Rare(String name, String type, String condition, String value) {
-        String column(boolean isRead) {
-            return (isRead ? "case when " + condition + " then " + value + " end" : "null::" + type) + " as " + name;
-        }
-    }
-
     /**
      * Where the next messages may be large, {@code measured} has how many of them fit into one claim, and their bytes: a length is read
      * without the text itself. {@code limit_run} has what the next message counts for if a field of the payload decides that, and the first
      * offset behind it that counts for something else.
      */
-    private static final List<Rare> RARE = List.of(
-        new Rare("ripe_at", "timestamptz", "q.delayed_processing > 0", """
+    private static final String FOR_FEW_QUEUES = """
+        case when q.delayed_processing > 0 then
             (select m.created_at + d.delay from lockstep.message m
-             where m.partition_id = p.id and m.message_offset = greatest(s.next_read, p.log_start))"""),
-        new Rare("measured", "bigint[]",
-            "(p.largest_message + b.per_message) * least(b.messages, p.next_offset - greatest(s.next_read, p.log_start)) > b.share", """
+             where m.partition_id = p.id and m.message_offset = greatest(s.next_read, p.log_start)) end as ripe_at,
+        case when (p.largest_message + b.per_message) * least(b.messages, p.next_offset - greatest(s.next_read, p.log_start)) > b.share then
             (select array[count(*), coalesce(max(n.bytes), 0)]::bigint[]
              from (select sum(octet_length(m.payload) + octet_length(m.transaction_id) + b.per_message
                               + coalesce(octet_length(m.headers), 0))
@@ -81,13 +71,13 @@ public class CandidateRepository extends PipelineRepository {
                    from lockstep.message m
                    where m.partition_id = p.id and m.message_offset >= greatest(s.next_read, p.log_start)
                      and m.message_offset < greatest(s.next_read, p.log_start) + least(b.messages, b.most / b.per_message)) n
-             where n.bytes <= b.most)"""),
-        new Rare("not_for_group", "bigint[]", "p.only_group_end > greatest(s.next_read, p.log_start)", """
+             where n.bytes <= b.most) end as measured,
+        case when p.only_group_end > greatest(s.next_read, p.log_start) then
             array(select m.message_offset from lockstep.message m
                   where m.partition_id = p.id and m.message_offset >= greatest(s.next_read, p.log_start)
                     and m.message_offset < greatest(s.next_read, p.log_start) + b.ahead and m.only_group <> a.consumer_group
-                  order by m.message_offset)"""),
-        new Rare("limit_run", "text[]", "q.limit_key like '/%' and q.max_leased + q.rate_limit > 0", """
+                  order by m.message_offset) end as not_for_group,
+        case when q.limit_key like '/%' and q.max_leased + q.rate_limit > 0 then
             (select array[coalesce(m.limit_key::text, ''), coalesce(
                  (select min(o.message_offset) from lockstep.message o
                   where o.partition_id = p.id and o.message_offset > m.message_offset
@@ -98,10 +88,10 @@ public class CandidateRepository extends PipelineRepository {
              where m.partition_id = p.id and m.message_offset >= greatest(s.next_read, p.log_start)
                and m.message_offset < greatest(s.next_read, p.log_start) + b.ahead
                and coalesce(m.only_group, a.consumer_group) = a.consumer_group
-             order by m.message_offset limit 1)"""),
-        new Rare("next_since", "timestamptz", "q.max_deliveries > 0", """
+             order by m.message_offset limit 1) end as limit_run,
+        case when q.max_deliveries > 0 then
             greatest(c.last_consumed_at, (select m.created_at from lockstep.message m
-                where m.partition_id = p.id and m.message_offset = greatest(s.next_read, p.log_start)))"""));
+                where m.partition_id = p.id and m.message_offset = greatest(s.next_read, p.log_start))) end as next_since""";
 
     /**
      * Reads the candidates: what is in them, what delays them, and where the group starts on those without a cursor. The registration
@@ -127,8 +117,7 @@ public class CandidateRepository extends PipelineRepository {
             c.scanned is not null as is_shared, not q.ordered and p.name = 'Default' as is_to_share, c.next_due,
             q.max_wait_time_seconds > 0 or q.retention_enabled and q.retention_seconds > 0 as may_be_removed,
             %s as reserved_until, (select clock_timestamp()) as now,
-            %s,
-            %s as has_rare
+            %s
         from (%s) as a (consumer_group, partition_id)
         cross join (select ?::bigint as messages, ?::bigint as share, ?::bigint as most, ?::bigint as per_message, ?::bigint as ahead) b
         cross join lateral %s p
@@ -148,34 +137,23 @@ public class CandidateRepository extends PipelineRepository {
                    end as next_read) s
         where q.tenant = ?""";
 
-    /** The statements for one way to choose candidates. The lean one reads nothing that is {@link #RARE}. */
-    private record Statements(String lock, String lean, String full) {
+    /** The statements for one way to choose candidates. */
+    private record Statements(String lock, String load) {
         static Statements of(String chosen) {
-            return new Statements(LOCK.formatted(chosen, Cursors.PLACE), candidates(chosen, false), candidates(chosen, true));
-        }
-
-        private static String candidates(String chosen, boolean withRare) {
-            return CANDIDATES.formatted(RESERVED_UNTIL,
-                RARE.stream().map(rare -> rare.column(withRare)).collect(Collectors.joining(",\n")),
-                RARE.stream().map(Rare::condition).collect(Collectors.joining(" or ")), chosen, PARTITION, CURSOR);
+            return new Statements(LOCK.formatted(chosen, Cursors.PLACE),
+                CANDIDATES.formatted(RESERVED_UNTIL, FOR_FEW_QUEUES, chosen, PARTITION, CURSOR));
         }
     }
 
     private static final Statements OF_IDS = Statements.of(BY_ID);
     private static final Statements OF_NAME = Statements.of(BY_NAME);
 
-    /** Pops by id do not know their queue. */
-    private record Reader(UUID tenant, String group) {
-    }
-
-    private record Found(Candidate candidate, Instant now, boolean hasRare) {
+    private record Found(Candidate candidate, Instant now) {
     }
 
     /** What only the lock of a cursor guarantees. */
     private record LockedCursor(long partitionId, long committed, Lease lease, Instant notBefore, Long attemptOffset, int attemptCount) {
     }
-
-    private final RareNeeds<Reader> rare = new RareNeeds<>();
 
     /**
      * Locks and loads candidates by their ids. Their group has to be registered, unless it is queue mode.
@@ -223,24 +201,9 @@ public class CandidateRepository extends PipelineRepository {
         Map<Long, LockedCursor> locked = new HashMap<>();
         pipeline.query(statements.lock(), row -> locked.put(row.getLong("partition_id"), lockedCursor(row)), locking.toArray());
         RowReader<Found> reader = row -> new Found(candidate(row, locked.get(row.getLong("id")), mustBeRegistered, askedAt),
-            Columns.instant(row, "now"), row.getBoolean("has_rare"));
-        return read(pipeline, statements, new Reader(tenant, request.group()), reader, loading.toArray());
-    }
-
-    private Supplier<Candidates> read(Pipeline pipeline, Statements statements, Reader by, RowReader<Found> reader, Object[] values) {
-        boolean isFull = rare.isExpected(by);
-        Rows<Found> first = pipeline.query(isFull ? statements.full() : statements.lean(), reader, values);
-        return () -> {
-            if (first.list().stream().noneMatch(Found::hasRare)) {
-                return candidates(first);
-            }
-            rare.note(by);
-            if (isFull) {
-                return candidates(first);
-            }
-            Rows<Found> full = select(statements.full(), reader, values);
-            return candidates(full);
-        };
+            Columns.instant(row, "now"));
+        Rows<Found> found = pipeline.query(statements.load(), reader, loading.toArray());
+        return () -> candidates(found);
     }
 
     private static Candidates candidates(Rows<Found> rows) {

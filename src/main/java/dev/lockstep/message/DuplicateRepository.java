@@ -6,7 +6,6 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.RareNeeds;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.database.TransactionIds;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -14,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
@@ -25,7 +23,8 @@ public class DuplicateRepository extends PipelineRepository {
     /**
      * The lowest offset of each transactionId, which names its partition by the place in the arrays of partitions, from 1. It is chosen
      * from all messages that were found, which are few: choosing in each lookup would take a third of the statement's time. A push that has
-     * waited is judged at the instant of its call, so it does not repeat what was pushed a window later.
+     * waited is judged at the instant of its call, so it does not repeat what was pushed a window later. A delayed message counts as
+     * long as it waits, and one that retention has removed for the rest of its window.
      */
     private static final String FIND = """
         with target as materialized (
@@ -47,51 +46,29 @@ public class DuplicateRepository extends PipelineRepository {
             where %s and s.only_group is null
               and coalesce(s.window_from, s.created_at) > coalesce(a.pushed_at::timestamptz, clock_timestamp()) - t.span
               and coalesce(coalesce(s.pushed_at, s.created_at) < a.pushed_at::timestamptz + t.span, true)
-            %%s
+            union all
+            select d.transaction_id, d.message_id, -1
+            from lockstep.delayed_message d
+            where t.has_delayed and %s
+            union all
+            select r.transaction_id, r.message_id, r.message_offset
+            from lockstep.removed_message r
+            where t.has_removed and %s
+              and r.created_at > coalesce(a.pushed_at::timestamptz, clock_timestamp()) - t.span
             offset 0) m
         order by t.id, m.transaction_id, a.pushed_at, m.message_offset""".formatted(
             Newest.narrow("lockstep.partition", "queue_id, name", "q.id, a.partition", "id", "log_start", "swept_end", "has_delayed"),
-            same("s"));
-
-    private static final String AMONG_STORED = FIND.formatted("");
-
-    /** A delayed message counts as long as it waits, and one that retention has removed for the rest of its window. */
-    private static final String AMONG_ALL = FIND.formatted("""
-        union all
-        select d.transaction_id, d.message_id, -1
-        from lockstep.delayed_message d
-        where t.has_delayed and %s
-        union all
-        select r.transaction_id, r.message_id, r.message_offset
-        from lockstep.removed_message r
-        where t.has_removed and %s
-          and r.created_at > coalesce(a.pushed_at::timestamptz, clock_timestamp()) - t.span"""
-        .formatted(same("d"), same("r")));
-
-    private record QueueName(UUID tenant, String name) {
-    }
-
-    /** A search that was added to a pipeline. */
-    interface Search {
-        /**
-         * What it has found, once the pipeline has run. This may take one more round trip.
-         *
-         * @param withOthers the queues whose locked partitions have, or had, delayed or removed messages
-         */
-        Map<StoredKey, Original> originals(Set<String> withOthers);
-    }
-
-    private final RareNeeds<QueueName> others = new RareNeeds<>();
+            same("s"), same("d"), same("r"));
 
     private static String same(String message) {
         return TransactionIds.same(message, "t.id", "a.transaction_id");
     }
 
-    /** Adds the search behind the statement that locks the partitions of the messages. */
-    Search search(Pipeline pipeline, UUID tenant, List<NewMessage> messages) {
+    /** Adds the search behind the statement that locks the partitions of the messages. The map fills when the pipeline runs. */
+    Map<StoredKey, Original> search(Pipeline pipeline, UUID tenant, List<NewMessage> messages) {
         List<NewMessage> keyed = messages.stream().filter(message -> message.transactionId() != null).toList();
         if (keyed.isEmpty()) {
-            return withOthers -> Map.of();
+            return Map.of();
         }
         List<PartitionName> targets = new ArrayList<>();
         Map<PartitionName, Long> places = new HashMap<>();
@@ -102,20 +79,8 @@ public class DuplicateRepository extends PipelineRepository {
         Object[] values = {SqlArray.texts(targets, PartitionName::queue), SqlArray.texts(targets, PartitionName::partition), tenant,
             ofMessages, SqlArray.texts(keyed, NewMessage::transactionId),
             SqlArray.instants(keyed, message -> message.attributes().pushedAt()).emptyIfAllNull()};
-        boolean amongAll = targets.stream().anyMatch(target -> others.isExpected(new QueueName(tenant, target.queue())));
-        Map<StoredKey, Original> found = find(pipeline, amongAll ? AMONG_ALL : AMONG_STORED, values);
-        return withOthers -> {
-            withOthers.forEach(queue -> others.note(new QueueName(tenant, queue)));
-            if (amongAll || targets.stream().noneMatch(target -> withOthers.contains(target.queue()))) {
-                return found;
-            }
-            return runAlone(again -> find(again, AMONG_ALL, values));
-        };
-    }
-
-    private static Map<StoredKey, Original> find(Pipeline pipeline, String statement, Object[] values) {
         Map<StoredKey, Original> found = new HashMap<>();
-        pipeline.query(statement, row -> found.put(
+        pipeline.query(FIND, row -> found.put(
             new StoredKey(row.getLong("partition_id"), row.getString("transaction_id"), Columns.instant(row, "pushed_at")),
             new Original(Columns.uuid(row, "message_id"), row.getLong("message_offset"))), values);
         return found;

@@ -2,6 +2,8 @@ package dev.lockstep.message;
 
 import dev.lockstep.message.PushDecision.Append;
 import dev.lockstep.message.PushState.LockedPartition;
+import dev.lockstep.message.PushState.Original;
+import dev.lockstep.message.PushState.StoredKey;
 import dev.lockstep.platform.database.ConcurrentChangeException;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
@@ -17,10 +19,8 @@ import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -51,8 +51,7 @@ public class MessageRepository extends PipelineRepository {
                 where q.tenant = ? and q.name = a.queue
                 offset 0) t)
         select p.id, p.queue_id, p.next_offset, a.queue, a.partition, a.encrypts, a.expires and p.next_offset = p.log_start as expires,
-            a.is_buffered, a.limit_field, a.max_backlog, a.ordered, p.has_delayed or p.log_start + p.swept_end > 0 as has_others,
-            a.dedup_window_seconds,
+            a.is_buffered, a.limit_field, a.max_backlog, a.ordered, a.dedup_window_seconds,
             (extract(epoch from greatest(clock_timestamp(), p.last_created_at + interval '1 microsecond')) * 1000000)::bigint
                 as next_created_at
         """.formatted(Newest.narrow("lockstep.partition", BY_NAME, "q.id, a.partition", "id", "name"));
@@ -76,8 +75,7 @@ public class MessageRepository extends PipelineRepository {
 
     private static final String CREATE_PARTITIONS = "select lockstep.create_partitions(?, ?, ?)";
 
-    /** @param hasOthers whether it has, or had, delayed or removed messages */
-    private record PartitionRow(PartitionName name, LockedPartition partition, boolean hasOthers) {
+    private record PartitionRow(PartitionName name, LockedPartition partition) {
     }
 
     @Inject
@@ -121,7 +119,7 @@ public class MessageRepository extends PipelineRepository {
                                      Supplier<PushState> ifMissing) {
         Rows<PartitionRow> locked = pipeline.query(LOCK_PARTITIONS, MessageRepository::partition, queues(targets), partitions(targets),
             tenant, targets.size());
-        DuplicateRepository.Search stored = duplicates.search(pipeline, tenant, messages);
+        Map<StoredKey, Original> stored = duplicates.search(pipeline, tenant, messages);
         return () -> locked.count() < targets.size() ? ifMissing.get() : state(locked, stored);
     }
 
@@ -130,28 +128,21 @@ public class MessageRepository extends PipelineRepository {
         List<PartitionName> targets = targets(messages);
         Rows<PartitionRow> locked = pipeline.query(LOCK_FREE_PARTITIONS, MessageRepository::partition, queues(targets), partitions(targets),
             tenant);
-        DuplicateRepository.Search stored = duplicates.search(pipeline, tenant, messages);
+        Map<StoredKey, Original> stored = duplicates.search(pipeline, tenant, messages);
         return () -> state(locked, stored);
     }
 
-    private static PushState state(Rows<PartitionRow> locked, DuplicateRepository.Search stored) {
+    private static PushState state(Rows<PartitionRow> locked, Map<StoredKey, Original> stored) {
         Map<PartitionName, LockedPartition> partitions = new HashMap<>();
-        Set<String> withOthers = new HashSet<>();
-        for (PartitionRow row : locked.list()) {
-            partitions.put(row.name(), row.partition());
-            if (row.hasOthers()) {
-                withOthers.add(row.name().queue());
-            }
-        }
-        return new PushState(partitions, stored.originals(withOthers));
+        locked.list().forEach(row -> partitions.put(row.name(), row.partition()));
+        return new PushState(partitions, stored);
     }
 
     private static PartitionRow partition(ResultSet row) throws SQLException {
         return new PartitionRow(new PartitionName(row.getString("queue"), row.getString("partition")),
             new LockedPartition(row.getLong("id"), row.getLong("queue_id"), row.getLong("next_offset"), row.getLong("next_created_at"),
                 row.getBoolean("encrypts"), row.getBoolean("expires"), row.getBoolean("is_buffered"),
-                row.getString("limit_field"), row.getLong("max_backlog"), row.getBoolean("ordered"), row.getLong("dedup_window_seconds")),
-            row.getBoolean("has_others"));
+                row.getString("limit_field"), row.getLong("max_backlog"), row.getBoolean("ordered"), row.getLong("dedup_window_seconds")));
     }
 
     /** Adds the statements that create missing queues and partitions. */
