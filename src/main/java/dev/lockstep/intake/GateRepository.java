@@ -27,6 +27,7 @@ public class GateRepository extends PipelineRepository {
         insert into lockstep.intake_refusal (queue_id, reason) select * from unnest(?, ?) as a (queue_id, reason) order by 1
         on conflict (queue_id) do nothing""";
     private static final String ACCEPT = "delete from lockstep.intake_refusal where queue_id = any (?)";
+    private static final String REFRESH_RIGHTS = "select unnest(lockstep.refresh_rights()) as role_name";
 
     /** The queues with a {@code maxBacklog}, and the rows that refuse pushes now. */
     record Gates(List<BacklogBound> bounds, List<Long> refused) {
@@ -34,6 +35,11 @@ public class GateRepository extends PipelineRepository {
 
     void setLimits(long payloadBytes, InputLimits limits) {
         change(SET_LIMITS, payloadBytes, limits.headers(), limits.headerBytes());
+    }
+
+    /** Returns the roles that had rights and do not exist. */
+    List<String> refreshRights() {
+        return search(REFRESH_RIGHTS, row -> row.getString("role_name")).list();
     }
 
     /** Adds the statements that read the gates. */

@@ -5,7 +5,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import org.jspecify.annotations.NullMarked;
 
-/** The limits of a push in SQL. */
+/** The limits of a push in SQL, and whether every role may use every queue. */
 @NullMarked
 @Entity
 @SuppressWarnings("UnusedVariable") // SQL reads the columns
@@ -16,6 +16,8 @@ public class IntakeLimit {
     private long payloadBytes;
     private long headers;
     private long headerBytes;
+    private boolean publicWrites;
+    private boolean publicConsumes;
 
     protected IntakeLimit() {
     }

@@ -8,6 +8,7 @@ import dev.lockstep.testing.FreePorts;
 import dev.lockstep.testing.FullTier;
 import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.InstalledPostgres;
+import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,9 @@ class BackupIT {
         insert into lockstep.cursor (partition_id, consumer_group, committed) select id, 'g', 0 from lockstep.partition;
         insert into lockstep.consumer_group (queue_id, name, mode, start_at) select id, 'g', 'all', now() from lockstep.queue;
         insert into lockstep.kv values (gen_random_uuid(), 'n', 'k', '1', nextval('lockstep.kv_version'), null, now(), now());
-        update lockstep.system_switch set is_on = true where name = 'pop_maintenance'""";
+        update lockstep.system_switch set is_on = true where name = 'pop_maintenance';
+        create role shop;
+        select lockstep.revoke_queue('consume', '*', 'public'), lockstep.grant_queue('consume', 'q*', 'shop')""";
 
     private static final int PORT = FreePorts.next();
     private static InstalledPostgres postgres;
@@ -104,6 +107,25 @@ class BackupIT {
         load("reordered", "rest.sql");
 
         assertEquals(content("original"), content("reordered"));
+    }
+
+    /** On another server a role has another id, or is missing. */
+    @Test
+    void rightsFindTheirRolesByName() throws Exception {
+        migrate("granted");
+        execute("granted", """
+            create role kept; create role missing;
+            select lockstep.revoke_queue('write-only', '*', 'public'), lockstep.grant_queue('write-only', 'a', 'kept'),
+                lockstep.grant_queue('write-only', 'b', 'missing')""");
+        postgres.run("pg_dump", "-h", "localhost", "-p", Integer.toString(PORT), "-U", "postgres", "-f",
+            postgres.folder().resolve("rights.sql").toString(), "granted");
+        execute("postgres", "alter role kept rename to stranger; create role kept; drop role missing");
+        execute("postgres", "create database elsewhere");
+        load("elsewhere", "rights.sql");
+        execute("postgres", "create role missing");
+
+        assertEquals(List.of("consume * public", "write-only a kept"), TestDatabase.at(source("elsewhere").getUrl())
+            .texts("select concat_ws(' ', permission, pattern, grantee) from lockstep.queue_rights order by 1"));
     }
 
     private static void migrate(String database) throws SQLException {
