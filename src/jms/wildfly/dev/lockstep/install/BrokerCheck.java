@@ -110,6 +110,7 @@ final class BrokerCheck {
         broker.children("jms-queue").stream().filter(queue -> !queue.text("selector").isEmpty()).forEach(queue -> findings.add(
             Finding.warning("Lockstep ignores the selector of the queue " + queue.name() + ".", "Give it to the consumers.")));
         broker.children("address-setting").forEach(setting -> findings.addAll(AddressSettings.translate(setting)));
+        broker.children("security-setting").forEach(setting -> findings.add(SecuritySettings.translate(setting)));
     }
 
     private void bridge(Model bridge) {

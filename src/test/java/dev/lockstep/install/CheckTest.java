@@ -157,6 +157,21 @@ class CheckTest {
     }
 
     @Test
+    void tellsWhichRolesOfATokenStandForASecuritySetting() {
+        server.with(BROKER + "security-setting/jms.queue.orders/role/billing", "{'consume': true, 'send': false}")
+            .with(BROKER + "security-setting/jms.queue.shop.#/role/shop", "{'send': true, 'manage': true}")
+            .with(BROKER + "security-setting/jms.queue.*.eu/role/europe", "{'send': true}")
+            .with(BROKER + "security-setting/jms.topic.news/role/reader", "{'consume': true, 'create-durable-queue': true}");
+
+        assertSays(check(), WARNING, "role reader: put consume:topic.news, read-write:jms.* into");
+        assertSays(check(), NOTE, "role guest: put write-only:*, consume:* into the token");
+        Stream.of("The security-setting jms.queue.orders has no effect", "role billing: put consume:orders into the token",
+            "role shop: put write-only:shop.*, admin:shop.* into", "role europe: put write-only:<queue> into", "no other wildcard")
+            .forEach(text -> assertSays(check(), WARNING, text));
+        assertGoesOn(check());
+    }
+
+    @Test
     void stopsOnBridgesThatWouldBreakOrTakeTheMessages() {
         server.with(BRIDGE, "{'source-connection-factory': 'ConnectionFactory', 'quality-of-service': 'ONCE_AND_ONLY_ONCE'}");
         assertSays(check(), STOP, "The source of the bridge orders becomes Lockstep, which has no XA");
