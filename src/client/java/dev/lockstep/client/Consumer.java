@@ -20,6 +20,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class Consumer implements RemoteLockstep.Consuming {
     private static final long TICK_MILLIS = 100;
+    /** So that a failure that lasts is logged about once a minute. */
+    private static final int FAILURES_PER_WARNING = 12;
     /** For so long a stop waits for the answer to a pop. */
     private static final long MAX_POP_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -136,7 +138,7 @@ public final class Consumer implements RemoteLockstep.Consuming {
 
     private void pauseAfter(Exception e, int failures) {
         failure = e;
-        Host.LOG.log(failures == 1 ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
+        Host.LOG.log(failures % FAILURES_PER_WARNING == 1 ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
             "Queue " + host.subscription().queue() + ": " + e, e);
         host.awaitClosing(Math.min(5000, 100L << Math.min(failures, 6)));
     }

@@ -63,8 +63,15 @@ final class Settlement {
         return true;
     }
 
-    /** Logs a failure, and returns the ack that counts it, or makes a dead letter if another attempt would fail too. */
+    /**
+     * Logs a failure, and returns the ack that counts it, or makes a dead letter if another attempt would fail too.
+     *
+     * @throws MissingRight instead, if the message is not to blame
+     */
     Ack failed(@Nullable String error, @Nullable Throwable failure) {
+        if (failure != null) {
+            MissingRight.throwIfCauseOf(failure, subject());
+        }
         cause = failure;
         Host.LOG.log(Level.WARNING, "The handler of queue " + received.message().queue() + " failed for message "
             + received.message().transactionId() + (failure == null ? ": " + error : ""), failure);
@@ -156,6 +163,7 @@ final class Settlement {
 
     static boolean willPass(RuntimeException failure) {
         return failure instanceof StepRefusedException refusal ? PASSING.contains(refusal.code())
-            : !FAULTS_OF_STEP.contains(((StepFailedException) failure).code());
+            : failure instanceof StepFailedException failed && !FAULTS_OF_STEP.contains(failed.code())
+                && !failed.code().equals(MissingRight.CODE);
     }
 }

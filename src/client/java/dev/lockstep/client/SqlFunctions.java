@@ -37,11 +37,19 @@ final class SqlFunctions {
         select pg_catalog.concat('%s')::int""".formatted(REFUSED_COMMIT);
 
     /** The database will answer the same again until somebody changes it. */
-    private static final class SetUpException extends SQLException {
+    private static class SetUpException extends SQLException {
         private static final long serialVersionUID = 1;
 
         SetUpException(String reason, @Nullable String state, @Nullable Throwable cause) {
             super(reason, state, cause);
+        }
+    }
+
+    private static final class DeniedException extends SetUpException implements MissingRight.InSql {
+        private static final long serialVersionUID = 1;
+
+        DeniedException(String reason, SQLException cause) {
+            super(reason, "42501", cause);
         }
     }
 
@@ -214,8 +222,12 @@ final class SqlFunctions {
             return new SetUpException("this is not Lockstep's database: it lacks a function in the schema " + schema
                 + ". Connect to the database of a current Lockstep, and name its schema", failure.getSQLState(), failure);
         }
-        return !state.equals("42501") ? failure : new SetUpException("the database user needs usage on the schema " + schema
-            + " and execute on its functions: " + failure.getMessage(), state, failure);
+        if (!state.equals("42501")) {
+            return failure;
+        }
+        String reason = Objects.toString(failure.getMessage());
+        return new DeniedException(reason.contains(" lacks the right ") ? reason
+            : "the database user needs usage on the schema " + schema + " and execute on its functions: " + reason, failure);
     }
 
     private static boolean isOtherProduct(Connection connection) {

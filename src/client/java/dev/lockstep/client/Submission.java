@@ -56,7 +56,7 @@ final class Submission {
             } catch (StepFailedException e) {
                 unknown = e.isOutcomeUnknown() ? e : unknown;
                 firstFailure = attempt == 1 ? System.nanoTime() : firstFailure;
-                if (!calls.awaitRepetition(attempt, firstFailure)) {
+                if (e.code().equals(MissingRight.CODE) || !calls.awaitRepetition(attempt, firstFailure)) {
                     throw unknown == null ? e : unknown;
                 }
             }
@@ -67,6 +67,10 @@ final class Submission {
         StepAnswer answer = answer();
         if (answer.isCommitted()) {
             return answer.body();
+        }
+        // rights are checked before the key, so the earlier call may have committed
+        if (unknown != null && answer.code().equals(MissingRight.CODE)) {
+            throw failure(MissingRight.CODE, answer.message(), true, unknown);
         }
         // a refused token or route says nothing of an earlier call
         if (answer.isRefusal() && (unknown == null || answer.isAboutStep())) {

@@ -54,8 +54,7 @@ public final class LockstepConnectionFactory extends JmsFactory {
             return new JmsConnection(provider, false, clientId);
         }
         Provider own = provider.over(client.token(() -> password)::queues);
-        // any call tells whether the token is good
-        own.run(queues -> queues.exists("jms"));
+        own.checkToken();
         return new JmsConnection(own, false, clientId);
     }
 }

@@ -70,7 +70,8 @@ final class DeclaredQueues {
             stored = client.configure(queue, options).tree();
         } catch (CallFailedException e) {
             throw new IllegalStateException("the queue " + queue + " cannot be declared: " + e.getMessage()
-                + (e.status() == 401 || e.status() == 403 ? ". Set lockstep.token to a token with the role read-write" : ""), e);
+                + (e.status() == 401 || e.status() == 403 ? ". Set lockstep.token to a token with the role read-write, or create the queue"
+                    + " with the declared options; then any right on it is enough" : ""), e);
         }
         // over HTTP these are only warnings. The server fills in a null and what an object lacks
         options.forEach((name, value) -> {

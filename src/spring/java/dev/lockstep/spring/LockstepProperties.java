@@ -13,7 +13,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The properties {@code lockstep.*}. A misspelt one stops the start.
  *
  * @param url Address of the server, or of several nodes of one database.
- * @param token Token for a server that requires one. Listeners and declared queues need the level read-write.
+ * @param token Token for a server that requires one. It needs consume for listeners, and read-write to create or change a queue.
  * @param schema Database schema of Lockstep, as in the server's setting of the same name.
  * @param listener Settings of all listeners.
  * @param enabled Whether messages are delivered. If not, the application needs no server, and pushes are only recorded.

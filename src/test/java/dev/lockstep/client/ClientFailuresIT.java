@@ -192,7 +192,8 @@ class ClientFailuresIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"404|Not Found", "404|{\"error\":\"no such route\",\"code\":\"no_such_route\"}",
-        "401|{\"error\":\"Token has expired\"}", "429|{\"error\":\"too many calls\",\"code\":\"overloaded\"}"})
+        "401|{\"error\":\"Token has expired\"}", "429|{\"error\":\"too many calls\",\"code\":\"overloaded\"}",
+        "403|{\"success\":false,\"transactionId\":\"t\",\"results\":[],\"reason\":\"forbidden\",\"error\":\"no right\"}"})
     void anUnknownOutcomeStaysUnknown(int status, String body) throws IOException {
         try (Gateway gateway = new Gateway(step -> step == 0 ? new Answer(true, 504, "") : new Answer(false, status, body))) {
             LockstepClient behind = gateway.client(Duration.ofMillis(50));

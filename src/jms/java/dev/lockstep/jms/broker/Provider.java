@@ -99,9 +99,23 @@ public final class Provider {
         });
     }
 
+    /** Throws unless the server takes the token. One that is only for other queues is good too. */
+    public void checkToken() throws JMSException {
+        try {
+            run(queues -> queues.exists("jms"));
+        } catch (JMSException e) {
+            if (Failures.missingRight(e).isEmpty()) {
+                throw e;
+            }
+        }
+    }
+
     /** Throws unless the server answers soon, and takes the token. */
     public void probe() throws JMSException {
-        FutureTask<Boolean> answer = new FutureTask<>(() -> call(queues -> queues.exists("jms")));
+        FutureTask<Boolean> answer = new FutureTask<>(() -> {
+            checkToken();
+            return true;
+        });
         errands.start(answer::run);
         try {
             answer.get(PROBE_SECONDS, TimeUnit.SECONDS);

@@ -25,12 +25,15 @@ import jakarta.jms.TransactionRolledBackException;
 import jakarta.jms.TransactionRolledBackRuntimeException;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Translates between the exceptions of Lockstep, of the classic API and of the simplified API. */
 @NullMarked
 public final class Failures {
+    private static final int MAX_CAUSES = 20;
     private static final Map<Class<?>, Unchecked> UNCHECKED = Map.of(
         IllegalStateException.class, IllegalStateRuntimeException::new,
         InvalidClientIDException.class, InvalidClientIDRuntimeException::new,
@@ -88,6 +91,12 @@ public final class Failures {
             case "queue_full", "limit_exceeded" -> new ResourceAllocationException(text, code);
             default -> new JMSException(text, code);
         }, thrown);
+    }
+
+    /** Lockstep's refusal, if a failure is caused by a right that the token lacks on a queue. */
+    public static Optional<JMSException> missingRight(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).filter(Exception.class::isInstance)
+            .map(Exception.class::cast).filter(cause -> code(cause).equals("forbidden")).findFirst().map(Failures::of);
     }
 
     private static String code(Exception thrown) {

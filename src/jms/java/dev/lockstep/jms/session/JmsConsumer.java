@@ -214,8 +214,12 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
             session.handled();
         } catch (RuntimeException | Error e) {
             Provider.LOG.log(System.Logger.Level.WARNING, "A listener of " + source.destination() + " failed", e);
+            Optional<JMSException> denied = Failures.missingRight(e);
             if (session.acknowledgesItself()) {
-                session.rollBack(e.toString());
+                session.rollBack(denied.isPresent() ? null : e.toString());
+            }
+            if (denied.isPresent()) {
+                throw denied.get();
             }
         } finally {
             session.listening.unlock();

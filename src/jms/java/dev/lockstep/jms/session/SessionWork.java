@@ -158,7 +158,7 @@ final class SessionWork {
             }
         } catch (JMSException e) {
             boolean isInvalid = e.getCause() instanceof StepRefusedException refused
-                && refused.reason() == StepRefusedException.Reason.INVALID;
+                && refused.reason() == StepRefusedException.Reason.INVALID && Failures.missingRight(e).isEmpty();
             giveBack(receipts, isInvalid ? e.getMessage() : null);
             throw isTransacted() && !"outcome_unknown".equals(e.getErrorCode())
                 ? Failures.because(new TransactionRolledBackException(e.getMessage(), e.getErrorCode()), e) : e;
@@ -166,8 +166,8 @@ final class SessionWork {
         receipts.forEach(receipt -> receipt.ended().accept(false));
     }
 
-    /** @param failure what a dead letter would record */
-    void rollBack(String failure) {
+    /** @param failure what a dead letter would record; null if the attempt does not count */
+    void rollBack(@Nullable String failure) {
         drain(unsent);
         giveBack(drain(unacknowledged), failure);
     }
