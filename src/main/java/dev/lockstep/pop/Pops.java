@@ -37,6 +37,8 @@ public class Pops {
     private static final int MAX_AT_ONCE = 32;
     /** For so long a pop passes messages that are not for its group. The next pop goes on from there. */
     private static final long MAX_SEARCH_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** So often a pop that does not wait looks again for what other pops have left. */
+    private static final int MAX_LOOKS_AGAIN = 12;
 
     @Inject
     private PopService service;
@@ -70,7 +72,20 @@ public class Pops {
         }
         ReadinessIndex index = indexes.of(caller.tenant(), target, request.group());
         Delivery delivery = attempt(index, request);
-        return delivery.isEmpty() && delivery.decision().mayFindMore() ? attempt(index, request) : delivery;
+        if (delivery.isEmpty() && delivery.decision().mayFindMore()) {
+            return attempt(index, request);
+        }
+        return request.waits() ? delivery : lookAgain(index, request, delivery);
+    }
+
+    /** A pop that waits is woken when others give partitions back. One that does not must not say meanwhile that there is nothing. */
+    private Delivery lookAgain(ReadinessIndex index, PopRequest request, Delivery first) {
+        long start = System.nanoTime();
+        Delivery delivery = first;
+        for (int looks = 0; delivery.isEmpty() && looks < MAX_LOOKS_AGAIN && hasTime(start) && index.mayHaveMore(); looks++) {
+            delivery = attempt(index, request);
+        }
+        return delivery;
     }
 
     /** Refuses a pop that does not fit its queue or its group. */
@@ -102,7 +117,11 @@ public class Pops {
         int limit = request.partitions();
         List<Long> next = selection.next(limit);
         while (!next.isEmpty()) {
-            delivery = claim(index, new PopCall(index.tenant(), request, next, selection::next));
+            try {
+                delivery = claim(index, new PopCall(index.tenant(), request, next, selection::next));
+            } finally {
+                selection.endAttempt();
+            }
             limit = Math.max(limit, Math.min(2 * limit, MAX_AT_ONCE));
             selection.learn(delivery.decision());
             next = delivery.isEmpty() && !delivery.decision().isUnregistered() && hasTime(start) ? selection.next(limit) : List.of();

@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 
 /**
@@ -44,6 +45,7 @@ public final class ReadinessIndex {
     private final Refill refill;
     private final LimitGates gates = new LimitGates();
     private final KnownPartitions partitions;
+    private final WideAttempts wide = new WideAttempts();
     private final Deque<WaitingPop> waiting = new ArrayDeque<>();
     /** Pops that were woken and have not looked for partitions yet. */
     private int woken;
@@ -404,12 +406,29 @@ public final class ReadinessIndex {
     /** A pop's view of the index: the partitions that were ready when it began. So it ends, however fast others become ready. */
     public final class Selection {
         private int left = ready();
+        private int ofAttempt;
+        private CountDownLatch wideAttempt;
 
-        /** The next partitions, at most so many; none if the pop has seen all. */
+        /** The next partitions, at most so many; none if the pop has seen all. To be followed by {@link #endAttempt}. */
         public List<Long> next(int limit) {
-            List<Long> taken = take(Math.min(limit, left));
-            left -= taken.size();
-            return taken;
+            synchronized (ReadinessIndex.this) {
+                List<Long> taken = take(Math.min(limit, left));
+                left -= taken.size();
+                ofAttempt += taken.size();
+                if (ofAttempt > 1 && wideAttempt == null) {
+                    wideAttempt = wide.begin();
+                }
+                return taken;
+            }
+        }
+
+        /** The index has been told what became of the partitions that were taken so far. */
+        public void endAttempt() {
+            if (wideAttempt != null) {
+                wide.end(wideAttempt);
+            }
+            wideAttempt = null;
+            ofAttempt = 0;
         }
 
         /** Learns from an attempt. If it got nothing of what it chose, the pop may have what it left for that. */
@@ -421,5 +440,17 @@ public final class ReadinessIndex {
 
     public Selection select() {
         return new Selection();
+    }
+
+    /** Whether a pop that has found nothing should look again: a partition is ready, or {@link WideAttempts}, which it awaits, have ended. */
+    public boolean mayHaveMore() {
+        Set<CountDownLatch> attempts;
+        synchronized (this) {
+            if (ready() > 0) {
+                return true;
+            }
+            attempts = wide.open();
+        }
+        return !attempts.isEmpty() && WideAttempts.await(attempts);
     }
 }

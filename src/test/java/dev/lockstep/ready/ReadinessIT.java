@@ -7,9 +7,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.Race;
 import dev.lockstep.testing.TestDatabase;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -54,6 +56,16 @@ class ReadinessIT {
 
     private static List<String> partitions(Response pop) {
         return Broker.messages(pop).stream().map(message -> message.get("partition").textValue()).toList();
+    }
+
+    /** Each takes three partitions out of the index, and needs one. */
+    @Test
+    void noPopIsEmptyBecauseOthersLookAtMorePartitionsThanTheyClaim() {
+        String query = ALL + "&batch=1&partitions=3";
+        broker.pop(queue, query);
+        broker.push(IntStream.range(0, 12).mapToObj(i -> Broker.item(queue, "p" + i, "m", i)).toList());
+
+        assertEquals(Collections.nCopies(12, 200), Race.of(12, caller -> broker.pop(queue, query).status()));
     }
 
     @Test

@@ -462,6 +462,15 @@ class ReadinessIndexTest {
         assertEquals(List.of(), selection.next(1));
     }
 
+    @Test
+    void anEmptyPopGivesUpOnAnAttemptThatDoesNotEnd() {
+        ready(0, 1);
+        index.select().next(2);
+        assertFalse(index.mayHaveMore());
+        index.add(1);
+        assertTrue(index.mayHaveMore());
+    }
+
     // -- workers ---------------------------------------------------------------------------------------------
 
     private void hold(long partitionId) {
