@@ -105,6 +105,7 @@ record PopRules(Reader reader) {
         for (Task task : delivered) {
             task.lease = lease;
             task.wasDelivered = true;
+            task.waitsAnew = false;
             task.error = "";
             reader.furthest = Math.max(reader.furthest, task.offset());
         }

@@ -182,6 +182,7 @@ final class Reader {
         for (Task task : open.values()) {
             task.sureCrashes = 0;
             boolean isFirst = task == first();
+            task.waitsAnew = task.wasDelivered && task.lease == null && !(isFirst && task == blamed);
             if (!retries.equals(Retries.NONE) && (isFirst && task == blamed || (isFirst || task == blamed) && queue.either())) {
                 task.retries = retries;
             }
@@ -229,7 +230,8 @@ final class Reader {
             Task task = acks.oneOf(named);
             acks.settle(task, new Ack(Ack.Status.DLQ, null, task.error));
         } else {
-            Predicate<Task> isOutOfReach = task -> mayBeShared() || furthest < 0 ? !task.wasDelivered : followsExpired(task);
+            Predicate<Task> isOutOfReach = task -> mayBeShared() || furthest < 0 ? !task.wasDelivered || task.waitsAnew
+                : followsExpired(task);
             require(isRefusal(status) && named.stream().allMatch(isOutOfReach), "the skip got %d", status);
         }
     }

@@ -6,6 +6,8 @@ final class Task {
     /** The last one, also if it has expired; null if it was ended in another way. */
     Lease lease;
     boolean wasDelivered;
+    /** It was given back behind another message of an ordered batch. So on a work queue it waits like one that was never delivered. */
+    boolean waitsAnew;
     /** A handler may have leased it ahead, and lost that lease to an operator. */
     boolean mayHaveAttempt;
     /** Counts only where messages are settled one by one. */
@@ -47,7 +49,8 @@ final class Task {
 
     @Override
     public String toString() {
-        return message + (wasDelivered ? " delivered" : "") + (lease == null ? "" : " " + lease.name() + " until " + lease.until())
+        return message + (wasDelivered ? " delivered" : "") + (waitsAnew ? " in order" : "")
+            + (lease == null ? "" : " " + lease.name() + " until " + lease.until())
             + retries + (error.isEmpty() ? "" : " '" + error + "'")
             + (possibleCrashes == 0 ? "" : " crashed " + sureCrashes + " to " + possibleCrashes + " times");
     }

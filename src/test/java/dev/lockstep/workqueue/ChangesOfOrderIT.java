@@ -118,6 +118,21 @@ class ChangesOfOrderIT {
     }
 
     @Test
+    void theRestOfAFailedBatchWaitsWhenTheQueueLosesItsOrder() {
+        TestQueue queue = new TestQueue();
+        List.of("failing", "behind").forEach(name -> queue.push(name, "transactionId", name));
+        queue.ack(queue.pop("batch", 2).get(0), "failed");
+        queue.configure("ordered", false);
+        queue.push("urgent", "priority", 9);
+        assertEquals("urgent", queue.one().get("data").asText());
+
+        assertEquals(200, queue.control("skip", "transactionId", "failing").status());
+        assertEquals(409, queue.control("skip", "transactionId", "behind").status());
+        assertEquals("behind", queue.one().get("data").asText());
+        assertEquals(200, queue.control("skip", "transactionId", "behind").status());
+    }
+
+    @Test
     void discoveryDoesNotConflateAWorkQueue() {
         TestQueue queue = new TestQueue("ordered", false);
         Http http = Http.ofTestServer();
