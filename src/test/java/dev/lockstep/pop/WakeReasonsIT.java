@@ -5,11 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.platform.security.Caller;
+import dev.lockstep.ready.HeldRefills;
+import dev.lockstep.ready.ReadinessIndexes;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
+import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,17 +22,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.awaitility.Awaitility;
 import org.jboss.arquillian.container.test.api.Deployment;
-import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Everything that makes a message claimable wakes the pops that wait for it. */
+/** Everything that makes a message claimable wakes the pops that wait for it. Refills, which would find it too, are held meanwhile. */
 @ArquillianTest
-@RunAsClient
 class WakeReasonsIT {
     private static final String GROUP = "waiting";
     private static final long WOKEN_SECONDS = 20;
@@ -36,6 +39,9 @@ class WakeReasonsIT {
     private final Broker broker = Broker.ofTestServer();
     private final TestDatabase database = TestDatabase.ofTestServer();
     private String queue;
+    private HeldRefills refills;
+    @Inject
+    private ReadinessIndexes indexes;
 
     @Deployment
     static WebArchive war() {
@@ -45,6 +51,13 @@ class WakeReasonsIT {
     @BeforeEach
     void nameAQueue() {
         queue = Broker.unique("wake");
+    }
+
+    @AfterEach
+    void refillAgain() {
+        if (refills != null) {
+            refills.close();
+        }
     }
 
     @Test
@@ -163,8 +176,8 @@ class WakeReasonsIT {
     }
 
     private CompletableFuture<Response> pinnedPop(String subscriptionMode) {
-        return broker.http().sendAsync("GET", "/api/v1/pop/queue/" + queue + "/partition/p?wait=true&timeout=30000&subscriptionMode="
-                + subscriptionMode + "&consumerGroup=" + GROUP, null);
+        return waiting(broker.popAsync(queue + "/partition/p", "wait=true&timeout=60000&subscriptionMode=" + subscriptionMode
+                + "&consumerGroup=" + GROUP));
     }
 
     private void configure(String option) {
@@ -177,12 +190,14 @@ class WakeReasonsIT {
         return Broker.messages(broker.pop(queue, "subscriptionMode=all&consumerGroup=" + GROUP + query)).get(0);
     }
 
-    /** Starts a pop and waits until its group is registered. The server registers it before the pop waits. */
     private CompletableFuture<Response> waitingPop() {
-        CompletableFuture<Response> pop = broker.popAsync(queue, "wait=true&timeout=30000&subscriptionMode=all&consumerGroup=" + GROUP);
-        Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> database.number("""
-                select count(*) from lockstep.queue q join lockstep.consumer_group g on g.queue_id = q.id where q.name = ? and g.name = ?""",
-                queue, GROUP) == 1);
+        return waiting(broker.popAsync(queue, "wait=true&timeout=60000&subscriptionMode=all&consumerGroup=" + GROUP));
+    }
+
+    private CompletableFuture<Response> waiting(CompletableFuture<Response> pop) {
+        Awaitility.await().atMost(Duration.ofSeconds(60)).pollInSameThread().until(() -> pop.isDone()
+                || indexes.waiting(Caller.DEFAULT_TENANT).stream().anyMatch(some -> some.queue().equals(queue) && some.pops() == 1));
+        refills = new HeldRefills(indexes, queue);
         return pop;
     }
 
