@@ -1,0 +1,1637 @@
+-- Lockstep's tables and functions after all migrations. This file is for reading: db-migrations makes the schema.
+-- SchemaDocumentIT generates it, and says how to renew it.
+
+create table lockstep.audit_entry (
+    id bigint not null generated always as identity,
+    tenant uuid not null,
+    created_at timestamp with time zone not null,
+    author text,
+    address text,
+    action text not null,
+    subject text,
+    status integer not null,
+    detail text,
+    PRIMARY KEY (id)
+);
+CREATE INDEX audit_entry_tenant ON lockstep.audit_entry USING btree (tenant, id);
+
+create table lockstep.buffered_message (
+    id bigint not null generated always as identity,
+    tenant uuid not null,
+    queue_name text collate "C" not null,
+    partition_name text collate "C" not null,
+    message_id uuid not null,
+    transaction_id text not null,
+    trace_id uuid,
+    producer_sub text,
+    trace_context text,
+    encrypted boolean not null default false,
+    payload text not null,
+    buffered_at timestamp with time zone not null default clock_timestamp(),
+    headers text,
+    priority smallint,
+    expires_at timestamp with time zone,
+    due_at timestamp with time zone,
+    pushed_at timestamp with time zone,
+    PRIMARY KEY (id)
+) with (autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
+CREATE INDEX buffered_message_partition ON lockstep.buffered_message USING btree (tenant, queue_name, partition_name, id);
+CREATE INDEX buffered_message_tenant ON lockstep.buffered_message USING btree (((tenant)::text), id);
+
+create table lockstep.consumer_group (
+    queue_id bigint not null,
+    name text collate "C" not null,
+    mode text not null,
+    start_at timestamp with time zone not null,
+    conflation boolean not null default false,
+    registered_at timestamp with time zone not null default clock_timestamp(),
+    message_filter text,
+    expiry_header text,
+    description text,
+    PRIMARY KEY (queue_id, name),
+    CHECK (mode = ANY (ARRAY['all'::text, 'new'::text, 'timestamp'::text])),
+    FOREIGN KEY (queue_id) REFERENCES lockstep.queue(id) ON DELETE CASCADE
+);
+CREATE INDEX consumer_group_name ON lockstep.consumer_group USING btree (name, queue_id);
+
+create table lockstep.cursor (
+    partition_id bigint not null,
+    consumer_group text collate "C" not null,
+    committed bigint not null,
+    lease_id uuid,
+    lease_start bigint,
+    lease_end bigint,
+    lease_until timestamp with time zone,
+    lease_acquired_at timestamp with time zone,
+    released_lease_id uuid,
+    released_from bigint,
+    released_to bigint,
+    retries_used bigint not null default 0,
+    attempt_offset bigint,
+    attempt_count integer not null default 0,
+    expired_offset bigint,
+    expired_count integer,
+    not_before timestamp with time zone,
+    metadata text,
+    total_consumed bigint not null default 0,
+    last_consumed_at timestamp with time zone,
+    changes bigint not null default 0,
+    era bigint not null default 0,
+    scanned bigint,
+    ahead bigint,
+    next_due timestamp with time zone,
+    lease_matches bigint[]
+) with (fillfactor=50, autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
+alter table lockstep.cursor replica identity full;
+CREATE INDEX cursor_of_group ON lockstep.cursor USING btree (partition_id, consumer_group, era);
+CREATE CONSTRAINT TRIGGER cursor_claim_is_settled AFTER INSERT OR UPDATE ON lockstep.cursor DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.lease_until = 'infinity'::timestamp with time zone) EXECUTE FUNCTION lockstep.refuse_unsettled_claim();
+CREATE TRIGGER cursor_counts_change BEFORE UPDATE ON lockstep.cursor FOR EACH ROW EXECUTE FUNCTION lockstep.count_change();
+CREATE TRIGGER cursor_drops_open_messages AFTER DELETE ON lockstep.cursor FOR EACH ROW WHEN (old.scanned IS NOT NULL) EXECUTE FUNCTION lockstep.drop_open_messages();
+CREATE TRIGGER cursor_frees_key AFTER DELETE ON lockstep.cursor FOR EACH ROW EXECUTE FUNCTION lockstep.free_cursor_key();
+CREATE TRIGGER cursor_takes_key BEFORE INSERT ON lockstep.cursor FOR EACH ROW EXECUTE FUNCTION lockstep.take_cursor_key();
+
+create table lockstep.cursor_key (
+    partition_id bigint not null,
+    consumer_group text collate "C" not null,
+    PRIMARY KEY (partition_id, consumer_group)
+);
+CREATE TRIGGER cursor_key_is_taken BEFORE INSERT ON lockstep.cursor_key FOR EACH ROW WHEN (pg_trigger_depth() = 0) EXECUTE FUNCTION lockstep.skip_row();
+
+create table lockstep.dead_letter (
+    id uuid not null,
+    queue_id bigint not null,
+    partition_id bigint not null,
+    message_offset bigint not null,
+    consumer_group text collate "C" not null,
+    message_id uuid not null,
+    transaction_id text not null,
+    trace_id uuid,
+    producer_sub text,
+    payload text not null,
+    message_created_at timestamp with time zone not null,
+    error text not null,
+    reason text not null generated always as (COALESCE(NULLIF("left"(btrim(regexp_replace(regexp_replace(regexp_replace(regexp_replace("left"(error, 1000), '[[:xdigit:]]{8}(-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12}|\y[[:xdigit:]]{20,}\y'::text, '<id>'::text, 'g'::text), '\y\d{4}-\d{2}-\d{2}([T ][\d:.]+(Z|[+-]\d{2}:?\d{2})?)?'::text, '<date>'::text, 'g'::text), '\y\d+\y'::text, '<n>'::text, 'g'::text), '\s+'::text, ' '::text, 'g'::text)), 120), ''::text), '(no message)'::text)) stored,
+    detail text,
+    skip_reason text,
+    retry_count bigint not null,
+    failed_at timestamp with time zone not null default clock_timestamp(),
+    headers text,
+    priority smallint,
+    replay_of text,
+    PRIMARY KEY (id),
+    FOREIGN KEY (queue_id) REFERENCES lockstep.queue(id) ON DELETE CASCADE
+);
+CREATE INDEX dead_letter_bundle ON lockstep.dead_letter USING btree (lockstep.bundle_of(headers) COLLATE "C") WHERE (strpos(headers, '"lockstep-bundle"'::text) > 0);
+CREATE INDEX dead_letter_failed ON lockstep.dead_letter USING btree (failed_at DESC, id DESC);
+CREATE UNIQUE INDEX dead_letter_message ON lockstep.dead_letter USING btree (partition_id, message_offset, consumer_group) WHERE (message_offset >= 0);
+CREATE INDEX dead_letter_newest ON lockstep.dead_letter USING btree (queue_id, failed_at DESC, id DESC);
+CREATE INDEX dead_letter_of_timer ON lockstep.dead_letter USING btree (partition_id) WHERE (message_offset < 0);
+CREATE INDEX dead_letter_transaction ON lockstep.dead_letter USING btree (((partition_id + 0)), hashtextextended(transaction_id, (0)::bigint));
+
+create table lockstep.delayed_message (
+    partition_id bigint not null,
+    due_at timestamp with time zone not null,
+    message_id uuid not null,
+    transaction_id text not null,
+    trace_id uuid,
+    producer_sub text,
+    trace_context text,
+    headers text,
+    priority smallint,
+    expires_at timestamp with time zone,
+    encrypted boolean not null,
+    payload text not null,
+    pushed_at timestamp with time zone,
+    PRIMARY KEY (partition_id, due_at, message_id)
+) with (autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
+CREATE INDEX delayed_message_bundle ON lockstep.delayed_message USING btree (lockstep.bundle_of(headers) COLLATE "C") WHERE (strpos(headers, '"lockstep-bundle"'::text) > 0);
+CREATE INDEX delayed_message_due ON lockstep.delayed_message USING btree ((due_at AT TIME ZONE 'UTC'::text));
+CREATE UNIQUE INDEX delayed_message_key ON lockstep.delayed_message USING btree (message_id);
+CREATE INDEX delayed_message_transaction_id ON lockstep.delayed_message USING btree (((partition_id + 0)), "left"(transaction_id, 11) COLLATE "C", hashtext(transaction_id));
+
+create table lockstep.delivery_limit (
+    queue_id bigint not null,
+    consumer_group text collate "C" not null,
+    limit_key text collate "C" not null,
+    partition_ids bigint[],
+    groups text[],
+    full_at timestamp with time zone not null,
+    changes bigint not null default 0,
+    era bigint not null default 0
+) with (fillfactor=50, autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
+alter table lockstep.delivery_limit replica identity full;
+CREATE INDEX delivery_limit_of_queue ON lockstep.delivery_limit USING btree (queue_id, consumer_group, limit_key, era);
+CREATE TRIGGER limit_counts_change BEFORE UPDATE ON lockstep.delivery_limit FOR EACH ROW EXECUTE FUNCTION lockstep.count_change();
+
+create unlogged table lockstep.disk_reserve (
+    page integer not null,
+    filler character varying(420) not null
+) with (fillfactor=10, autovacuum_enabled=false);
+alter table lockstep.disk_reserve replica identity full;
+
+create table lockstep.disk_state (
+    id boolean not null,
+    full_at_weight bigint,
+    PRIMARY KEY (id),
+    CHECK (id)
+);
+
+create table lockstep.dropped_partition (
+    partition_id bigint not null,
+    PRIMARY KEY (partition_id)
+);
+
+create table lockstep.failed_attempt (
+    partition_id bigint not null,
+    consumer_group text collate "C" not null,
+    message_offset bigint not null,
+    attempt bigint not null,
+    error text,
+    detail text,
+    failed_at timestamp with time zone not null,
+    PRIMARY KEY (partition_id, consumer_group)
+) with (fillfactor=70, autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
+
+create table lockstep.filter_verdict (
+    queue_id bigint not null,
+    consumer_group text collate "C" not null,
+    partition_id bigint not null,
+    first_offset bigint not null,
+    end_offset bigint not null,
+    matches bigint[] not null,
+    PRIMARY KEY (queue_id, consumer_group, partition_id, end_offset),
+    FOREIGN KEY (queue_id, consumer_group) REFERENCES lockstep.consumer_group(queue_id, name) ON DELETE CASCADE
+) with (autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
+
+create table lockstep.former_filter (
+    queue_id bigint not null,
+    consumer_group text collate "C" not null,
+    replaced_at timestamp with time zone not null,
+    message_filter text not null,
+    PRIMARY KEY (queue_id, consumer_group, replaced_at),
+    FOREIGN KEY (queue_id, consumer_group) REFERENCES lockstep.consumer_group(queue_id, name) ON DELETE CASCADE
+);
+
+create table lockstep.groupless_queue (
+    queue_id bigint not null
+);
+alter table lockstep.groupless_queue replica identity full;
+CREATE INDEX groupless_queue_id ON lockstep.groupless_queue USING btree (queue_id);
+
+create table lockstep.intake (
+    id bigint not null generated always as identity,
+    writer xid8 not null default pg_current_xact_id(),
+    queue_id bigint not null,
+    partition_name text collate "C",
+    transaction_id text,
+    payload text,
+    options jsonb,
+    producer text,
+    pushed_at timestamp with time zone not null default clock_timestamp(),
+    acked_partition bigint,
+    acked_group text,
+    is_detour boolean not null default false,
+    trace_id uuid,
+    trace_context text,
+    headers text,
+    priority smallint,
+    expires_at timestamp with time zone,
+    acks integer,
+    PRIMARY KEY (queue_id, id)
+) with (autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500, vacuum_truncate=false);
+CREATE INDEX intake_writer ON lockstep.intake USING btree (writer, ((queue_id + 0)), ((id + 0)));
+
+create table lockstep.intake_limit (
+    id boolean not null,
+    payload_bytes bigint not null,
+    headers bigint not null,
+    header_bytes bigint not null,
+    PRIMARY KEY (id),
+    CHECK (id)
+);
+CREATE TRIGGER intake_limit_is_replaced BEFORE INSERT ON lockstep.intake_limit FOR EACH ROW EXECUTE FUNCTION lockstep.replace_intake_limit();
+
+create table lockstep.intake_refusal (
+    queue_id bigint not null,
+    reason text not null,
+    PRIMARY KEY (queue_id)
+);
+
+create table lockstep.kept_response (
+    tenant uuid not null,
+    key text collate "C" not null,
+    fingerprint uuid not null,
+    body text not null,
+    expires_at timestamp with time zone not null,
+    PRIMARY KEY (tenant, key)
+) with (autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
+CREATE INDEX kept_response_expiry ON lockstep.kept_response USING btree (expires_at);
+
+create table lockstep.kv (
+    tenant uuid not null,
+    namespace text collate "C" not null,
+    key text collate "C" not null,
+    value text,
+    version bigint not null,
+    expires_at timestamp with time zone,
+    created_at timestamp with time zone not null,
+    updated_at timestamp with time zone not null,
+    PRIMARY KEY (tenant, namespace, key)
+) with (fillfactor=70, autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
+CREATE INDEX kv_expiry ON lockstep.kv USING btree (expires_at) WHERE (expires_at IS NOT NULL);
+
+create table lockstep.lifetime (
+    queue_id bigint not null,
+    name text collate "C" not null,
+    consumer_group text collate "C",
+    seconds integer not null,
+    ends_at timestamp with time zone not null,
+    PRIMARY KEY (queue_id, name),
+    FOREIGN KEY (queue_id, consumer_group) REFERENCES lockstep.consumer_group(queue_id, name) ON DELETE CASCADE,
+    FOREIGN KEY (queue_id) REFERENCES lockstep.queue(id) ON DELETE CASCADE
+) with (fillfactor=70);
+
+create table lockstep.message (
+    partition_id bigint not null,
+    message_offset bigint not null,
+    message_id uuid not null,
+    transaction_id text not null,
+    trace_id uuid,
+    producer_sub text,
+    encrypted boolean not null default false,
+    created_at timestamp with time zone not null,
+    payload text not null,
+    trace_context text,
+    only_group text collate "C",
+    limit_key uuid,
+    priority smallint,
+    expires_at timestamp with time zone,
+    headers text,
+    pushed_at timestamp with time zone,
+    replay_of text,
+    window_from timestamp with time zone,
+    PRIMARY KEY (partition_id, message_offset)
+) with (autovacuum_vacuum_insert_scale_factor=0.1);
+CREATE INDEX message_bundle ON lockstep.message USING btree (lockstep.bundle_of(headers) COLLATE "C", ((- partition_id)), ((- message_offset))) WHERE (strpos(headers, '"lockstep-bundle"'::text) > 0);
+CREATE INDEX message_transaction_id ON lockstep.message USING btree (((partition_id + 0)), "left"(transaction_id, 11) COLLATE "C", hashtext(transaction_id));
+
+create table lockstep.message_archive (
+    id bigint not null generated always as identity,
+    tenant uuid not null,
+    queue_name text collate "C" not null,
+    partition_name text collate "C" not null,
+    partition_id bigint not null,
+    message_offset bigint not null,
+    consumer_group text collate "C" not null,
+    message_id uuid not null,
+    transaction_id text not null,
+    trace_id uuid,
+    producer_sub text,
+    encrypted boolean not null,
+    payload text not null,
+    message_created_at timestamp with time zone not null,
+    archived_at timestamp with time zone not null default clock_timestamp(),
+    headers text,
+    PRIMARY KEY (id)
+) with (autovacuum_vacuum_insert_scale_factor=0.1);
+CREATE INDEX message_archive_age ON lockstep.message_archive USING btree (archived_at);
+CREATE INDEX message_archive_queue ON lockstep.message_archive USING btree (tenant, queue_name, archived_at);
+
+create table lockstep.open_message (
+    partition_id bigint not null,
+    consumer_group text collate "C" not null,
+    message_offset bigint not null,
+    priority smallint not null,
+    lease_id uuid,
+    due_at timestamp with time zone not null,
+    attempts integer not null,
+    failures bigint not null,
+    alone boolean not null,
+    expiries integer,
+    error text,
+    detail text,
+    failed_at timestamp with time zone,
+    PRIMARY KEY (partition_id, consumer_group, message_offset)
+) with (autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500, vacuum_truncate=false);
+CREATE INDEX open_message_due ON lockstep.open_message USING btree (((partition_id + 0)), ((consumer_group || ''::text)), (
+CASE
+    WHEN (lease_id IS NULL) THEN (priority)::integer
+    ELSE 10
+END), due_at, ((message_offset + 0)));
+CREATE INDEX open_message_lease ON lockstep.open_message USING btree (uuid_hash(lease_id)) WHERE (uuid_hash(lease_id) IS NOT NULL);
+
+create table lockstep.partition (
+    id bigint not null generated always as identity,
+    queue_id bigint not null,
+    name text collate "C" not null,
+    next_offset bigint not null default 0,
+    log_start bigint not null default 0,
+    last_created_at timestamp with time zone not null default '1970-01-01 00:00:00+00'::timestamp with time zone,
+    largest_message bigint not null default 0,
+    only_group_end bigint not null default 0,
+    created_at timestamp with time zone not null default clock_timestamp(),
+    changes bigint not null default 0,
+    era bigint not null default 0,
+    expiring_end bigint not null default 0,
+    has_delayed boolean not null default false,
+    swept_end bigint not null default 0,
+    FOREIGN KEY (queue_id) REFERENCES lockstep.queue(id)
+) with (fillfactor=50, autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
+alter table lockstep.partition replica identity full;
+CREATE INDEX partition_id ON lockstep.partition USING btree (id, era);
+CREATE INDEX partition_name ON lockstep.partition USING btree (queue_id, name, era);
+CREATE TRIGGER partition_counts_change BEFORE UPDATE ON lockstep.partition FOR EACH ROW EXECUTE FUNCTION lockstep.count_change();
+CREATE TRIGGER partition_frees_key AFTER DELETE ON lockstep.partition FOR EACH ROW EXECUTE FUNCTION lockstep.free_partition_key();
+CREATE TRIGGER partition_frees_number AFTER DELETE ON lockstep.partition FOR EACH ROW EXECUTE FUNCTION lockstep.free_partition_number();
+CREATE TRIGGER partition_takes_key BEFORE INSERT ON lockstep.partition FOR EACH ROW EXECUTE FUNCTION lockstep.take_partition_key();
+CREATE TRIGGER partition_takes_number AFTER INSERT ON lockstep.partition FOR EACH ROW EXECUTE FUNCTION lockstep.take_partition_number();
+
+create table lockstep.partition_key (
+    queue_id bigint not null,
+    name text collate "C" not null,
+    PRIMARY KEY (queue_id, name)
+);
+CREATE TRIGGER partition_key_is_taken BEFORE INSERT ON lockstep.partition_key FOR EACH ROW WHEN (pg_trigger_depth() = 0) EXECUTE FUNCTION lockstep.skip_row();
+
+create table lockstep.partition_number (
+    id bigint not null,
+    PRIMARY KEY (id)
+);
+CREATE TRIGGER partition_number_is_taken BEFORE INSERT ON lockstep.partition_number FOR EACH ROW WHEN (pg_trigger_depth() = 0) EXECUTE FUNCTION lockstep.skip_row();
+
+create table lockstep.pause (
+    id bigint not null generated always as identity,
+    queue_id bigint not null,
+    consumer_group text collate "C",
+    partition_id bigint,
+    until timestamp with time zone,
+    reason text,
+    author text,
+    created_at timestamp with time zone not null default clock_timestamp(),
+    PRIMARY KEY (id),
+    UNIQUE NULLS NOT DISTINCT (queue_id, consumer_group, partition_id),
+    FOREIGN KEY (queue_id) REFERENCES lockstep.queue(id) ON DELETE CASCADE
+);
+
+create table lockstep.purged_bundle (
+    message_id uuid not null,
+    PRIMARY KEY (message_id)
+);
+
+create table lockstep.purged_range (
+    partition_id bigint not null,
+    first_offset bigint not null,
+    end_offset bigint not null,
+    PRIMARY KEY (partition_id)
+);
+
+create table lockstep.queue (
+    id bigint not null generated always as identity,
+    public_id uuid not null default gen_random_uuid(),
+    tenant uuid not null,
+    name text collate "C" not null,
+    namespace text collate "C" not null,
+    task text collate "C" not null,
+    lease_time bigint not null default 60,
+    retry_limit bigint not null default 3,
+    dead_letter_queue boolean not null default true,
+    dlq_after_max_retries boolean not null default true,
+    dedup_window_seconds bigint not null default 3600,
+    delayed_processing bigint not null default 0,
+    window_buffer bigint not null default 0,
+    retention_enabled boolean not null default false,
+    retention_seconds bigint not null default 0,
+    completed_retention_seconds bigint not null default 0,
+    max_wait_time_seconds bigint not null default 0,
+    encryption_enabled boolean not null default false,
+    priority bigint not null default 0,
+    retry_delay bigint not null default 1000,
+    ttl bigint not null default 3600,
+    max_size bigint not null default 0,
+    min_pop_wait_time bigint not null default 0,
+    retention_sink_hold text not null default ''::text,
+    retention_sink_hold_max_seconds bigint not null default 604800,
+    max_deliveries bigint not null default 0,
+    max_leased bigint not null default 0,
+    rate_limit bigint not null default 0,
+    rate_interval bigint not null default 1,
+    limit_key text not null default 'queue'::text,
+    shared_limits boolean not null default false,
+    created_at timestamp with time zone not null default clock_timestamp(),
+    ordered boolean not null default true,
+    retry_backoff text,
+    max_backlog bigint not null default 0,
+    keep_without_readers boolean not null default true,
+    PRIMARY KEY (id),
+    UNIQUE (tenant, name)
+);
+CREATE INDEX queue_temporary ON lockstep.queue USING btree (id) WHERE (name ~ '^(topic[.])?temporary[.]lockstep[.][0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'::text);
+
+create table lockstep.queue_sample (
+    queue_id bigint not null,
+    sampled_at timestamp with time zone not null,
+    pushed bigint not null,
+    consumed bigint not null,
+    removed bigint not null,
+    PRIMARY KEY (queue_id, sampled_at)
+) with (autovacuum_vacuum_insert_scale_factor=0.1);
+CREATE INDEX queue_sample_age ON lockstep.queue_sample USING btree (sampled_at);
+
+create table lockstep.recorded_step (
+    id bigint not null generated always as identity,
+    tenant uuid not null,
+    created_at timestamp with time zone not null default clock_timestamp(),
+    author text,
+    reason text,
+    error text,
+    parts text not null,
+    links bigint[] not null,
+    PRIMARY KEY (id)
+) with (autovacuum_vacuum_insert_scale_factor=0.1);
+CREATE INDEX recorded_step_link ON lockstep.recorded_step USING gin (links);
+CREATE INDEX recorded_step_tenant ON lockstep.recorded_step USING btree (tenant, id);
+
+create table lockstep.removed_message (
+    partition_id bigint not null,
+    message_offset bigint not null,
+    message_id uuid not null,
+    transaction_id text not null,
+    created_at timestamp with time zone not null,
+    due_at timestamp with time zone not null,
+    PRIMARY KEY (partition_id, message_offset)
+) with (autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
+CREATE INDEX removed_message_due ON lockstep.removed_message USING btree (due_at);
+CREATE INDEX removed_message_transaction_id ON lockstep.removed_message USING btree (((partition_id + 0)), "left"(transaction_id, 11) COLLATE "C", hashtext(transaction_id));
+
+create table lockstep.reservation (
+    partition_id bigint not null,
+    consumer_group text collate "C" not null,
+    token uuid not null,
+    until timestamp with time zone not null,
+    PRIMARY KEY (partition_id, consumer_group)
+) with (autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
+
+create table lockstep.retention_due (
+    partition_id bigint not null,
+    due_at timestamp with time zone not null,
+    revisit_from bigint not null default 0,
+    PRIMARY KEY (partition_id)
+) with (fillfactor=70, autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
+CREATE INDEX retention_due_at ON lockstep.retention_due USING btree (due_at);
+
+create table lockstep.schedule (
+    tenant uuid not null,
+    name text collate "C" not null,
+    cron text,
+    every_seconds bigint,
+    time_zone text not null,
+    runs_from timestamp with time zone,
+    runs_until timestamp with time zone,
+    queue_name text collate "C" not null,
+    partition_name text collate "C" not null,
+    payload text not null,
+    overlap boolean not null,
+    consumer_group text collate "C" not null,
+    missed integer not null,
+    paused boolean not null,
+    producer_sub text,
+    declared_by text,
+    next_run_at timestamp with time zone,
+    due_at timestamp with time zone,
+    last_run_at timestamp with time zone,
+    last_transaction_id text,
+    attempts integer not null,
+    last_error text,
+    created_at timestamp with time zone not null,
+    updated_at timestamp with time zone not null,
+    headers text,
+    PRIMARY KEY (tenant, name)
+) with (autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
+CREATE INDEX schedule_due ON lockstep.schedule USING btree (due_at);
+
+create table lockstep.storage_sample (
+    sampled_at timestamp with time zone not null,
+    used_bytes bigint not null,
+    PRIMARY KEY (sampled_at)
+);
+
+create table lockstep.stream_query (
+    id uuid not null default gen_random_uuid(),
+    tenant uuid not null,
+    name text collate "C" not null,
+    source_queue text collate "C" not null,
+    sink_queue text collate "C",
+    config_hash text not null,
+    created_at timestamp with time zone not null default clock_timestamp(),
+    updated_at timestamp with time zone not null default clock_timestamp(),
+    PRIMARY KEY (id),
+    UNIQUE (tenant, name)
+);
+
+create table lockstep.stream_state (
+    query_id uuid not null,
+    partition_id bigint not null,
+    key text collate "C" not null,
+    value text not null,
+    window_end double precision,
+    offered boolean,
+    updated_at timestamp with time zone not null,
+    PRIMARY KEY (query_id, partition_id, key),
+    FOREIGN KEY (query_id) REFERENCES lockstep.stream_query(id) ON DELETE CASCADE
+) with (fillfactor=70, autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
+CREATE INDEX stream_state_partition ON lockstep.stream_state USING btree (((partition_id + 0)));
+
+create table lockstep.system_switch (
+    name text not null,
+    is_on boolean not null,
+    changed_at timestamp with time zone not null default clock_timestamp(),
+    PRIMARY KEY (name)
+);
+CREATE TRIGGER system_switch_is_replaced BEFORE INSERT ON lockstep.system_switch FOR EACH ROW EXECUTE FUNCTION lockstep.replace_switch();
+
+create table lockstep.tenant_cell (
+    tenant uuid not null,
+    cell text not null,
+    PRIMARY KEY (tenant)
+);
+
+create table lockstep.timer (
+    tenant uuid not null,
+    queue_name text collate "C" not null,
+    timer_key text collate "C" not null,
+    partition_name text collate "C" not null,
+    deliver_at timestamp with time zone not null,
+    due_at timestamp with time zone not null,
+    transaction_id text not null,
+    message_id uuid not null,
+    payload bytea not null,
+    encrypted boolean not null default false,
+    producer_sub text,
+    attempts integer not null default 0,
+    last_error text,
+    created_at timestamp with time zone not null,
+    updated_at timestamp with time zone not null,
+    headers text,
+    waits_for jsonb,
+    trace_context text,
+    PRIMARY KEY (tenant, queue_name, timer_key)
+) with (autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
+CREATE INDEX timer_bundle ON lockstep.timer USING btree (lockstep.bundle_of(headers) COLLATE "C") WHERE (strpos(headers, '"lockstep-bundle"'::text) > 0);
+CREATE INDEX timer_due ON lockstep.timer USING btree (due_at);
+CREATE INDEX timer_due_of_tenant ON lockstep.timer USING btree (((tenant)::text), due_at);
+CREATE INDEX timer_waiting ON lockstep.timer USING btree (((message_id)::text) COLLATE "C") WHERE (waits_for IS NOT NULL);
+
+create table lockstep.trace (
+    id uuid not null,
+    tenant uuid not null,
+    partition_id bigint,
+    transaction_id text not null,
+    message_id uuid,
+    consumer_group text,
+    event_type text not null,
+    worker text,
+    names text[] not null,
+    data text not null,
+    created_at timestamp with time zone not null,
+    PRIMARY KEY (id)
+) with (autovacuum_vacuum_insert_scale_factor=0.1);
+CREATE INDEX trace_age ON lockstep.trace USING btree (created_at);
+CREATE INDEX trace_message ON lockstep.trace USING btree (tenant, partition_id, hashtextextended(transaction_id, (0)::bigint), created_at DESC, id DESC);
+
+create table lockstep.trace_name (
+    tenant uuid not null,
+    name text collate "C" not null,
+    created_at timestamp with time zone not null,
+    trace_id uuid not null,
+    message_hash bigint not null,
+    PRIMARY KEY (tenant, name, created_at, trace_id) INCLUDE (message_hash)
+) with (autovacuum_vacuum_insert_scale_factor=0.1);
+CREATE INDEX trace_name_age ON lockstep.trace_name USING btree (created_at);
+
+create table lockstep.worker_node (
+    node text not null,
+    handlers text not null,
+    reported_at timestamp with time zone not null,
+    waiting_pops text,
+    PRIMARY KEY (node)
+) with (fillfactor=50);
+
+create sequence lockstep.kv_version;
+
+CREATE OR REPLACE FUNCTION lockstep.accepting_queue(queue text, body text, partition_name text, transaction_id text, options jsonb, heeds_backlog boolean)
+ RETURNS bigint
+ LANGUAGE plpgsql
+AS $function$
+#variable_conflict use_variable
+declare
+    target record;
+    fault text;
+    checked json;
+begin
+    if current_setting('citus.version', true) is not null then
+        perform "lockstep".refuse_if_distributed();
+    end if;
+    select q.id, q.xmax <> '0' as was_touched, q.encryption_enabled, q.max_backlog > 0 as has_bound,
+        (select l.payload_bytes from "lockstep".intake_limit l where l.id) as payload_bytes,
+        (select r.reason from "lockstep".intake_refusal r where r.queue_id = 0) as no_room
+    into target
+    from "lockstep".queue q where q.tenant = '00000000-0000-0000-0000-000000000001' and q.name = queue;
+    fault := case
+        when coalesce(queue, '') = '' then 'queue is required'
+        when body is null then 'payload is required; the JSON value null is written ''null'''
+        when octet_length(queue) + octet_length(partition_name) > 411 then 'the names of a queue and its partition take more than 411 bytes'
+        when octet_length(transaction_id) > 65535 then 'transaction_id has more than 65535 bytes'
+        when octet_length(body) > target.payload_bytes then format('the payload has more than %s bytes', target.payload_bytes)
+        when octet_length(body) > 1994 or strpos(body, E'\\u') > 0 then "lockstep".payload_fault(body) end;
+    if fault is null and options <> 'null' then
+        select "lockstep".options_fault(options, l.headers, l.header_bytes) into fault from "lockstep".intake_limit l where l.id;
+    end if;
+    if fault is not null then
+        raise exception '%', fault using errcode = '22023';
+    end if;
+    checked := body;
+    if not (target.was_touched or target.encryption_enabled or target.has_bound or target.no_room is not null) then
+        return target.id;
+    end if;
+    -- An older snapshot may show a queue that is gone. The lock then raises 40001; the rollback of the block gives it back.
+    if target.was_touched and current_setting('transaction_isolation') in ('repeatable read', 'serializable') then
+        begin
+            perform from "lockstep".queue q where q.id = target.id for key share skip locked;
+            raise sqlstate 'LK000';
+        exception when sqlstate 'LK000' then
+            null;
+        end;
+    end if;
+    if target.id is null then
+        raise exception 'there is no queue %', quote_literal(queue) using errcode = '42704',
+            hint = format('Create it with POST /api/v1/configure and the body %s.', json_build_object('queue', queue));
+    elsif target.encryption_enabled then
+        raise exception 'the queue % is encrypted, and a push in SQL would leave its payload in the database as plain text',
+            quote_literal(queue) using errcode = "lockstep".state_of_unsupported(), hint = 'Push over HTTP.';
+    end if;
+    -- consumers must go on, or nothing could be deleted
+    if target.no_room is not null and coalesce(current_setting('lockstep.acked_queues', true), '') = '' then
+        fault := target.no_room;
+    elsif target.has_bound and heeds_backlog
+        and strpos(coalesce(current_setting('lockstep.acked_queues', true), ''), '<' || target.id || '>') = 0 then
+        select r.reason into fault from "lockstep".intake_refusal r where r.queue_id = target.id;
+    end if;
+    if fault is not null then
+        raise exception '%', fault using errcode = 'LK003';
+    end if;
+    return target.id;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.ack(receipt text)
+ RETURNS void
+ LANGUAGE plpgsql
+ SECURITY DEFINER
+ SET search_path TO 'pg_catalog', 'pg_temp'
+ SET enable_seqscan TO 'off'
+ SET enable_bitmapscan TO 'off'
+ SET jit TO 'off'
+AS $function$
+declare
+    receipts text[];
+    part text[];
+    token uuid;
+    in_partition bigint;
+    in_group text;
+    previous bigint[];
+    offsets bigint[];
+    lease text[];
+    is_whole boolean;
+    nothing text;
+begin
+    if current_setting('citus.version', true) is not null then
+        perform "lockstep".refuse_if_distributed();
+    end if;
+    if starts_with(receipt collate "C", '{') then
+        begin
+            receipts := receipt::text[];
+        exception when data_exception then
+            null;
+        end;
+        if cardinality(receipts) not between 1 and 1000 then
+            raise exception 'a call acks 1 to 1000 receipts, not %', cardinality(receipts) using errcode = '22023';
+        end if;
+    end if;
+    foreach receipt in array coalesce(receipts, array[receipt]) loop
+        part := string_to_array(receipt, '.');
+        -- those of one lease and partition that follow each other are completed together
+        if lease is not null then
+            if lease <> part[1:2] || part[6:] then
+                nothing := "lockstep".complete_leased(token, in_partition, in_group, previous, offsets);
+                previous := null;
+                offsets := null;
+            end if;
+        end if;
+        -- a regular expression would take a fifth of the time
+        begin
+            token := part[1];
+            in_partition := part[2];
+            in_group := array_to_string(part[6:], '.');
+            previous := previous || part[3]::bigint;
+            offsets := offsets || part[4]::bigint;
+            is_whole := cardinality(part) > 5 and part[5]::bigint = (7 * (in_partition % 9973) + 11 * ((part[3]::bigint + 1) % 9973)
+                + 13 * (part[4]::bigint % 9973) + octet_length(in_group)) % 9973;
+        exception when data_exception then
+            is_whole := false;
+        end;
+        if is_whole is not true then
+            raise exception 'this is not the whole receipt of a popped message' using errcode = '22023',
+                hint = 'Pass the field receipt. For several, pass the text of an array: array[first, second]::text.';
+        end if;
+        exit when receipts is null;
+        lease := part[1:2] || part[6:];
+    end loop;
+    nothing := "lockstep".complete_leased(token, in_partition, in_group, previous, offsets);
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.ack_gate(queue text, consumer_group text)
+ RETURNS bigint
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$
+    select hashtextextended(coalesce(queue, '') collate "C",
+        hashtextextended(('"lockstep".' || coalesce(consumer_group, '')) collate "C", 0))
+$function$;
+
+CREATE OR REPLACE FUNCTION lockstep.after_fault(after jsonb, queue text, headers jsonb)
+ RETURNS text
+ LANGUAGE plpgsql
+ IMMUTABLE
+AS $function$
+begin
+    if jsonb_typeof(after) <> 'object' then
+        return 'after must be an object';
+    elsif after - array['bundle', 'queues', 'consumerGroup', 'waitForReplay'] <> '{}' then
+        return 'after has the fields bundle, queues, consumerGroup and waitForReplay, and no other';
+    elsif jsonb_typeof(after -> 'bundle') is distinct from 'string' or after ->> 'bundle' collate "C" !~ '^[A-Za-z0-9._:-]{1,128}$' then
+        return 'the name of a bundle has 1 to 128 of A-Z a-z 0-9 . _ : -';
+    elsif jsonb_typeof(after -> 'consumerGroup') not in ('string', 'null') then
+        return 'after: consumerGroup must be a string';
+    elsif jsonb_typeof(after -> 'waitForReplay') not in ('boolean', 'null') then
+        return 'after: waitForReplay must be a boolean';
+    elsif jsonb_typeof(after -> 'queues') is distinct from 'array' then
+        return 'after: queues must be an array of names';
+    elsif jsonb_array_length(after -> 'queues') not between 1 and 16 then
+        return 'a bundle has 1 to 16 queues';
+    elsif exists (select from jsonb_array_elements(after -> 'queues') q (name)
+                  where jsonb_typeof(q.name) <> 'string' or q.name = '""'
+                      or octet_length(q.name #>> '{}') + coalesce(octet_length(after ->> 'consumerGroup'), 0) > 411) then
+        return 'after: each queue is a name that takes at most 411 bytes together with the group';
+    elsif headers ?| array['lockstep-outcome', 'lockstep-dead'] then
+        return 'the server sets the headers lockstep-outcome and lockstep-dead of a timer with after';
+    elsif headers -> 'lockstep-bundle' = after -> 'bundle' and after -> 'queues' ? queue then
+        return 'the timer would be a member of the bundle that it waits for';
+    end if;
+    return null;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.append_message(in_queue bigint, in_place tid, in_version xid, in_partition text, in_id_end bigint, in_transaction_id text, in_payload text, in_bytes bigint, in_trace_id uuid, in_producer_sub text, in_trace_context text, in_headers text, in_priority bigint, in_expires_at timestamp with time zone, OUT partition_id bigint, OUT message_offset bigint, OUT was_empty boolean, OUT created_micros bigint)
+ RETURNS record
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+ SET enable_bitmapscan TO 'off'
+ SET plan_cache_mode TO 'force_generic_plan'
+AS $function$
+#variable_conflict use_variable
+declare
+    place tid;
+    first_offset bigint;
+    swept_end bigint;
+    has_delayed boolean;
+    instant timestamptz;
+    id uuid;
+begin
+    perform from "lockstep".queue q where q.ctid = in_place and q.xmin = in_version and q.id = in_queue;
+    if not found then
+        return;
+    end if;
+    -- not by its place: PostgreSQL would lock a newer version and not return it, and the line would wait for this transaction
+    select p.ctid, p.id, p.next_offset, p.log_start, p.swept_end, p.has_delayed, p.last_created_at
+    into place, partition_id, message_offset, first_offset, swept_end, has_delayed, instant
+    from "lockstep".partition p
+    where p.queue_id = in_queue and p.name = in_partition
+        and p.era >= (select v.era from "lockstep".partition v where v.queue_id = in_queue and v.name = in_partition order by v.era desc limit 1)
+    order by p.era desc limit 1
+    for no key update skip locked;
+    if not found then
+        perform pg_advisory_xact_lock(hashtextextended('"lockstep".partition', v.id))
+        from (select v.id from "lockstep".partition v where v.queue_id = in_queue and v.name = in_partition order by v.era desc limit 1) v;
+        select p.ctid, p.id, p.next_offset, p.log_start, p.swept_end, p.has_delayed, p.last_created_at
+        into place, partition_id, message_offset, first_offset, swept_end, has_delayed, instant
+        from "lockstep".partition p where p.queue_id = in_queue and p.name = in_partition order by p.era desc limit 1
+        for no key update;
+        if not found then
+            return;
+        end if;
+    end if;
+    if in_transaction_id is not null then
+        perform from "lockstep".message m
+        where m.partition_id + 0 = partition_id and left(m.transaction_id, 11) collate "C" = left(in_transaction_id, 11)
+            and hashtext(m.transaction_id) = hashtext(in_transaction_id);
+        if not found and first_offset + swept_end > 0 then
+            perform from "lockstep".removed_message m
+            where m.partition_id + 0 = partition_id and left(m.transaction_id, 11) collate "C" = left(in_transaction_id, 11)
+                and hashtext(m.transaction_id) = hashtext(in_transaction_id);
+        end if;
+        if found or has_delayed then
+            return;
+        end if;
+    end if;
+    instant := greatest(clock_timestamp(), instant + interval '1 microsecond');
+    update "lockstep".partition p
+    set next_offset = message_offset + 1, last_created_at = instant, largest_message = greatest(p.largest_message, in_bytes)
+    where p.ctid = place;
+    if not found then
+        return;
+    end if;
+    was_empty := message_offset = first_offset;
+    created_micros := (extract(epoch from instant) * 1000000)::bigint;
+    id := encode(int8send(created_micros / 1000 * 65536 + 28672 + created_micros % 1000) || int8send(in_id_end), 'hex')::uuid;
+    insert into "lockstep".message (partition_id, message_offset, created_at, message_id, transaction_id, payload, trace_id, producer_sub,
+        trace_context, headers, priority, expires_at)
+    values (partition_id, message_offset, instant, id, coalesce(in_transaction_id, id::text), in_payload, in_trace_id, in_producer_sub,
+        in_trace_context, in_headers, in_priority, in_expires_at);
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.archive_message(partition bigint, place bigint, settled_by text)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+declare
+  settled record;
+begin
+  select q.tenant, q.name as queue, p.name as partition_name, m.* into settled
+  from "lockstep".message m
+  join "lockstep".partition p on p.id = m.partition_id
+  join "lockstep".queue q on q.id = p.queue_id
+  where m.partition_id = partition and m.message_offset = place;
+  if not found then
+    -- retention has removed it, and the handler's work must be committed all the same
+    return;
+  end if;
+  insert into "lockstep".message_archive (tenant, queue_name, partition_name, partition_id, message_offset, consumer_group, message_id,
+    transaction_id, trace_id, producer_sub, headers, encrypted, payload, message_created_at)
+  values (settled.tenant, settled.queue, settled.partition_name, partition, place, settled_by, settled.message_id, settled.transaction_id,
+    settled.trace_id, settled.producer_sub, settled.headers, settled.encrypted, settled.payload, settled.created_at);
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.bundle_of(headers text)
+ RETURNS text
+ LANGUAGE sql
+ IMMUTABLE PARALLEL SAFE
+AS $function$
+    select left(split_part(split_part(replace(headers, '": "', '":"'), '"lockstep-bundle":"', 2), '"', 1), 129)
+$function$;
+
+CREATE OR REPLACE FUNCTION lockstep.cancel_timer(queue text, timer_key text)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ SECURITY DEFINER
+ SET search_path TO 'pg_catalog', 'pg_temp'
+ SET enable_seqscan TO 'off'
+ SET jit TO 'off'
+AS $function$
+#variable_conflict use_variable
+begin
+    if current_setting('citus.version', true) is not null then
+        perform "lockstep".refuse_if_distributed();
+    end if;
+    if coalesce(queue, '') = '' or coalesce(timer_key, '') = '' then
+        raise exception 'queue and timer_key are required' using errcode = '22023';
+    end if;
+    delete from "lockstep".timer t
+    where t.tenant = '00000000-0000-0000-0000-000000000001' and t.queue_name = queue and t.timer_key = timer_key;
+    return found;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.claim_idempotency_keys(owner uuid, keys text[], waits boolean)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+declare
+    hash bigint;
+begin
+    for hash in select hashtextextended(owner || ' ' || key, 1) from unnest(keys) key loop
+        if waits then
+            perform pg_advisory_xact_lock(hash);
+        elsif not pg_try_advisory_xact_lock(hash) then
+            raise exception 'a call with this Idempotency-Key is running' using errcode = 'LK001';
+        end if;
+    end loop;
+    if exists (select from "lockstep".kept_response r where r.tenant = owner and r.key = any (keys) and r.expires_at > clock_timestamp()) then
+        raise exception 'a call with this Idempotency-Key has a response' using errcode = 'LK001';
+    end if;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.close_ack_gate(queue text, consumer_group text)
+ RETURNS void
+ LANGUAGE plpgsql
+ SET lock_timeout TO '900ms'
+AS $function$
+declare
+    gate bigint := "lockstep".ack_gate(queue, consumer_group);
+    deadline timestamptz := clock_timestamp() + interval '20 s';
+    earlier text[];
+begin
+    while not pg_try_advisory_xact_lock(gate) loop
+        -- whoever waits in line makes later acks wait too, so this outlasts the open ones outside it
+        earlier := null;
+        loop
+            earlier := array(select l.virtualtransaction from pg_locks l
+                where l.locktype = 'advisory' and l.objsubid = 1 and (l.classid::bigint << 32 | l.objid::bigint) = gate and l.granted
+                    and l.database = (select d.oid from pg_database d where d.datname = current_database())
+                    and l.pid is distinct from pg_backend_pid() and (earlier is null or l.virtualtransaction = any (earlier)));
+            exit when earlier = '{}';
+            if clock_timestamp() > deadline then
+                raise exception 'transactions that have acked in SQL are still open' using errcode = '55P03';
+            end if;
+            perform pg_sleep(0.05);
+        end loop;
+        -- busy consumers always have one open
+        begin
+            perform pg_advisory_xact_lock(gate);
+        exception when lock_not_available then
+            null;
+        end;
+    end loop;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.close_open_message(in_partition bigint, in_group text, in_offset bigint, in_lease uuid)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+ SET enable_bitmapscan TO 'off'
+ SET plan_cache_mode TO 'force_generic_plan'
+AS $function$
+begin
+    delete from "lockstep".open_message o
+    where o.partition_id = in_partition and o.consumer_group = in_group and o.message_offset = in_offset and o.lease_id = in_lease;
+    return found;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.complete_leased(token uuid, in_partition bigint, in_group text, previous bigint[], offsets bigint[])
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+declare
+    in_queue bigint;
+    held record;
+    keeps_lease boolean;
+    settled int := 0;
+    until timestamptz;
+    acked text;
+begin
+    select q.id, pg_advisory_xact_lock_shared("lockstep".ack_gate(q.name, null)),
+        pg_advisory_xact_lock_shared("lockstep".ack_gate(null, in_group)), pg_advisory_xact_lock_shared("lockstep".ack_gate(q.name, in_group))
+    into in_queue
+    from "lockstep".queue q
+    where q.id = (select p.queue_id from "lockstep".partition p where p.id = in_partition order by p.era desc limit 1)
+        and q.tenant = '00000000-0000-0000-0000-000000000001';
+    -- a token of version 7 was given for open messages; any other goes to them if its queue becomes a work queue
+    if in_queue is not null and substr(token::text, 15, 1) <> '7' then
+        select c.ctid as place, c.committed, c.total_consumed, c.attempt_offset, c.lease_start, c.lease_end, c.lease_until, c.lease_matches
+        into held
+        from "lockstep".cursor c
+        where c.partition_id = in_partition and c.consumer_group = in_group and c.lease_id = token
+        order by c.era desc limit 1
+        for update;
+        until := held.lease_until;
+    end if;
+    if until > clock_timestamp() then
+        for i in 1..cardinality(offsets) loop
+            exit when offsets[i] <= held.committed or offsets[i] > held.lease_end;
+            -- a later ack must not settle a message whose own transaction has rolled back
+            if held.committed < previous[i] then
+                raise exception 'an earlier message of the lease is not settled' using errcode = 'LK004',
+                    hint = 'Ack the messages of an ordered partition in their order.';
+            end if;
+            keeps_lease := offsets[i] < held.lease_end;
+            held.total_consumed := held.total_consumed + case when cardinality(held.lease_matches) > 0
+                then greatest(0, held.lease_start - held.committed) + (offsets[i] > held.lease_start)::int
+                else offsets[i] - held.committed end;
+            -- with a filter, up to just before the next match
+            held.committed := coalesce(held.lease_matches[array_position(held.lease_matches, offsets[i]) + 1] - 1, offsets[i]);
+            held.attempt_offset := case when keeps_lease then held.committed + 1 else held.attempt_offset end;
+            settled := i;
+        end loop;
+        if settled = cardinality(offsets) then
+            if keeps_lease then
+                update "lockstep".cursor c
+                set committed = held.committed, total_consumed = held.total_consumed, attempt_offset = held.attempt_offset,
+                    last_consumed_at = statement_timestamp(), not_before = null
+                where c.ctid = held.place;
+            else
+                update "lockstep".cursor c
+                set committed = held.committed, total_consumed = held.total_consumed, attempt_offset = held.attempt_offset,
+                    last_consumed_at = statement_timestamp(), not_before = null, retries_used = 0,
+                    released_lease_id = token, released_from = c.lease_start, released_to = c.lease_end,
+                    lease_id = null, lease_start = null, lease_end = null, lease_until = null
+                where c.ctid = held.place;
+            end if;
+            if not found then
+                raise exception 'the cursor has changed under its lock' using errcode = '40001';
+            end if;
+        end if;
+    elsif in_queue is not null and until is null then
+        for i in 1..cardinality(offsets) loop
+            delete from "lockstep".open_message o
+            where o.partition_id = in_partition and o.consumer_group = in_group and o.message_offset = offsets[i] and o.lease_id = token
+            returning o.due_at into until;
+            -- The clock is read once the row is locked. From here on the lock keeps the message, whatever the lease says.
+            exit when until is null or until <= clock_timestamp();
+            settled := i;
+        end loop;
+    end if;
+    if settled < cardinality(offsets) then
+        raise exception 'the lease is lost or has expired, or the message is settled' using errcode = 'LK002',
+            detail = format('It is the message at the offset %s of the partition %s.', offsets[settled + 1], in_partition);
+    end if;
+    insert into "lockstep".intake (queue_id, acked_partition, acked_group, acks) values (in_queue, in_partition, in_group, settled);
+    acked := '<' || in_queue::text || '>';
+    acked := set_config('lockstep.acked_queues', replace(coalesce(current_setting('lockstep.acked_queues', true), ''), acked, '') || acked,
+        true);
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.count_change()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+    new.changes := old.changes + 1;
+    new.era := new.changes / 32;
+    return new;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.create_partitions(owner uuid, queues text[], names text[])
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+declare
+    missing record;
+begin
+    for missing in
+        select q.id as queue_id, a.name
+        from unnest(queues, names) as a (queue, name)
+        cross join lateral (select o.id from "lockstep".queue o where o.tenant = owner and o.name = a.queue offset 0) q
+        where not exists (select from "lockstep".partition p where p.queue_id = q.id and p.name = a.name offset 0)
+        order by q.id, a.name collate "C"
+    loop
+        insert into "lockstep".partition (queue_id, name) values (missing.queue_id, missing.name);
+    end loop;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.drop_open_messages()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+    delete from "lockstep".open_message o where o.partition_id = old.partition_id and o.consumer_group = old.consumer_group;
+    return null;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.estimated_rows(counted regclass)
+ RETURNS bigint
+ LANGUAGE sql
+ STABLE
+AS $function$ select reltuples::bigint from pg_class where oid = counted $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.first_offset_since(partition bigint, log_start bigint, next_offset bigint, instant timestamp with time zone)
+ RETURNS bigint
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+declare
+    low bigint := log_start;
+    high bigint := next_offset;
+    best bigint := greatest(log_start, next_offset);
+    middle bigint;
+    place bigint;
+    created timestamptz;
+begin
+    while low < high loop
+        middle := low + (high - low) / 2;
+        select m.message_offset, m.created_at into place, created from "lockstep".message m
+        where m.partition_id = partition and m.message_offset >= middle and m.message_offset < high
+        order by m.message_offset limit 1;
+        if created < instant then
+            low := place + 1;
+        else
+            best := coalesce(place, best);
+            high := middle;
+        end if;
+    end loop;
+    return best;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.free_cursor_key()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+    delete from "lockstep".cursor_key k where k.partition_id = old.partition_id and k.consumer_group = old.consumer_group;
+    return null;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.free_partition_key()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+    delete from "lockstep".partition_key k where k.queue_id = old.queue_id and k.name = old.name;
+    return null;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.free_partition_number()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+    delete from "lockstep".partition_number n where n.id = old.id;
+    return null;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.is_held_by(holder xid)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+declare
+    near bigint := pg_snapshot_xmax(pg_current_snapshot())::text;
+    whole xid8 := greatest(0, near + (holder::text::bigint - near)::bit(32)::int)::text;
+begin
+    return whole is distinct from pg_current_xact_id_if_assigned() and pg_xact_status(whole) is not distinct from 'in progress';
+exception when invalid_parameter_value then
+    return false;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.keep_partition(partition bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+AS $function$
+begin
+    perform from "lockstep".partition p where p.id = partition order by p.era desc limit 1 for key share;
+    return found;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.lock_for_migration(name regclass)
+ RETURNS void
+ LANGUAGE plpgsql
+ SET lock_timeout TO '2min'
+AS $function$
+begin
+    -- stops no writer, and makes an autovacuum give way
+    execute format('lock table %s in share update exclusive mode', name);
+    set local lock_timeout = '200ms';
+    for attempt in 1..120 loop
+        begin
+            execute format('lock table %s', name);
+            return;
+        exception when lock_not_available then
+            perform pg_sleep(0.8);
+        end;
+    end loop;
+    raise exception 'a transaction has used the table % for two minutes', name using errcode = '55P03',
+        hint = 'End that transaction, and start the server again.';
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.missing_indexes(OUT name text, OUT of_table regclass, OUT definition text)
+ RETURNS SETOF record
+ LANGUAGE sql
+ STABLE
+AS $function$
+    select w.name, ('"lockstep".' || w.of_table)::regclass, w.definition
+    from (select 'timer_waiting', 'timer', '((message_id::text collate "C")) where waits_for is not null'
+          union all
+          select t.name || '_bundle', t.name,
+              '(("lockstep".bundle_of(headers) collate "C")' || t.rest || ') where strpos(headers, ''"lockstep-bundle"'') > 0'
+          from (values ('timer', ''), ('delayed_message', ''), ('dead_letter', ''), ('message', ', (-partition_id), (-message_offset)'))
+              as t (name, rest)) as w (name, of_table, definition)
+    where not exists (select from pg_index i where i.indexrelid = to_regclass('"lockstep".' || w.name) and i.indisvalid)
+$function$;
+
+CREATE OR REPLACE FUNCTION lockstep.options_fault(options jsonb, max_headers bigint, max_header_bytes bigint)
+ RETURNS text
+ LANGUAGE plpgsql
+ IMMUTABLE
+AS $function$
+declare
+    field record;
+    header record;
+    least_value bigint;
+    most_value bigint;
+    headers bigint := 0;
+    bytes bigint := 2;
+begin
+    if jsonb_typeof(options) <> 'object' then
+        return 'options must be an object';
+    end if;
+    for field in select key, value from jsonb_each(options) loop
+        if field.key not in ('headers', 'delayMs', 'priority', 'ttlMs', 'traceparent') then
+            return format('%L is no option; there are headers, delayMs, priority, ttlMs and traceparent', left(field.key, 100));
+        elsif field.value = 'null' then
+            continue;
+        elsif field.key = 'traceparent' then
+            if jsonb_typeof(field.value) <> 'string' or octet_length(field.value #>> '{}') > 512 then
+                return 'traceparent must be a string of at most 512 bytes';
+            end if;
+        elsif field.key = 'headers' then
+            if jsonb_typeof(field.value) <> 'object' then
+                return 'headers must be an object whose values are strings';
+            end if;
+            for header in select key, value from jsonb_each(field.value) loop
+                if header.key collate "C" !~ '^[a-z0-9._-]{1,64}$' or starts_with(header.key, 'queen-') then
+                    return format('headers: the name %L must match [a-z0-9._-]{1,64} and not begin with queen-', left(header.key, 100));
+                elsif jsonb_typeof(header.value) <> 'string' then
+                    return format('headers: the value of %L must be a string', header.key);
+                end if;
+                headers := headers + 1;
+                bytes := bytes + 3 + length(header.key) + octet_length(header.value #>> '{}');
+            end loop;
+            if headers > max_headers then
+                return format('a message has at most %s headers, not %s', max_headers, headers);
+            elsif bytes > max_header_bytes then
+                return format('the headers of a message have at most %s bytes, not %s', max_header_bytes, bytes);
+            end if;
+        else
+            least_value := (field.key = 'ttlMs')::int;
+            most_value := case field.key when 'priority' then 9 else 9007199254740 end;
+            if not (case when jsonb_typeof(field.value) = 'number'
+                    then field.value::numeric between least_value and most_value and field.value::numeric % 1 = 0
+                        and scale(field.value::numeric) <= 30
+                    else false end) then
+                return format('%s must be an integer from %s to %s', field.key, least_value, most_value);
+            end if;
+        end if;
+    end loop;
+    return null;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.payload_fault(payload text)
+ RETURNS text
+ LANGUAGE plpgsql
+ IMMUTABLE
+AS $function$
+declare
+    -- without escaped backslashes and quotes
+    plain text := replace(replace(payload, E'\\\\', '_'), E'\\"', '_');
+begin
+    if strpos(plain, E'\\u') > 0 and regexp_replace(plain, E'\\\\ud[89ab]..\\\\ud[c-f]..', '_', 'gi') ~* E'\\\\ud[89a-f]' then
+        return 'the payload holds half of a surrogate pair, which is no Unicode text';
+    end if;
+    if octet_length(plain) - octet_length(replace(replace(plain, '[', ''), '{', '')) > 997 then
+        if (select max(depth) > 997 from (
+                select sum(case when bracket in ('[', '{') then 1 else -1 end) over (order by place) as depth
+                from string_to_table(regexp_replace(plain, '"[^"]*"|[^][{}"]+', '', 'g'), null) with ordinality as b (bracket, place)) d)
+        then
+            return 'the payload nests more than 997 levels of arrays and objects';
+        end if;
+    end if;
+    return null;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.payload_text(payload anyelement)
+ RETURNS text
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+declare
+    body text := case when num_nulls(payload) = 0 then format('%s', payload) end;
+begin
+    if body in ('t', 'f') then
+        if (select t.typcategory = 'B' from pg_type t where t.oid = pg_typeof(payload)) then
+            return body::boolean::text;
+        end if;
+    end if;
+    return body;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.push(queue text, payload anycompatible, partition text DEFAULT NULL::text, transaction_id text DEFAULT NULL::text, options jsonb DEFAULT NULL::jsonb)
+ RETURNS void
+ LANGUAGE plpgsql
+ SECURITY DEFINER
+ SET search_path TO 'pg_catalog', 'pg_temp'
+ SET enable_seqscan TO 'off'
+ SET jit TO 'off'
+AS $function$
+#variable_conflict use_variable
+declare
+    body text := "lockstep".payload_text(payload);
+    partition_name text := coalesce(nullif(partition, ''), 'Default');
+    queue_id bigint := "lockstep".accepting_queue(queue, body, partition_name, transaction_id, options, true);
+begin
+    insert into "lockstep".intake (queue_id, partition_name, transaction_id, payload, options, producer)
+    values (queue_id, partition_name, transaction_id, body, nullif(options, 'null'), session_user);
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.queue_has_version(in_queue bigint, in_place tid, in_version xid)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+ SET enable_seqscan TO 'off'
+AS $function$
+begin
+    perform from "lockstep".queue q where q.ctid = in_place and q.xmin = in_version and q.id = in_queue;
+    return found;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.refuse_commit()
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+begin
+    raise exception 'a transaction that holds a message is committed by its worker alone' using errcode = '2D000';
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.refuse_if_distributed()
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+begin
+    if exists (select from pg_trigger t where t.tgrelid = '"lockstep".intake'::regclass and t.tgfoid::regproc::text like '%citus%') then
+        raise exception 'the SQL functions of Lockstep do not work in a schema that Citus distributes'
+            using errcode = "lockstep".state_of_unsupported();
+    end if;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.refuse_unsettled_claim()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+    if (select c.lease_until from "lockstep".cursor c where c.partition_id = new.partition_id and c.consumer_group = new.consumer_group
+            order by c.era desc limit 1) = 'infinity' then
+        raise exception 'a transaction that holds a message is committed by its worker alone' using errcode = '2D000';
+    end if;
+    return null;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.renew_lease(partition bigint, owner text, token uuid, seconds bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+AS $function$
+declare
+    place tid;
+    until timestamptz;
+    now timestamptz;
+begin
+    select c.ctid, case when c.lease_id = token then c.lease_until end into place, until
+    from (select v.ctid as place from "lockstep".cursor v where v.partition_id = partition and v.consumer_group = owner
+          order by v.era desc limit 1) newest
+    join "lockstep".cursor c on c.ctid = newest.place
+    for no key update of c skip locked;
+    if not found then
+        return null;
+    end if;
+    now := clock_timestamp();
+    if until is null or until <= now then
+        return false;
+    end if;
+    update "lockstep".cursor c set lease_until = greatest(until, now + make_interval(secs => seconds)) where c.ctid = place;
+    return true;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.replace_intake_limit()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+    delete from "lockstep".intake_limit where id = new.id;
+    return new;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.replace_switch()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+    delete from "lockstep".system_switch where name = new.name;
+    return new;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.require_rows(expected bigint, changed bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+AS $function$
+begin
+    if changed < expected then
+        raise exception 'another transaction created a row meanwhile' using errcode = '40001';
+    end if;
+    return true;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.retention_age(enabled boolean, retention bigint, completed bigint, waiting bigint)
+ RETURNS interval
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$
+    select make_interval(secs => least(
+        case when waiting > 0 then least(waiting, 3155760000) end,
+        case when enabled and retention > 0 then least(retention, 3155760000) end,
+        case when enabled and completed > 0 then least(completed, 3155760000) end))
+$function$;
+
+CREATE OR REPLACE FUNCTION lockstep.set_timer(queue text, timer_key text, delay_ms bigint, payload anycompatible, partition text DEFAULT NULL::text, transaction_id text DEFAULT NULL::text, options jsonb DEFAULT NULL::jsonb)
+ RETURNS void
+ LANGUAGE plpgsql
+ SECURITY DEFINER
+ SET search_path TO 'pg_catalog', 'pg_temp'
+ SET enable_seqscan TO 'off'
+ SET jit TO 'off'
+AS $function$
+#variable_conflict use_variable
+declare
+    body text := "lockstep".payload_text(payload);
+    given jsonb := coalesce(nullif(options, 'null'), '{}');
+    after jsonb := nullif(given -> 'after', 'null');
+    called_at timestamptz := clock_timestamp();
+    deliver_at timestamptz := least(called_at + least(greatest(delay_ms, 0), 253402300800000)::float8 * interval '1 millisecond',
+        '9999-12-31 23:59:59.999999+00');
+    random_id text := replace(gen_random_uuid()::text, '-', '');
+    -- of version 7, which begins with the time for which the message is planned
+    message_id uuid := lpad(to_hex(floor(extract(epoch from deliver_at) * 1000)::bigint), 12, '0') || '7' || substr(random_id, 14);
+    queue_id bigint;
+    fault text := case
+        when coalesce(timer_key, '') = '' then 'timer_key is required'
+        when octet_length(timer_key) > 2048 then 'timer_key has more than 2048 bytes'
+        when delay_ms is null then 'delay_ms is required'
+        when partition = '' or transaction_id = '' then 'partition and transaction_id must not be empty; leave them out instead'
+        when starts_with(partition collate "C", '{"') then 'the fifth argument is the partition; write options => before the options'
+        when jsonb_typeof(given) <> 'object' then 'options must be an object'
+        when given - array['headers', 'after', 'traceparent'] <> '{}' then 'a timer has the options headers, after and traceparent'
+        when after is not null then "lockstep".after_fault(after, queue, given -> 'headers') end;
+begin
+    if fault is not null then
+        raise exception '%', fault using errcode = '22023';
+    end if;
+    queue_id := "lockstep".accepting_queue(queue, body, coalesce(partition, 'Default'), transaction_id, given - 'after', false);
+    if exists (select from "lockstep".system_switch s where s.name = 'timers_schedule' and not s.is_on) then
+        raise exception 'an operator has paused the setting of timers' using errcode = '55000';
+    elsif after is not null or nullif(given -> 'headers', 'null') <> '{}' then
+        if exists (select from "lockstep".system_switch s
+                   where s.is_on and (s.name = 'older_nodes' or after is not null and s.name in ('format_3_nodes', 'format_4_nodes'))) then
+            raise exception 'this timer cannot be set until all nodes are upgraded' using errcode = '55000';
+        elsif after is not null and exists (select from "lockstep".missing_indexes()) then
+            raise exception 'bundles cannot be used until a node has built their indexes' using errcode = '55000';
+        end if;
+    end if;
+    insert into "lockstep".timer (tenant, queue_name, timer_key, partition_name, deliver_at, due_at, transaction_id, message_id, payload,
+        headers, producer_sub, waits_for, trace_context, created_at, updated_at)
+    values ('00000000-0000-0000-0000-000000000001', queue, timer_key, coalesce(partition, 'Default'), deliver_at, deliver_at,
+        coalesce(transaction_id, message_id::text), message_id, convert_to(body, 'UTF8'), nullif(given ->> 'headers', '{}'), session_user,
+        after, given ->> 'traceparent', called_at, called_at)
+    on conflict on constraint timer_pkey do update
+    set partition_name = excluded.partition_name, deliver_at = excluded.deliver_at, due_at = excluded.due_at,
+        transaction_id = excluded.transaction_id, message_id = excluded.message_id, payload = excluded.payload, encrypted = false,
+        headers = excluded.headers, producer_sub = excluded.producer_sub, waits_for = excluded.waits_for,
+        trace_context = excluded.trace_context, attempts = 0, last_error = null, updated_at = excluded.updated_at;
+    -- tells a node of the commit, which may come long after the timer's time
+    if current_setting('lockstep.has_set_timer', true) is distinct from 'yes' then
+        insert into "lockstep".intake (queue_id, pushed_at, acks) values (queue_id, called_at, 0);
+        fault := set_config('lockstep.has_set_timer', 'yes', true);
+    end if;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.skip_row()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$ begin return null; end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.state_of_unsupported()
+ RETURNS text
+ LANGUAGE sql
+AS $function$
+    select case when starts_with(current_query(), '/* lockstep-client */') then 'LK005' else '0A000' end
+$function$;
+
+CREATE OR REPLACE FUNCTION lockstep.take_cursor_key()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+    insert into "lockstep".cursor_key (partition_id, consumer_group) values (new.partition_id, new.consumer_group)
+    on conflict (partition_id, consumer_group) do nothing;
+    if found then
+        return new;
+    end if;
+    return null;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.take_next_message(in_queue bigint, in_place tid, in_version xid, in_partition bigint, in_group text, in_max_age_s bigint, OUT partition text, OUT next_offset bigint, OUT message_offset bigint, OUT message_id uuid, OUT transaction_id text, OUT payload text, OUT created_at timestamp with time zone, OUT encrypted boolean, OUT trace_id uuid, OUT producer_sub text, OUT trace_context text, OUT headers text)
+ RETURNS record
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+ SET enable_bitmapscan TO 'off'
+ SET plan_cache_mode TO 'force_generic_plan'
+AS $function$
+declare
+    place tid;
+    wanted bigint;
+begin
+    select c.ctid, c.committed + 1 into place, wanted
+    from "lockstep".cursor c
+    where c.ctid = (select v.ctid from "lockstep".cursor v where v.partition_id = in_partition and v.consumer_group = in_group
+                    order by v.era desc limit 1)
+        and c.scanned is null and c.lease_id is null and c.not_before is null and c.attempt_offset is distinct from c.committed + 1
+    for no key update skip locked;
+    if not found then
+        return;
+    end if;
+    -- each of these statements sees what was committed before the cursor was locked
+    perform from "lockstep".reservation r
+    where r.partition_id = in_partition and r.consumer_group = in_group and r.until > statement_timestamp();
+    if found then
+        return;
+    end if;
+    perform from "lockstep".queue q where q.ctid = in_place and q.xmin = in_version and q.id = in_queue;
+    if found and in_group <> '__QUEUE_MODE__' then
+        perform from "lockstep".consumer_group g
+        where g.queue_id = in_queue and g.name = in_group and not g.conflation and g.message_filter is null;
+    end if;
+    if not found then
+        return;
+    end if;
+    select p.name, case when p.queue_id = in_queue and p.log_start <= wanted then p.next_offset end into partition, next_offset
+    from "lockstep".partition p where p.id = in_partition order by p.era desc limit 1;
+    if next_offset is null then
+        return;
+    end if;
+    select m.message_id, m.transaction_id, m.payload, m.created_at, m.encrypted, m.trace_id, m.producer_sub, m.trace_context, m.headers
+    into message_id, transaction_id, payload, created_at, encrypted, trace_id, producer_sub, trace_context, headers
+    from "lockstep".message m
+    where m.partition_id = in_partition and m.message_offset = wanted and m.only_group is null and m.expires_at is null;
+    if not found or created_at < statement_timestamp() - make_interval(secs => in_max_age_s) then
+        return;
+    end if;
+    update "lockstep".cursor c
+    set committed = wanted, total_consumed = c.total_consumed + 1, attempt_offset = wanted, attempt_count = 1, expired_offset = null,
+        retries_used = 0, last_consumed_at = statement_timestamp()
+    where c.ctid = place;
+    if found then
+        message_offset := wanted;
+    end if;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.take_partition_key()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+    insert into "lockstep".partition_key (queue_id, name) values (new.queue_id, new.name) on conflict (queue_id, name) do nothing;
+    if found then
+        return new;
+    end if;
+    return null;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.take_partition_number()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+    insert into "lockstep".partition_number (id) values (new.id);
+    return null;
+end $function$;
