@@ -389,7 +389,7 @@ paths:
       description: Those are the messages of the queues whose header `lockstep-bundle` is the name. It needs no timer.
       parameters:
         - {name: name, in: path, required: true, description: The bundle, schema: {type: string}, example: import-7}
-        - {name: queue, in: query, required: true, description: 'A queue of the members; up to 16 times', schema: {type: string}, example: rows}
+        - {name: queue, in: query, required: true, description: 'A queue of the members; up to 16 times', schema: {type: string}, example: orders}
         - {name: consumerGroup, in: query, description: By default the consumers without a group, schema: {type: string}}
       responses:
         '200': {$ref: '#/components/responses/BundleProgress'}
@@ -793,7 +793,7 @@ paths:
       operationId: getQueue
       tags: [Queues]
       summary: Shows a queue with its partitions
-      description: By default 1000 partitions, at most 5000.
+      description: By default 1000 partitions, at most 5000. A token that may only push to it or consume it gets its options, and no numbers.
       responses:
         '200': {$ref: '#/components/responses/Queue'}
         '404': {$ref: '#/components/responses/NotFound'}
@@ -1053,6 +1053,7 @@ paths:
       operationId: getCaller
       tags: [Operations]
       summary: Shows who the caller is and what it may do
+      description: For every token with a role. `rights` lists the roles with their patterns; `role` is null if all have one.
       responses: {}
   /api/v1/resources/summary:
     get:
@@ -1600,7 +1601,7 @@ components:
               leaseId: {type: string}
               partitionId: {type: string, description: Only on this partition of the lease}
               offsets: {type: array, items: {type: integer}, minItems: 1}
-          example: {consumerGroup: billing, leaseId: 0199c2f4-6b1e-7c3a-8000-00000000002a, offsets: [0]}
+          example: {consumerGroup: billing, leaseId: 0199a7c2-5e1b-8f3a-8c21-4d9e0b6a1f37, offsets: [0]}
     PullTake:
       required: true
       content:
@@ -2955,7 +2956,7 @@ components:
         application/json:
           schema:
             type: object
-            required: [id, name, options, partitions, totals]
+            required: [id, name, options]
             properties:
               id: {$ref: '#/components/schemas/Uuid'}
               name: {type: string}
@@ -3155,7 +3156,9 @@ components:
       description: The server requires a token, and this one is missing or invalid
       content: {application/json: {schema: {$ref: '#/components/schemas/Error'}, example: {error: Authentication required}}}
     Forbidden:
-      description: The roles of the token do not allow this route, or the server hides payloads from callers that may only read
+      description: >-
+        The roles of the token do not allow this route or this queue, or the server hides payloads from callers that may only read. A token
+        with patterns gets the code `forbidden`, and `error` names the right that it lacks
       content: {application/json: {schema: {$ref: '#/components/schemas/Error'}, example: {error: Insufficient permissions}}}
     Overloaded:
       description: Too many calls wait for the database; try again after Retry-After seconds

@@ -53,6 +53,7 @@ async function load() {
     const module = (PAGES[path[0]] ?? PAGES['']).module(path)
     const [page, me] = await Promise.all([module, state.me ?? get('api/v1/me')])
     if (mine !== turn) return
+    if (!me.role || me.role === 'write-only') throw Object.assign(new Error(), { status: 401, rights: me.rights })
     state.me = me
     const context = { path, query, get, me, post: (where, body) => call('POST', where, body, signal) }
     const [verdict, data] = await Promise.all([page.hasAttention ? null : get('api/v1/attention?limit=1'), page.load(context, state.shown?.place === place ? state.data : null)])
@@ -69,7 +70,7 @@ async function load() {
   } catch (e) {
     if (mine !== turn || e.name === 'AbortError') return
     if (e.status === undefined) console.error(e)
-    if (e.status === 401) Object.assign(state, { login: true, me: null, data: null, shown: null })
+    if (e.status === 401) Object.assign(state, { login: true, rights: e.rights, me: null, data: null, shown: null })
     else if (e.status === 0 || e.status === 429 || e.status >= 500) state.problem = e.message
     else Object.assign(state, { error: { place, message: e.message, status: e.status }, problem: null })
     wait = Math.max(INTERVAL, (e.retryAfter ?? 0) * 1000)
@@ -128,9 +129,11 @@ function login() {
   return html`<form class="login" @submit=${event => {
     event.preventDefault()
     token.set(event.target.elements.token.value.trim())
+    event.target.reset()
     state.login = false
     refresh()
-  }}><h1 tabindex="-1">Log in</h1><p>${token.get() ? 'The server refuses this token. It may have expired.' : 'This server needs a token. Its administrator has them.'}
+  }}><h1 tabindex="-1">Log in</h1><p>${state.rights ? `The console needs a role without a pattern: read-only, read-write or admin. This token has ${state.rights.join(', ')}.`
+    : token.get() ? 'The server refuses this token. It may have expired.' : 'This server needs a token. Its administrator has them.'}
     The token stays in this tab until you close it.</p>
     <div class="field"><label for="token">Token</label><input id="token" name="token" type="password" autocomplete="off" required></div>
     <button class="primary">Log in</button></form>`

@@ -1,10 +1,13 @@
 package dev.lockstep.ack;
 
 import dev.lockstep.ack.AckResponses.ItemResponse;
+import dev.lockstep.message.PartitionRights;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
 import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.platform.trace.MessagingCall;
 import dev.lockstep.platform.trace.SpanLinks;
@@ -30,10 +33,13 @@ public class AckResource {
     private CurrentCaller caller;
     @Inject
     private IdempotentCalls calls;
+    @Inject
+    private PartitionRights rights;
 
     @POST
+    @QueueFrom(Source.CODE)
     public List<ItemResponse> ack(byte[] body) {
-        List<Ack> items = AckParser.parse(body);
+        List<Ack> items = rights.requireForAcks(AckParser.parse(body));
         SpanLinks.ofThisCall().describe(() -> MessagingCall.settling("ack", items));
         List<ItemResponse> results = acks.ack(caller.get(), items, calls.key(body, Response.Status.OK.getStatusCode()));
         if (items.get(0).consumerGroup().equals(Ack.QUEUE_MODE)) {
@@ -45,6 +51,7 @@ public class AckResource {
 
     @POST
     @Path("batch")
+    @QueueFrom(Source.CODE)
     public List<ItemResponse> ackBatch(byte[] body) {
         return ack(body);
     }

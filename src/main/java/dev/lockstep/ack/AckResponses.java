@@ -1,5 +1,6 @@
 package dev.lockstep.ack;
 
+import dev.lockstep.message.PartitionRights;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ public final class AckResponses {
         }
 
         private static @Nullable String error(AckOutcomes.Result result) {
-            long partitionId = result.ack().partitionId();
+            long partitionId = PartitionRights.asSent(result.ack().partitionId());
             return switch (result.outcome()) {
                 case SETTLED, NOOP, REPEATED -> null;
                 case INVALID_LEASE -> INVALID_LEASE_ERROR;

@@ -8,6 +8,8 @@ import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.NullMarked;
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
 @RequiredLevel(AccessLevel.ADMIN)
+@QueueFrom(Source.NOWHERE)
 public class EncryptionKeyResource {
     @Inject
     private EncryptedPayloadRepository payloads;

@@ -10,6 +10,8 @@ import dev.lockstep.platform.maintenance.Switch;
 import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -31,6 +33,7 @@ import java.util.Map;
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
 @RequiredLevel(AccessLevel.ADMIN)
+@QueueFrom(Source.NOWHERE)
 public class SystemResource {
     @Inject
     private Switches switches;

@@ -13,6 +13,8 @@ import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.retention.QueueDeletionService;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -36,6 +38,7 @@ import java.util.UUID;
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
 @RequiredLevel(AccessLevel.ADMIN)
+@QueueFrom(Source.NOWHERE)
 public class TenantResource {
     private static final int QUEUES_AT_ONCE = 100;
     private static final int ROWS_AT_ONCE = 10_000;

@@ -10,6 +10,8 @@ import dev.lockstep.platform.input.Destructive;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -50,6 +52,7 @@ public class ArchiveResource {
 
     /** A page of a queue's archive. */
     @GET
+    @QueueFrom(Source.QUERY)
     public ArchivePage list(@QueryParam("queue") @Nullable String queue, @QueryParam("transactionId") @Nullable String transactionId,
                             @QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to,
                             @QueryParam("after") @Nullable String after, @QueryParam("limit") @Nullable String limit) {
@@ -63,6 +66,7 @@ public class ArchiveResource {
     @Audited
     @Destructive
     @RequiredLevel(AccessLevel.ADMIN)
+    @QueueFrom(Source.QUERY)
     public ArchiveDeletion delete(@QueryParam("queue") @Nullable String queue, @QueryParam("transactionId") @Nullable String transactionId,
                                   @QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
         if ("".equals(transactionId) || "".equals(from) || "".equals(to)) {

@@ -12,6 +12,8 @@ import dev.lockstep.platform.input.Destructive;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.queue.Queue;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -62,6 +64,7 @@ public class DelayedResource {
 
     /** The soonest first; with an id, that message alone. */
     @GET
+    @QueueFrom(Source.PATH)
     public DelayedList list(@Encoded @PathParam("queue") String queue, @QueryParam("limit") @Nullable String limit,
         @QueryParam("after") @Nullable String after, @QueryParam("id") @Nullable String id) {
         String name = Names.ofSegment(queue);
@@ -80,6 +83,7 @@ public class DelayedResource {
     @Destructive
     @Path("{messageId}/run")
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.PATH)
     public DelayedChange run(@Encoded @PathParam("queue") String queue, @PathParam("messageId") String id) {
         String name = Names.ofSegment(queue);
         return change(id, message -> messages.run(caller.get().tenant(), name, message));
@@ -90,6 +94,7 @@ public class DelayedResource {
     @Destructive
     @Path("{messageId}")
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.PATH)
     public DelayedChange cancel(@Encoded @PathParam("queue") String queue, @PathParam("messageId") String id) {
         String name = Names.ofSegment(queue);
         return change(id, message -> messages.cancel(caller.get().tenant(), name, message));

@@ -4,8 +4,10 @@ import dev.lockstep.ack.DeadLetterWriteRepository;
 import dev.lockstep.browse.MessageBrowseRepository.Filter;
 import dev.lockstep.browse.MessageViews.MessageDetail;
 import dev.lockstep.browse.MessageViews.MessageList;
+import dev.lockstep.deadletter.DeadLetterRights;
 import dev.lockstep.deadletter.ReplayResponses;
 import dev.lockstep.deadletter.ReplayService;
+import dev.lockstep.message.PartitionRights;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
@@ -17,7 +19,10 @@ import dev.lockstep.platform.rest.Page;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.platform.security.Right;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DELETE;
@@ -61,6 +66,10 @@ public class MessageResource {
     private CurrentCaller caller;
     @Inject
     private Transactions transactions;
+    @Inject
+    private PartitionRights partitionRights;
+    @Inject
+    private DeadLetterRights deadLetterRights;
 
     /** @param deleted how many dead letters, of all groups */
     public record Deleted(boolean success, String partitionId, String transactionId, int deleted) {
@@ -70,6 +79,7 @@ public class MessageResource {
     }
 
     @GET
+    @QueueFrom(Source.QUERY)
     public MessageList list(@QueryParam("queue") String queue, @QueryParam("partition") String partition,
                             @QueryParam("namespace") String namespace, @QueryParam("task") String task,
                             @QueryParam("status") String status, @QueryParam("from") String from, @QueryParam("to") String to,
@@ -90,10 +100,11 @@ public class MessageResource {
     /** A message; without an offset, the newest one with the transactionId. */
     @GET
     @Path("{partitionId}/{transactionId}")
+    @QueueFrom(Source.CODE)
     public MessageDetail detail(@Encoded @PathParam("partitionId") String partitionId,
                                 @Encoded @PathParam("transactionId") String transactionId, @QueryParam("offset") String offset) {
         Long at = offset == null || offset.isEmpty() ? null : Long.valueOf(Parameters.number("offset", offset, 0));
-        OptionalLong partition = Parameters.partitionId(Names.ofSegment(partitionId));
+        OptionalLong partition = partitionRights.require(Right.READ, Parameters.partitionId(Names.ofSegment(partitionId)));
         String txn = Names.ofSegment(transactionId);
         return partition.stream().boxed()
             .flatMap(id -> transactions.call(() -> details.detail(caller.get().tenant(), id, txn, at)).stream())
@@ -106,11 +117,12 @@ public class MessageResource {
     @Destructive
     @Path("{partitionId}/{transactionId}")
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.CODE)
     public Response delete(@Encoded @PathParam("partitionId") String partitionId,
                            @Encoded @PathParam("transactionId") String transactionId) {
         String id = Names.ofSegment(partitionId);
         String txn = Names.ofSegment(transactionId);
-        OptionalLong partition = Parameters.partitionId(id);
+        OptionalLong partition = deadLetterRights.requireForMessage(Parameters.partitionId(id), txn);
         int deleted = partition.isEmpty() ? 0
             : transactions.call(() -> deletions.delete(caller.get().tenant(), partition.getAsLong(), txn));
         return deleted > 0 ? Response.ok(new Deleted(true, id, txn, deleted)).build()
@@ -124,10 +136,11 @@ public class MessageResource {
     @Destructive
     @Path("{partitionId}/{transactionId}/retry")
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.CODE)
     public Response retry(@Encoded @PathParam("partitionId") String partitionId,
                           @Encoded @PathParam("transactionId") String transactionId, byte[] body) {
-        OptionalLong partition = Parameters.partitionId(Names.ofSegment(partitionId));
         String txn = Names.ofSegment(transactionId);
+        OptionalLong partition = deadLetterRights.requireForMessage(Parameters.partitionId(Names.ofSegment(partitionId)), txn);
         return partition.isEmpty() ? ReplayResponses.gone()
             : replayResponses.of(body, target -> replays.replay(caller.get(), partition.getAsLong(), txn, target));
     }

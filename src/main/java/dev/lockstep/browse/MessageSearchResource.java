@@ -12,6 +12,8 @@ import dev.lockstep.platform.rest.Page;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -98,6 +100,7 @@ public class MessageSearchResource {
     }
 
     @GET
+    @QueueFrom(Source.QUERY)
     public Found search(@QueryParam("queue") String queue, @QueryParam("partition") String partition, @QueryParam("text") String text,
                         @QueryParam("from") String from, @QueryParam("after") String after) {
         caller.requirePayloads();

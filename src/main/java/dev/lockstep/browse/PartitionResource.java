@@ -4,6 +4,7 @@ import dev.lockstep.ack.PartitionControlService;
 import dev.lockstep.browse.PartitionViews.PartitionBacklog;
 import dev.lockstep.browse.PartitionViews.PartitionView;
 import dev.lockstep.message.PartitionName;
+import dev.lockstep.message.PartitionRights;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
@@ -13,7 +14,10 @@ import dev.lockstep.platform.json.RequestReader;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.platform.security.Right;
 import dev.lockstep.step.Ack;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -52,6 +56,8 @@ public class PartitionResource {
     private CurrentCaller caller;
     @Inject
     private Transactions transactions;
+    @Inject
+    private PartitionRights rights;
 
     /** The partitions with the largest backlogs. */
     public record Partitions(List<PartitionBacklog> partitions) {
@@ -81,6 +87,7 @@ public class PartitionResource {
     }
 
     @GET
+    @QueueFrom(Source.QUERY)
     public Partitions list(@QueryParam("queue") String queue, @QueryParam("partition") String partition, @QueryParam("search") String search,
                            @QueryParam("limit") String limit) {
         String ofQueue = Parameters.name(queue);
@@ -92,8 +99,9 @@ public class PartitionResource {
 
     @GET
     @Path("{partitionId}")
+    @QueueFrom(Source.CODE)
     public PartitionView detail(@PathParam("partitionId") String partitionId, @QueryParam("excluded") String excluded) {
-        long id = id(partitionId);
+        long id = id(Right.READ, partitionId);
         boolean withExcluded = Flags.isSet("excluded", excluded);
         return transactions.call(() -> partitions.find(caller.get().tenant(), id)
             .map(found -> withExcluded ? found.with(standings.excluded(found)) : found)).orElseThrow(PartitionResource::notFound);
@@ -105,8 +113,9 @@ public class PartitionResource {
     @Destructive
     @Path("{partitionId}/release")
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.CODE)
     public Released release(@PathParam("partitionId") String partitionId, byte[] body) {
-        long id = id(partitionId);
+        long id = id(Right.OPERATE, partitionId);
         ControlRequest request = requests.read(body, ControlRequest.class);
         String group = group(request.consumerGroup());
         PartitionName name = name(id);
@@ -120,8 +129,9 @@ public class PartitionResource {
     @Destructive
     @Path("{partitionId}/retry")
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.CODE)
     public Retried retry(@PathParam("partitionId") String partitionId, byte[] body) {
-        long id = id(partitionId);
+        long id = id(Right.OPERATE, partitionId);
         ControlRequest request = requests.read(body, ControlRequest.class);
         String group = group(request.consumerGroup());
         PartitionName name = name(id);
@@ -135,8 +145,9 @@ public class PartitionResource {
     @Destructive
     @Path("{partitionId}/skip")
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.CODE)
     public Skipped skip(@PathParam("partitionId") String partitionId, byte[] body) {
-        long id = id(partitionId);
+        long id = id(Right.OPERATE, partitionId);
         SkipRequest request = requests.read(body, SkipRequest.class);
         String group = group(request.consumerGroup());
         PartitionName name = name(id);
@@ -155,8 +166,8 @@ public class PartitionResource {
         return name == null || name.isEmpty() ? Ack.QUEUE_MODE : name;
     }
 
-    private static long id(String text) {
-        return Parameters.partitionId(text).orElseThrow(PartitionResource::notFound);
+    private long id(Right right, String text) {
+        return rights.require(right, Parameters.partitionId(text)).orElseThrow(PartitionResource::notFound);
     }
 
     private static Refusal notFound() {

@@ -22,7 +22,10 @@ import dev.lockstep.platform.rest.Page;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.platform.security.Right;
 import dev.lockstep.retention.QueueDeletionService;
 import dev.lockstep.step.Ack;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -88,6 +91,7 @@ public class QueueResource {
 
     /** A {@link QueueList}, or {@link Lanes} with {@code stats=lanes}. */
     @GET
+    @QueueFrom(Source.NOWHERE)
     public Object list(@QueryParam("stats") String stats, @QueryParam("limit") String limit, @QueryParam("offset") String offset) {
         UUID tenant = caller.get().tenant();
         Page page = Page.of(limit, offset, QueueBrowseRepository.MAX_QUEUES, QueueBrowseRepository.MAX_QUEUES);
@@ -97,14 +101,20 @@ public class QueueResource {
 
     @GET
     @Path("{queue}")
+    @QueueFrom(Source.CODE)
     public QueueDetail detail(@Encoded @PathParam("queue") String queue, @QueryParam("limit") String limit,
                               @QueryParam("offset") String offset) {
+        caller.rights().require(Right.OPTIONS, Names.ofSegment(queue));
+        if (!caller.rights().has(Right.READ, Names.ofSegment(queue))) {
+            return ofQueue(queue, name -> queues.find(caller.get().tenant(), name).map(QueueDetail::ofOptions));
+        }
         Page page = Page.of(limit, offset, QueueViews.PARTITIONS, QueueViews.MAX_PARTITIONS);
         return ofQueue(queue, name -> queues.detail(caller.get().tenant(), name, page));
     }
 
     @GET
     @Path("{queue}/depth")
+    @QueueFrom(Source.PATH)
     public Depth depth(@Encoded @PathParam("queue") String queue, @QueryParam("group") String group) {
         String ofGroup = Parameters.name(group);
         matches.catchUp(caller.get().tenant(), Names.ofSegment(queue));
@@ -113,6 +123,7 @@ public class QueueResource {
 
     @GET
     @Path("{queue}/states")
+    @QueueFrom(Source.PATH)
     public QueueStates states(@Encoded @PathParam("queue") String queue) {
         boolean exact = matches.catchUp(caller.get().tenant(), Names.ofSegment(queue));
         return ofQueue(queue, name -> queues.find(caller.get().tenant(), name).map(found -> counts.count(found, exact)));
@@ -120,6 +131,7 @@ public class QueueResource {
 
     @GET
     @Path("{queue}/unsettled")
+    @QueueFrom(Source.PATH)
     public UnsettledList unsettled(@Encoded @PathParam("queue") String queue, @QueryParam("group") String group,
                                    @QueryParam("state") String state, @QueryParam("limit") String limit,
                                    @QueryParam("after") String after) {
@@ -133,6 +145,7 @@ public class QueueResource {
 
     @GET
     @Path("{queue}/sizes")
+    @QueueFrom(Source.PATH)
     public Sizes sizes(@Encoded @PathParam("queue") String queue) {
         return ofQueue(queue, name -> queues.find(caller.get().tenant(), name).map(queues::sizes));
     }
@@ -147,6 +160,7 @@ public class QueueResource {
     @Destructive
     @Path("{queue}")
     @RequiredLevel(AccessLevel.ADMIN)
+    @QueueFrom(Source.PATH)
     public Deletion delete(@Encoded @PathParam("queue") String queue) {
         String name = Names.ofSegment(queue);
         return Deletion.of(name, transactions.retry(() -> deletions.delete(caller.get().tenant(), name)));
@@ -161,6 +175,7 @@ public class QueueResource {
     @Destructive
     @Path("{queue}/messages")
     @RequiredLevel(AccessLevel.ADMIN)
+    @QueueFrom(Source.PATH)
     public QueuePurge purge(@Encoded @PathParam("queue") String queue) {
         String name = Names.ofSegment(queue);
         return new QueuePurge(name, transactions.retry(() -> deletions.purge(caller.get().tenant(), name)));

@@ -3,6 +3,8 @@ package dev.lockstep.browse;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.queue.Queue;
 import dev.lockstep.queue.QueueOptions;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +37,16 @@ public final class QueueViews {
      * @param totals as the queue's slowest group sees them
      */
     public record QueueDetail(UUID id, String name, String namespace, String task, String createdAt, QueueOptions options,
-                              List<PartitionDetail> partitions, QueueSummary.Segments segments, DetailTotals totals, long retainedBytes) {
+                              @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<PartitionDetail> partitions,
+                              @JsonInclude(JsonInclude.Include.NON_NULL) QueueSummary.@Nullable Segments segments,
+                              @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DetailTotals totals,
+                              @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long retainedBytes) {
+        /** Without what it holds, for a caller that may not read that. */
+        static QueueDetail ofOptions(Queue queue) {
+            return new QueueDetail(queue.publicId(), queue.name(), queue.namespace(), queue.task(), WireTime.micros(queue.createdAt()),
+                queue.options(), null, null, null, null);
+        }
+
         static QueueDetail of(QueueSummary queue, List<PartitionDetail> partitions) {
             return new QueueDetail(queue.id(), queue.name(), queue.namespace(), queue.task(), queue.createdAt(), queue.options(),
                 partitions, queue.segments(), new DetailTotals(queue.partitions(), queue.messages()), queue.retainedBytes());

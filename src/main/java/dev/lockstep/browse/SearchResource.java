@@ -12,6 +12,8 @@ import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -32,6 +34,7 @@ import java.util.function.LongFunction;
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
 @RequiredLevel(AccessLevel.READ_ONLY)
+@QueueFrom(Source.NOWHERE)
 public class SearchResource {
     private static final Duration LIMIT = Duration.ofSeconds(2);
     /** Partitions that one statement searches for a message. */

@@ -9,6 +9,8 @@ import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.step.Bundle;
 import dev.lockstep.timer.AfterParser;
@@ -60,6 +62,7 @@ public class BundleResource {
 
     @GET
     @Path("{name}")
+    @QueueFrom(Source.QUERY)
     public Progress progress(@Encoded @PathParam("name") String name, @QueryParam("queue") List<String> queues,
                              @QueryParam("consumerGroup") @Nullable String group) {
         if (queues.isEmpty()) {

@@ -26,6 +26,13 @@ public class LeaseRepository extends PipelineRepository {
         where c.partition_id = any (?) and c.lease_id = ? and q.tenant = ? and c.lease_until > statement_timestamp()
         """;
 
+    private static final String LEASED_OPEN = """
+        select o.partition_id, o.consumer_group
+        from (select * from lockstep.open_message where uuid_hash(lease_id) = uuid_hash(?::uuid) and lease_id = ? offset 0) o
+        cross join lateral %s p
+        join lockstep.queue q on q.id = p.queue_id
+        where o.partition_id = any (?) and q.tenant = ? and o.due_at > statement_timestamp()"""
+        .formatted(Newest.narrow("lockstep.partition", "id", "o.partition_id", "queue_id"));
     /** Skips the cursors that an ack in SQL holds, see {@link LongLockRepository}. */
     private static final String LOCK_LEASED = "with free as materialized (" + LEASED + """
             for key share of c skip locked)
@@ -53,6 +60,16 @@ public class LeaseRepository extends PipelineRepository {
         run(extending);
         List<Instant> skipped = all.list().stream().filter(one -> !cursors.list().contains(one.getKey())).map(Map.Entry::getValue).toList();
         return Stream.of(ends.list(), ofOpen.list(), skipped).flatMap(List::stream).toList();
+    }
+
+    /** Whether a cursor or an open message still has this lease. */
+    public boolean isLive(UUID tenant, LeaseId lease) {
+        Pipeline pipeline = new Pipeline();
+        Object[] leased = {SqlArray.bigints(lease.partitionIds()), lease.token(), tenant};
+        Rows<CursorKey> cursors = pipeline.query(LEASED, LeaseRepository::key, leased);
+        Rows<CursorKey> open = pipeline.query(LEASED_OPEN, LeaseRepository::key, lease.token(), lease.token(), leased[0], tenant);
+        run(pipeline);
+        return cursors.count() + open.count() > 0;
     }
 
     static CursorKey key(ResultSet row) throws SQLException {

@@ -1,6 +1,7 @@
 package dev.lockstep.cursor;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.lockstep.message.PartitionRights;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
@@ -12,6 +13,8 @@ import dev.lockstep.platform.json.JsonValue.Kind;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Encoded;
@@ -41,6 +44,8 @@ public class LeaseResource {
     private Transactions transactions;
     @Inject
     private CurrentCaller caller;
+    @Inject
+    private PartitionRights rights;
 
     /** The earliest new end, under all three names that clients read. */
     public record Response(String leaseId, boolean success, int renewed, String newExpiresAt, String expiresAt,
@@ -49,11 +54,13 @@ public class LeaseResource {
 
     @POST
     @Path("{leaseId}/extend")
+    @QueueFrom(Source.CODE)
     public Response extend(@Encoded @PathParam("leaseId") String segment, byte[] body) {
         String leaseId = Names.ofSegment(segment);
         long seconds = seconds(body);
         UUID tenant = caller.get().tenant();
-        Optional<LeaseId> lease = LeaseId.parse(leaseId);
+        Optional<LeaseId> lease = LeaseId.parse(leaseId)
+            .filter(id -> rights.requireForLease(id.partitionIds(), () -> transactions.call(() -> leases.isLive(tenant, id))));
         List<Instant> ends = lease.isEmpty() ? List.of() : transactions.call(() -> leases.extend(tenant, lease.get(), seconds));
         String earliest = ends.stream().min(Instant::compareTo).map(WireTime::micros).orElse(null);
         return new Response(leaseId, !ends.isEmpty(), ends.size(), earliest, earliest, earliest);

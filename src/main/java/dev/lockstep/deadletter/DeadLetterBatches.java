@@ -13,6 +13,7 @@ import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.maintenance.Switch;
 import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.platform.security.Caller;
+import dev.lockstep.platform.security.Right;
 import dev.lockstep.platform.upgrade.OlderFormat;
 import dev.lockstep.platform.upgrade.OlderNodes;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -54,6 +55,8 @@ public class DeadLetterBatches {
     private Transactions transactions;
     @Inject
     private OlderNodes olderNodes;
+    @Inject
+    private DeadLetterRights rights;
 
     /**
      * The body. An empty text is not an absent one: a script whose variable is empty must not change the dead letters of all queues.
@@ -111,6 +114,7 @@ public class DeadLetterBatches {
     Batch replay(Caller caller, byte[] body) {
         Request request = requests.readKnown(body, Request.class);
         Filter filter = request.filter();
+        rights.require(Right.OPERATE, filter);
         if (request.dryRun()) {
             return Batch.counted(count(caller, filter));
         }
@@ -188,6 +192,7 @@ public class DeadLetterBatches {
     Batch delete(Caller caller, byte[] body) {
         Request request = requests.readKnown(body, Request.class);
         Filter filter = request.filter();
+        rights.require(Right.ADMINISTER, filter);
         if (request.dryRun()) {
             return Batch.counted(count(caller, filter));
         }

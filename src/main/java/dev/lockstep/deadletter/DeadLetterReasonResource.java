@@ -7,6 +7,8 @@ import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.queue.QueueFilter;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -38,6 +40,7 @@ public class DeadLetterReasonResource {
     private Transactions transactions;
 
     @GET
+    @QueueFrom(Source.QUERY)
     public Reasons reasons(@QueryParam("queue") String queue, @QueryParam("limit") String limit) {
         String name = Parameters.name(queue);
         if (name == null) {

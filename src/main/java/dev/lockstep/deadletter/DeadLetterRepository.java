@@ -214,10 +214,11 @@ public class DeadLetterRepository extends PipelineRepository {
             .setParameter("tenant", tenant).setParameter("queue", queue).getSingleResult();
     }
 
-    /** The tenant's dead letters and their partitions, counted. */
-    public DeadLetters count(UUID tenant, List<TopError> errors) {
+    /** The dead letters of a queue, or with null of the tenant, and their partitions, counted. */
+    public DeadLetters count(UUID tenant, String queue, List<TopError> errors) {
         Object[] counts = entities.createQuery("select count(d), count(distinct d.partitionId) from DeadLetter d "
-            + "join Queue q on q.id = d.queueId where q.tenant = :tenant", Object[].class).setParameter("tenant", tenant).getSingleResult();
+            + "join Queue q on q.id = d.queueId where q.tenant = :tenant and (:queue is null or q.name = :queue)", Object[].class)
+            .setParameter("tenant", tenant).setParameter("queue", queue).getSingleResult();
         return new DeadLetters((Long) counts[0], (Long) counts[1], errors);
     }
 
@@ -292,6 +293,19 @@ public class DeadLetterRepository extends PipelineRepository {
 
     private <T> List<T> read(UUID tenant, List<UUID> ids, RowReader<T> reader) {
         return PayloadRows.read(this, new Pipeline(), BY_IDS, BYTES, reader, SqlArray.uuids(ids), tenant);
+    }
+
+    /** The queues of those of the dead letters that exist. */
+    List<String> queuesOf(UUID tenant, List<UUID> ids) {
+        return entities.createQuery("select distinct q.name from DeadLetter d join Queue q on q.id = d.queueId "
+            + "where q.tenant = :tenant and d.id in :ids", String.class).setParameter("tenant", tenant).setParameter("ids", ids).getResultList();
+    }
+
+    /** The queues of the dead letters of a message. */
+    List<String> queuesOf(UUID tenant, long partitionId, String transactionId) {
+        return entities.createQuery("select distinct q.name from DeadLetter d join Queue q on q.id = d.queueId where q.tenant = :tenant and"
+                + DeadLetterWriteRepository.OF_MESSAGE, String.class)
+            .setParameter("tenant", tenant).setParameter("partition", partitionId).setParameter("txn", transactionId).getResultList();
     }
 
     /** The newest dead letter of a message. */

@@ -13,7 +13,10 @@ import dev.lockstep.platform.rest.Page;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.platform.security.Right;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DELETE;
@@ -25,6 +28,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -59,6 +63,8 @@ public class DeadLetterResource {
     private CurrentCaller caller;
     @Inject
     private Transactions transactions;
+    @Inject
+    private DeadLetterRights rights;
 
     /** @param consumerGroup null = of all groups */
     public record Purged(boolean success, String queue, String consumerGroup, long deleted) {
@@ -68,6 +74,7 @@ public class DeadLetterResource {
     }
 
     @GET
+    @QueueFrom(Source.QUERY)
     public DeadLetterList list(@QueryParam("queue") String queue, @QueryParam("consumerGroup") String group,
                                @QueryParam("partition") String partition, @QueryParam("reason") String reason,
                                @QueryParam("from") String from, @QueryParam("to") String to, @QueryParam("limit") String limit,
@@ -81,6 +88,7 @@ public class DeadLetterResource {
     @GET
     @Path("export")
     @Produces(DeadLetterExport.MEDIA_TYPE)
+    @QueueFrom(Source.QUERY)
     public Response export(@QueryParam("queue") String queue, @QueryParam("consumerGroup") String group,
                            @QueryParam("partition") String partition, @QueryParam("reason") String reason,
                            @QueryParam("from") String from, @QueryParam("to") String to) {
@@ -92,6 +100,7 @@ public class DeadLetterResource {
     /** Why messages are dead letters: the newest ones, grouped by their errors. */
     @GET
     @Path("reasons")
+    @QueueFrom(Source.QUERY)
     public DeadLetterReasons reasons(@QueryParam("queue") String queue, @QueryParam("consumerGroup") String group,
                                      @QueryParam("from") String from, @QueryParam("to") String to, @QueryParam("limit") String limit) {
         Filter filter = filter(queue, group, null, null, from, to);
@@ -104,6 +113,7 @@ public class DeadLetterResource {
     @Audited
     @Destructive(narrowedBy = "reason")
     @RequiredLevel(AccessLevel.ADMIN)
+    @QueueFrom(Source.QUERY)
     public Response purge(@QueryParam("queue") String queue, @QueryParam("consumerGroup") String group,
                           @QueryParam("partition") String partition, @QueryParam("reason") String reason,
                           @QueryParam("from") String from, @QueryParam("to") String to) {
@@ -132,6 +142,7 @@ public class DeadLetterResource {
     @RequiredLevel(AccessLevel.READ_WRITE)
     @Audited
     @Destructive(narrowedBy = "reason")
+    @QueueFrom(Source.CODE)
     public Batch replay(byte[] body) {
         return batches.replay(caller.get(), body);
     }
@@ -142,6 +153,7 @@ public class DeadLetterResource {
     @RequiredLevel(AccessLevel.ADMIN)
     @Audited
     @Destructive(narrowedBy = "reason")
+    @QueueFrom(Source.CODE)
     public Batch delete(byte[] body) {
         return batches.delete(caller.get(), body);
     }
@@ -151,8 +163,10 @@ public class DeadLetterResource {
     @Destructive
     @Path("{id}/replay")
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.CODE)
     public Response replay(@PathParam("id") String id, byte[] body) {
         Optional<UUID> deadLetter = Parameters.uuid(id);
+        deadLetter.ifPresent(one -> rights.require(Right.OPERATE, List.of(one)));
         return deadLetter.isEmpty() ? ReplayResponses.gone()
             : replayResponses.of(body, target -> replays.replay(caller.get(), deadLetter.get(), target));
     }

@@ -13,6 +13,8 @@ import dev.lockstep.platform.json.RequestReader;
 import dev.lockstep.platform.maintenance.Switch;
 import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.platform.rest.ErrorResponse;
+import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.Right;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.Pattern;
@@ -33,6 +35,8 @@ public class ReplayResponses {
     private Switches switches;
     @Inject
     private Transactions transactions;
+    @Inject
+    private CurrentCaller caller;
 
     /** The body, which may be empty; names are trimmed. A message for one group stays in its partition, where the group has its place. */
     record Request(@Pattern(regexp = NOT_BLANK, message = BLANK) String queue,
@@ -72,6 +76,9 @@ public class ReplayResponses {
             Target target = new String(body, StandardCharsets.UTF_8).isBlank() ? Target.origin(false)
                 : requests.readWithJson(body, Request.class, "payload")
                     .target(JsonBody.parse(body, 1, ErrorCode.BAD_REQUEST).field("payload"));
+            if (target.queue() != null) {
+                caller.rights().require(Right.PUSH, target.queue());
+            }
             return json(Response.Status.OK.getStatusCode(), transactions.retry(() -> replay.apply(target)));
         } catch (LimitRefusal refusal) {
             return json(Response.Status.CONFLICT.getStatusCode(),

@@ -18,8 +18,12 @@ import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.rest.ErrorResponse;
 import dev.lockstep.platform.security.AccessLevel;
+import dev.lockstep.platform.security.CallRights;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.platform.security.Right;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.POST;
@@ -118,9 +122,16 @@ public class FetchResource {
     @POST
     @Path("fetch")
     @RequiredLevel(AccessLevel.READ_ONLY)
+    @QueueFrom(Source.CODE)
     public void fetch(byte[] body, @Suspended AsyncResponse response) {
-        caller.requirePayloads();
+        CallRights rights = caller.rights();
+        if (!rights.isRestricted()) {
+            caller.requirePayloads();
+        }
         Fetch fetch = FetchRequest.fetch(body);
+        rights.require(Right.READ, fetch.reads(), Read::queue);
+        // with patterns that depends on the queues
+        caller.requirePayloads();
         UUID tenant = caller.get().tenant();
         Entries<Fetched> now = read(tenant, fetch);
         if (fetch.maxWaitMillis() == 0 || isEnough(now, fetch)) {
@@ -158,8 +169,10 @@ public class FetchResource {
     @POST
     @Path("fetch/offsets")
     @RequiredLevel(AccessLevel.READ_ONLY)
+    @QueueFrom(Source.CODE)
     public Entries<FoundOffset> offsets(byte[] body) {
         List<Lookup> lookups = FetchRequest.lookups(body);
+        caller.rights().require(Right.READ, lookups, Lookup::queue);
         UUID tenant = caller.get().tenant();
         List<Found> found = transactions.call(() -> repository.find(tenant, lookups));
         return new Entries<>(IntStream.range(0, found.size()).mapToObj(i -> FoundOffset.of(lookups.get(i), found.get(i))).toList());
@@ -169,8 +182,10 @@ public class FetchResource {
     @POST
     @Path("partitions/changed")
     @RequiredLevel(AccessLevel.READ_ONLY)
+    @QueueFrom(Source.CODE)
     public ChangedPartitions changed(byte[] body) {
         List<Changed> entries = FetchRequest.changed(body);
+        caller.rights().require(Right.READ, entries, Changed::queue);
         UUID tenant = caller.get().tenant();
         ChangedPages found = transactions.call(() -> repository.changed(tenant, entries));
         return new ChangedPartitions(WireTime.micros(found.safeTime()), false, IntStream.range(0, entries.size())

@@ -23,7 +23,10 @@ import dev.lockstep.platform.rest.ErrorResponse;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.platform.security.Right;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.NotNull;
@@ -121,6 +124,7 @@ public class GroupResource {
     }
 
     @GET
+    @QueueFrom(Source.NOWHERE)
     public List<Group> list() {
         Caller asking = caller.get();
         matches.catchUp(asking.tenant(), null);
@@ -129,6 +133,7 @@ public class GroupResource {
 
     @GET
     @Path("lagging")
+    @QueueFrom(Source.NOWHERE)
     public List<Lagging> lagging(@QueryParam("minLagSeconds") String minLagSeconds) {
         Caller asking = caller.get();
         long seconds = minLag(minLagSeconds);
@@ -146,6 +151,7 @@ public class GroupResource {
 
     @GET
     @Path("{group: [^/]+}")
+    @QueueFrom(Source.NOWHERE)
     public Response detail(@Encoded @PathParam("group") String group) {
         Caller asking = caller.get();
         String name = Names.ofSegment(group);
@@ -156,6 +162,7 @@ public class GroupResource {
 
     @GET
     @Path("positions")
+    @QueueFrom(Source.NOWHERE)
     public Response detailOfPositions() {
         return detail("positions");
     }
@@ -164,8 +171,14 @@ public class GroupResource {
     @POST
     @Path("positions")
     @RequiredLevel(AccessLevel.READ_ONLY)
+    @QueueFrom(Source.CODE)
     public Positions positions(byte[] body) {
         PositionsRequest request = PositionsRequest.parse(body);
+        if (request.entries() == null) {
+            caller.rights().requirePlainRole();
+        } else {
+            caller.rights().require(Right.READ, request.entries(), PositionsRequest.Entry::queue);
+        }
         Caller asking = caller.get();
         return Positions.of(request.group(), transactions.call(() -> request.entries() == null
             ? positions.allPositions(asking.tenant(), request.group()) : positions.positions(asking.tenant(), request)));
@@ -176,12 +189,14 @@ public class GroupResource {
     @Destructive
     @Path("{group: [^/]+}/subscription")
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.CODE)
     public Response subscribe(@Encoded @PathParam("group") String group, byte[] body) {
         String name = Names.ofSegment(group);
         return FilterChange.parse(body).map(change -> changeFilter(name, change)).orElseGet(() -> Response.ok(startAt(name, body)).build());
     }
 
     private Response changeFilter(String group, FilterChange change) {
+        caller.rights().require(Right.OPERATE, change.queue());
         UUID tenant = caller.get().tenant();
         return transactions.call(() -> traits.changeFilter(tenant, change.queue(), group, change.where().stored()))
             ? Response.ok(new FilterChange.Changed(true, group, change.queue(), change.where().text())).build()
@@ -190,6 +205,7 @@ public class GroupResource {
     }
 
     private Subscribed startAt(String name, byte[] body) {
+        caller.rights().requirePlainRole();
         Instant from = requests.read(body, Subscription.class).from();
         int registrations = transactions.retry(() -> service.subscribe(caller.get(), name, from));
         return new Subscribed(true, name, WireTime.micros(from), registrations);
@@ -200,6 +216,7 @@ public class GroupResource {
     @Destructive
     @Path("{group: [^/]*}/queues/{queue: [^/]*}/seek")
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.PATH)
     public Response seekQueue(@Encoded @PathParam("group") String group, @Encoded @PathParam("queue") String queue,
                               @QueryParam("toEnd") String toEnd, @QueryParam("timestamp") String timestamp, byte[] body) {
         return seek(Names.ofSegment(group), Names.ofSegment(queue), null, () -> seekTarget(toEnd, timestamp, body));
@@ -210,6 +227,7 @@ public class GroupResource {
     @Destructive
     @Path("{group: [^/]*}/queues/{queue: [^/]*}/partitions/{partition: [^/]*}/seek")
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.PATH)
     public Response seekPartition(@Encoded @PathParam("group") String group, @Encoded @PathParam("queue") String queue,
                                   @Encoded @PathParam("partition") String partition, @QueryParam("toEnd") String toEnd,
                                   @QueryParam("timestamp") String timestamp, byte[] body) {
@@ -294,6 +312,7 @@ public class GroupResource {
     @Destructive
     @Path("{group: [^/]+}")
     @RequiredLevel(AccessLevel.ADMIN)
+    @QueueFrom(Source.NOWHERE)
     public GroupDeleted delete(@Encoded @PathParam("group") String group, @QueryParam("deleteMetadata") String deleteMetadata) {
         return delete(Names.ofSegment(group), null, deleteMetadata);
     }
@@ -303,6 +322,7 @@ public class GroupResource {
     @Destructive
     @Path("positions")
     @RequiredLevel(AccessLevel.ADMIN)
+    @QueueFrom(Source.NOWHERE)
     public GroupDeleted deletePositions(@QueryParam("deleteMetadata") String deleteMetadata) {
         return delete("positions", null, deleteMetadata);
     }
@@ -312,6 +332,7 @@ public class GroupResource {
     @Destructive
     @Path("lagging")
     @RequiredLevel(AccessLevel.ADMIN)
+    @QueueFrom(Source.NOWHERE)
     public GroupDeleted deleteLagging(@QueryParam("deleteMetadata") String deleteMetadata) {
         return delete("lagging", null, deleteMetadata);
     }
@@ -321,6 +342,7 @@ public class GroupResource {
     @Destructive
     @Path("{group: [^/]+}/queues/{queue: [^/]+}")
     @RequiredLevel(AccessLevel.ADMIN)
+    @QueueFrom(Source.PATH)
     public GroupDeleted deleteOnQueue(@Encoded @PathParam("group") String group, @Encoded @PathParam("queue") String queue,
                                       @QueryParam("deleteMetadata") String deleteMetadata) {
         return delete(Names.ofSegment(group), Names.ofSegment(queue), deleteMetadata);

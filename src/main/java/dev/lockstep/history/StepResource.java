@@ -7,6 +7,8 @@ import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.transaction.RecordedPart;
 import dev.lockstep.transaction.RecordedStep;
@@ -28,6 +30,7 @@ import java.util.UUID;
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
 @RequiredLevel(AccessLevel.READ_ONLY)
+@QueueFrom(Source.NOWHERE)
 public class StepResource {
     private static final int LIMIT = 50;
     private static final int MAX_LIMIT = 200;

@@ -4,6 +4,7 @@ import com.github.f4b6a3.uuid.UuidCreator;
 import dev.lockstep.history.TraceBodies.TraceList;
 import dev.lockstep.history.TraceBodies.TraceNames;
 import dev.lockstep.history.TraceBodies.TraceRequest;
+import dev.lockstep.message.PartitionRights;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
@@ -15,7 +16,10 @@ import dev.lockstep.platform.rest.Page;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.platform.security.Right;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Encoded;
@@ -51,6 +55,8 @@ public class TraceResource {
     private CurrentCaller caller;
     @Inject
     private Transactions transactions;
+    @Inject
+    private PartitionRights rights;
 
     public record Recorded(boolean success, UUID traceId) {
     }
@@ -60,6 +66,7 @@ public class TraceResource {
 
     @POST
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.CODE)
     public Response record(byte[] body) {
         TraceRequest trace = requests.read(body, TraceRequest.class, "data", "messageId");
         JsonValue fields = JsonBody.parse(body, 1, ErrorCode.BAD_REQUEST);
@@ -68,7 +75,11 @@ public class TraceResource {
         // ignored unless it is a UUID
         JsonValue messageId = fields.field("messageId");
         UUID message = messageId == null ? null : messageId.uuidOrNull();
-        Long partition = trace.partitionId() == null ? null : Parameters.partitionId(trace.partitionId()).orElse(NO_PARTITION);
+        if (trace.partitionId() == null) {
+            caller.rights().requirePlainRole();
+        }
+        Long partition = trace.partitionId() == null ? null
+            : rights.require(Right.OPERATE, Parameters.partitionId(trace.partitionId())).orElse(NO_PARTITION);
         UUID id = UuidCreator.getTimeOrderedEpochPlus1();
         return transactions.call(() -> traces.record(caller.get().tenant(), id, trace, message, partition, json))
             ? Response.status(Response.Status.CREATED).entity(new Recorded(true, id)).build()
@@ -77,6 +88,7 @@ public class TraceResource {
 
     @GET
     @Path("names")
+    @QueueFrom(Source.NOWHERE)
     public TraceNames names(@QueryParam("limit") String limit, @QueryParam("offset") String offset) {
         Page page = Page.of(limit, offset, NAMES_LIMIT, MAX_LIMIT);
         return transactions.call(() -> traces.names(caller.get().tenant(), page));
@@ -84,6 +96,7 @@ public class TraceResource {
 
     @GET
     @Path("by-name/{name: [^/]+}")
+    @QueueFrom(Source.NOWHERE)
     public TraceList ofName(@Encoded @PathParam("name") String name, @QueryParam("limit") String limit,
                             @QueryParam("offset") String offset) {
         String sought = Names.ofSegment(name);
@@ -94,10 +107,11 @@ public class TraceResource {
     /** The traces of a message, which may be gone. An invalid partition id has none. */
     @GET
     @Path("{partitionId: [^/]+}/{transactionId: [^/]+}")
+    @QueueFrom(Source.CODE)
     public TraceList ofMessage(@Encoded @PathParam("partitionId") String partitionId,
                                @Encoded @PathParam("transactionId") String transactionId, @QueryParam("limit") String limit,
                                @QueryParam("offset") String offset) {
-        OptionalLong partition = Parameters.partitionId(Names.ofSegment(partitionId));
+        OptionalLong partition = rights.require(Right.READ, Parameters.partitionId(Names.ofSegment(partitionId)));
         String txn = Names.ofSegment(transactionId);
         Page page = Page.of(limit, offset, LIMIT, MAX_LIMIT);
         return partition.isEmpty() ? new TraceList(List.of(), 0, page)

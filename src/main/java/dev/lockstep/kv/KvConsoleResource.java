@@ -9,7 +9,10 @@ import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.platform.security.Right;
 import dev.lockstep.step.KeyResult;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -71,10 +74,12 @@ public class KvConsoleResource {
     @POST
     @Path("list")
     @RequiredLevel(AccessLevel.READ_ONLY)
+    @QueueFrom(Source.CODE)
     public Response list(byte[] body) {
         return KvRoutes.respond(() -> {
             KvRoutes.requireNoQuery(request.getQueryString());
             PageRequest page = PageRequest.of(KvRoutes.object(body));
+            currentCaller.rights().requireNamespace(Right.READ, page.namespace());
             UUID tenant = currentCaller.get().tenant();
             return KvRoutes.ok(transactions.call(() -> page(tenant, page)));
         });
@@ -92,6 +97,7 @@ public class KvConsoleResource {
     /** Lists the namespaces with their numbers of rows. */
     @GET
     @Path("namespaces")
+    @QueueFrom(Source.NOWHERE)
     public Response namespaces() {
         return KvRoutes.respond(() -> {
             KvRoutes.requireNoQuery(request.getQueryString());

@@ -17,7 +17,10 @@ import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.platform.security.Right;
 import dev.lockstep.step.KeyOperation;
 import dev.lockstep.step.KeyResult;
 import dev.lockstep.step.StepRefusedException;
@@ -86,6 +89,7 @@ public class KvResource {
 
     /** Applies several operations, all or none. */
     @POST
+    @QueueFrom(Source.CODE)
     public Response apply(byte[] body) {
         return KvRoutes.respond(() -> {
             IdempotencyKey idempotencyKey = keyOfWrite(body);
@@ -97,10 +101,12 @@ public class KvResource {
     @GET
     @Path(KEY)
     @RequiredLevel(AccessLevel.READ_ONLY)
+    @QueueFrom(Source.CODE)
     public Response get() {
         return KvRoutes.respond(() -> {
             switches.require(Switch.KV);
             KvKey key = key();
+            currentCaller.rights().requireNamespace(Right.READ, key.namespace());
             Caller caller = currentCaller.get();
             Optional<KeyResult.Entry> entry = transactions.call(() -> repository.find(caller.tenant(), key));
             KeyResult.Read read = new KeyResult.Read(entry.stream().toList(), List.of(key.key()), false);
@@ -114,6 +120,7 @@ public class KvResource {
     /** Writes a key. */
     @PUT
     @Path(KEY)
+    @QueueFrom(Source.CODE)
     public Response put(byte[] body) {
         return KvRoutes.respond(() -> {
             IdempotencyKey idempotencyKey = keyOfWrite(body);
@@ -128,6 +135,7 @@ public class KvResource {
     @DELETE
     @Destructive
     @Path(KEY)
+    @QueueFrom(Source.CODE)
     public Response delete(byte[] body) {
         return KvRoutes.respond(() -> {
             IdempotencyKey idempotencyKey = keyOfWrite(body);
@@ -141,8 +149,15 @@ public class KvResource {
     /** The key of a call that may write; null if it has none. Refuses the call while KV is paused. */
     private IdempotencyKey keyOfWrite(byte[] body) {
         IdempotencyKey key = calls.key(body, Response.Status.OK.getStatusCode());
-        calls.check(key, () -> switches.require(Switch.KV));
+        if (!currentCaller.rights().isRestricted()) {
+            requireNotPaused(key);
+        }
         return key;
+    }
+
+    /** A repetition gets its response instead, so patterns are checked before this. */
+    private void requireNotPaused(IdempotencyKey key) {
+        calls.check(key, () -> switches.require(Switch.KV));
     }
 
     private Response applyOne(IdempotencyKey key, KeyOperation operation) {
@@ -150,6 +165,10 @@ public class KvResource {
     }
 
     private Response apply(IdempotencyKey key, List<KeyOperation> operations, Function<List<KvResponse>, Object> form) {
+        if (currentCaller.rights().isRestricted()) {
+            currentCaller.rights().requireKeys(operations);
+            requireNotPaused(key);
+        }
         Caller caller = currentCaller.get();
         try {
             return KvRoutes.ok(calls.commit(key, () -> {

@@ -48,7 +48,8 @@ public final class KvRoutes {
         try {
             return call.get();
         } catch (Refusal refusal) {
-            return ErrorResponse.response(refusal.code(), Refused.of(refusal));
+            return refusal.code() == ErrorCode.FORBIDDEN ? ErrorResponse.of(refusal.code(), refusal.getMessage())
+                : ErrorResponse.response(refusal.code(), Refused.of(refusal));
         }
     }
 

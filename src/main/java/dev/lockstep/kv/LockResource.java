@@ -16,6 +16,8 @@ import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.POST;
@@ -29,6 +31,7 @@ import java.util.Optional;
 /** {@code POST /api/v1/locks}: locks and semaphores as keys that expire (contract section C.4). */
 @Path("/api/v1/locks")
 @RequiredLevel(AccessLevel.READ_WRITE)
+@QueueFrom(Source.NOWHERE)
 public class LockResource {
     static final int MAX_PERMITS = 1024;
     static final int MAX_NAME_BYTES = 256;

@@ -16,6 +16,8 @@ import dev.lockstep.platform.rest.Window;
 import dev.lockstep.platform.rest.Window.TimeRange;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.queue.QueueFilter;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -159,6 +161,7 @@ public class ActivityResource {
 
     @GET
     @Path("queue-ops")
+    @QueueFrom(Source.QUERY)
     public QueueOps queueOps(@QueryParam("queue") String queue, @QueryParam("namespace") String namespace, @QueryParam("task") String task,
                              @QueryParam("from") String from, @QueryParam("to") String to) {
         QueueFilter filter = QueueFilter.of(queue, namespace, task, from, to);
@@ -176,6 +179,7 @@ public class ActivityResource {
 
     @GET
     @Path("workload")
+    @QueueFrom(Source.QUERY)
     public Workload workload(@QueryParam("groupBy") String groupBy, @QueryParam("queue") String queue,
                              @QueryParam("namespace") String namespace, @QueryParam("task") String task, @QueryParam("from") String from,
                              @QueryParam("to") String to) {
@@ -204,6 +208,7 @@ public class ActivityResource {
 
     @GET
     @Path("retention")
+    @QueueFrom(Source.QUERY)
     public Retention retention(@QueryParam("groupBy") String groupBy, @QueryParam("queue") String queue,
                                @QueryParam("namespace") String namespace, @QueryParam("task") String task, @QueryParam("from") String from,
                                @QueryParam("to") String to) {

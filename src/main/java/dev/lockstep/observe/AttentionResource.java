@@ -2,6 +2,8 @@ package dev.lockstep.observe;
 
 import dev.lockstep.observe.LatestFigures.FromFigures;
 import dev.lockstep.platform.security.AccessLevel;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -22,6 +24,7 @@ public class AttentionResource {
     private Verdicts verdicts;
 
     @GET
+    @QueueFrom(Source.QUERY)
     public Verdicts.Verdict attention(@QueryParam("queue") String queue, @QueryParam("limit") String limit) {
         return verdicts.attention(queue, limit);
     }

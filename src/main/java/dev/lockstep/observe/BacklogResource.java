@@ -15,6 +15,8 @@ import dev.lockstep.platform.rest.Page;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.QuotesValues;
 import dev.lockstep.platform.security.RequiredLevel;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -156,6 +158,7 @@ public class BacklogResource {
     /** One request of a page that stays open costs less than three. */
     @GET
     @Path("summary")
+    @QueueFrom(Source.NOWHERE)
     public Summary summary() {
         return new Summary(attention.attention(null, "6"), activity(null), backlogs(null, null, null, null, "8", null));
     }
@@ -163,6 +166,7 @@ public class BacklogResource {
     /** The tenant's queues, as many as were asked for. */
     @GET
     @Path("backlogs")
+    @QueueFrom(Source.QUERY)
     public Backlogs backlogs(@QueryParam("queue") String name, @QueryParam("search") String search, @QueryParam("namespace") String namespace,
                              @QueryParam("sort") String sort, @QueryParam("limit") String limit, @QueryParam("offset") String offset) {
         String sought = search == null ? "" : search.toLowerCase(Locale.ROOT);
@@ -189,6 +193,7 @@ public class BacklogResource {
     /** The sums of the tenant's queues. */
     @GET
     @Path("activity")
+    @QueueFrom(Source.NOWHERE)
     public Activity activity(@QueryParam("minutes") String minutes) {
         int asked = (int) Math.max(1, Math.min(Parameters.number("minutes", minutes, Series.MINUTES), Series.MINUTES));
         Figures figures = latest.get();

@@ -5,6 +5,8 @@ import dev.lockstep.observe.DatabaseViews.PostgresStats;
 import dev.lockstep.observe.DatabaseViews.SystemMetrics;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.security.AccessLevel;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -18,6 +20,7 @@ import jakarta.ws.rs.core.MediaType;
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
 @RequiredLevel(AccessLevel.READ_ONLY)
+@QueueFrom(Source.NOWHERE)
 public class DatabaseResource {
     @Inject
     private DatabaseRepository database;

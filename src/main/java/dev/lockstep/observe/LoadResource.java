@@ -9,6 +9,8 @@ import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.queue.QueueFilter;
 import dev.lockstep.ready.ReadinessIndexes;
@@ -62,6 +64,7 @@ public class LoadResource {
 
     @GET
     @Path("worker-metrics")
+    @QueueFrom(Source.QUERY)
     public Workers workers(@QueryParam("queue") String queue, @QueryParam("namespace") String namespace, @QueryParam("task") String task) {
         QueueFilter filter = QueueFilter.of(queue, namespace, task);
         return transactions.call(() -> {
@@ -73,6 +76,7 @@ public class LoadResource {
 
     @GET
     @Path("queue-lag")
+    @QueueFrom(Source.QUERY)
     public List<QueueLag> queueLag(@QueryParam("queue") String queue, @QueryParam("namespace") String namespace,
                                    @QueryParam("task") String task) {
         QueueFilter filter = QueueFilter.of(queue, namespace, task);
@@ -81,6 +85,7 @@ public class LoadResource {
 
     @GET
     @Path("partition-liveness")
+    @QueueFrom(Source.QUERY)
     public Liveness liveness(@QueryParam("queue") String queue, @QueryParam("namespace") String namespace, @QueryParam("task") String task,
                              @QueryParam("limit") String limit) {
         QueueFilter filter = QueueFilter.of(queue, namespace, task);
@@ -90,6 +95,7 @@ public class LoadResource {
 
     @GET
     @Path("queue-parked-replicas")
+    @QueueFrom(Source.NOWHERE)
     public WaitingPops waitingPops() {
         List<WaitingPop> pops = readiness.waiting(caller.get().tenant()).stream().filter(count -> count.pops() > 0)
             .map(count -> new WaitingPop(count.queue(), count.group(), count.partition(), count.pops()))

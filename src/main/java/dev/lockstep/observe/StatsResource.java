@@ -1,6 +1,8 @@
 package dev.lockstep.observe;
 
 import dev.lockstep.platform.security.AccessLevel;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.POST;
@@ -12,6 +14,7 @@ import jakarta.ws.rs.core.MediaType;
 @Path("/api/v1/stats")
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
+@QueueFrom(Source.NOWHERE)
 public class StatsResource {
     /** @param refreshed always false: each request computes its statistics */
     public record Refreshed(boolean success, boolean refreshed, String message) {

@@ -24,6 +24,8 @@ import dev.lockstep.platform.rest.Window;
 import dev.lockstep.platform.rest.Window.TimeRange;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.queue.QueueFilter;
 import dev.lockstep.queue.QueueOptions;
@@ -152,6 +154,7 @@ public class StatusResource {
     }
 
     @GET
+    @QueueFrom(Source.QUERY)
     public Status status(@QueryParam("queue") String queue, @QueryParam("namespace") String namespace, @QueryParam("task") String task,
                          @QueryParam("from") String from, @QueryParam("to") String to) {
         QueueFilter filter = QueueFilter.of(queue, namespace, task, from, to);
@@ -164,12 +167,13 @@ public class StatusResource {
             return new Status(window.range(), window.bucketMinutes(), samples.series(tenant, filter, window).stream()
                 .map(bucket -> Throughput.of(bucket, window.bucketMinutes())).toList(),
                 summaries.stream().map(QueueStatus::of).toList(), QueueSummary.sum(summaries), Leases.of(load.leases(tenant, filter)),
-                deadLetters.count(tenant, errors), WireTime.millis(window.now()));
+                deadLetters.count(tenant, filter.queue(), errors), WireTime.millis(window.now()));
         });
     }
 
     @GET
     @Path("queues")
+    @QueueFrom(Source.NOWHERE)
     public StatusQueues queues(@QueryParam("limit") String limit, @QueryParam("offset") String offset) {
         Page page = Page.of(limit, offset, QUEUES, QueueBrowseRepository.MAX_QUEUES);
         return new StatusQueues(transactions.call(() -> queues.summaries(caller.get().tenant(), page)), page);
@@ -177,6 +181,7 @@ public class StatusResource {
 
     @GET
     @Path("queues/{queue: [^/]+}")
+    @QueueFrom(Source.PATH)
     public StatusQueue queue(@Encoded @PathParam("queue") String queue, @QueryParam("limit") String limit,
                              @QueryParam("offset") String offset) {
         String name = Names.ofSegment(queue);
@@ -187,6 +192,7 @@ public class StatusResource {
 
     @GET
     @Path("analytics")
+    @QueueFrom(Source.QUERY)
     public History history(@QueryParam("queue") String queue, @QueryParam("namespace") String namespace, @QueryParam("task") String task,
                          @QueryParam("from") String from, @QueryParam("to") String to) {
         QueueFilter filter = QueueFilter.of(queue, namespace, task, from, to);

@@ -13,7 +13,10 @@ import dev.lockstep.platform.json.RequestReader;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.platform.security.Right;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DELETE;
@@ -55,6 +58,7 @@ public class PauseResource {
     }
 
     @GET
+    @QueueFrom(Source.NOWHERE)
     public PauseList list() {
         return new PauseList(transactions.call(() -> repository.list(caller.get().tenant(), null)));
     }
@@ -64,8 +68,10 @@ public class PauseResource {
     @Audited
     @Destructive
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.CODE)
     public Response add(byte[] body) {
         Request request = requests.read(body, Request.class);
+        caller.rights().require(Right.OPERATE, request.queue());
         Caller by = caller.get();
         PauseView added = transactions.call(() -> {
             Target target = repository.target(by.tenant(), request).orElseThrow(() -> notFound("Queue"));
@@ -97,10 +103,12 @@ public class PauseResource {
     @Destructive
     @Path("{id}")
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.CODE)
     public Removed remove(@PathParam("id") String id) {
         PauseView removed = !id.matches("[0-9]{1,18}") ? null : transactions.call(() -> {
             List<PauseView> found = repository.list(caller.get().tenant(), Long.parseLong(id));
-            return repository.remove(caller.get().tenant(), Long.parseLong(id)) && !found.isEmpty() ? found.get(0) : null;
+            found.forEach(pause -> caller.rights().requireStored(Right.OPERATE, pause.queue(), "pause"));
+            return !found.isEmpty() && repository.remove(caller.get().tenant(), Long.parseLong(id)) ? found.get(0) : null;
         });
         if (removed == null) {
             throw notFound("Pause");

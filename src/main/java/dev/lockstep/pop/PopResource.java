@@ -16,7 +16,10 @@ import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.CurrentRequest;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.platform.security.Right;
 import dev.lockstep.platform.trace.MessagingCall;
 import dev.lockstep.platform.trace.SpanLinks;
 import dev.lockstep.pop.WaitingPopFilter.WaitingGet;
@@ -81,6 +84,7 @@ public class PopResource {
     private ContextService contexts;
 
     @GET
+    @QueueFrom(Source.NOWHERE)
     public Response discover() {
         UnaryOperator<String> query = query();
         PopTarget target = PopTarget.discovery(PopRequest.text(query, "namespace"), PopRequest.text(query, "task"));
@@ -91,24 +95,28 @@ public class PopResource {
 
     @GET
     @Path("queue/{queue}")
+    @QueueFrom(Source.CODE)
     public Response pop(@Encoded @PathParam("queue") String queue) {
         return pop(PopTarget.queue(Names.ofSegment(queue)), request(queue).withAutopilot(uri.getQueryParameters()::getFirst));
     }
 
     @GET
     @Path("queue/{queue}/partition/{partition}")
+    @QueueFrom(Source.CODE)
     public Response popPinned(@Encoded @PathParam("queue") String queue, @Encoded @PathParam("partition") String partition) {
         return pop(PopTarget.partition(Names.ofSegment(queue), Names.ofSegment(partition)), request(queue));
     }
 
     @WaitingGet
     @Path("queue/{queue}")
+    @QueueFrom(Source.CODE)
     public void await(@Encoded @PathParam("queue") String queue, @Suspended AsyncResponse response) {
         await(PopTarget.queue(Names.ofSegment(queue)), request(queue).withAutopilot(uri.getQueryParameters()::getFirst), response);
     }
 
     @WaitingGet
     @Path("queue/{queue}/partition/{partition}")
+    @QueueFrom(Source.CODE)
     public void awaitPinned(@Encoded @PathParam("queue") String queue, @Encoded @PathParam("partition") String partition,
                             @Suspended AsyncResponse response) {
         await(PopTarget.partition(Names.ofSegment(queue), Names.ofSegment(partition)), request(queue), response);
@@ -121,6 +129,7 @@ public class PopResource {
     }
 
     private PopRequest request(String queue) {
+        caller.rights().require(Right.CONSUME, Names.ofSegment(queue));
         PopRequest request = PopRequest.of(query(), settings);
         Names.requireFit(Names.ofSegment(queue), request.group());
         return request;

@@ -65,11 +65,7 @@ public class OpeningService {
         if (lifetimeSeconds < 0 || lifetimeSeconds > MAX_LIFETIME_SECONDS) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "lifetimeSeconds must be 0 to " + MAX_LIFETIME_SECONDS);
         }
-        if (what.group().equals(Ack.QUEUE_MODE) || Names.fault(what.queue() + " " + what.group()) != null) {
-            throw new Refusal(ErrorCode.BAD_REQUEST, "that is no name of a queue or a group");
-        }
-        Names.requireFit(what.queue(), what.group());
-        ConfigureRequest request = DeclaredQueue.request(what.queue(), options);
+        ConfigureRequest request = request(what, options);
         boolean isKnown = lifetimeSeconds > 0 && lifetimes.renew(what, lifetimeSeconds);
         boolean created = !isKnown && (create(what, request) || (lifetimeSeconds > 0 && what.isReserved()));
         if (lifetimeSeconds > 0 && created) {
@@ -79,6 +75,21 @@ public class OpeningService {
         }
 
         return new Queues.Opened(created, !queues.isWorkQueue(what.tenant(), what.queue()));
+    }
+
+    /** What {@link #open} returns without a lifetime, if it would create nothing. */
+    public Optional<Queues.Opened> find(Owned what, List<String> options) {
+        request(what, options);
+        return traits.find(what.tenant(), what.queue(), what.group()).filter(found -> what.group().isEmpty() || found.isRegistered())
+            .map(found -> new Queues.Opened(false, !queues.isWorkQueue(what.tenant(), what.queue())));
+    }
+
+    private static ConfigureRequest request(Owned what, List<String> options) {
+        if (what.group().equals(Ack.QUEUE_MODE) || Names.fault(what.queue() + " " + what.group()) != null) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, "that is no name of a queue or a group");
+        }
+        Names.requireFit(what.queue(), what.group());
+        return DeclaredQueue.request(what.queue(), options);
     }
 
     private boolean create(Owned what, ConfigureRequest request) {

@@ -2,7 +2,10 @@ package dev.lockstep.pull;
 
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import dev.lockstep.claim.PoppedMessage;
+import dev.lockstep.cursor.LeaseId;
+import dev.lockstep.cursor.LeaseRepository;
 import dev.lockstep.message.MessageHeaders;
+import dev.lockstep.message.PartitionRights;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
@@ -10,8 +13,12 @@ import dev.lockstep.platform.input.Destructive;
 import dev.lockstep.platform.json.RequestReader;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.AccessLevel;
+import dev.lockstep.platform.security.CallRights;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.platform.security.Right;
 import dev.lockstep.pull.LifetimeRepository.Owned;
 import dev.lockstep.queues.Head;
 import dev.lockstep.queues.Peek;
@@ -27,6 +34,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -55,6 +63,10 @@ public class PullResource {
 
     @Inject
     private Transactions transactions;
+    @Inject
+    private PartitionRights partitionRights;
+    @Inject
+    private LeaseRepository leases;
 
     public record OpenBody(@NotEmpty(message = NO_QUEUE) String queue, @Nullable String consumerGroup, @Nullable List<String> options,
             int lifetimeSeconds) {
@@ -98,24 +110,39 @@ public class PullResource {
 
     @POST
     @Path("open")
+    @QueueFrom(Source.CODE)
     public Queues.Opened open(byte[] body) {
         OpenBody request = requests.readKnown(body, OpenBody.class);
         List<String> options = Stream.ofNullable(request.options()).flatMap(List::stream).map(String::valueOf).toList();
+        CallRights rights = caller.rights();
+        if (!rights.has(Right.CONSUME, request.queue())) {
+            rights.require(Right.OPTIONS, request.queue());
+            Optional<Queues.Opened> asItIs = request.lifetimeSeconds() != 0 ? Optional.empty()
+                : transactions.retry(() -> opening.find(owned(request.queue(), request.consumerGroup()), options));
+            if (asItIs.isPresent()) {
+                return asItIs.get();
+            }
+        }
+        rights.require(Right.CONSUME, request.queue());
         return transactions.retry(() -> opening.open(owned(request.queue(), request.consumerGroup()), options, request.lifetimeSeconds()));
     }
 
     @POST
     @Path("close")
     @Destructive
+    @QueueFrom(Source.CODE)
     public Closed close(byte[] body) {
         CloseBody request = requests.readKnown(body, CloseBody.class);
+        caller.rights().require(Right.CONSUME, request.queue());
         return new Closed(transactions.retry(() -> opening.close(owned(request.queue(), request.consumerGroup()), true)));
     }
 
     @POST
     @Path("join")
+    @QueueFrom(Source.CODE)
     public Joined join(byte[] body) {
         JoinBody request = requests.readKnown(body, JoinBody.class);
+        caller.rights().require(Right.CONSUME, request.queue());
         return transactions.retry(() -> opening.join(owned(request.queue(), request.consumerGroup()), request.expiryHeader(),
             request.description())).map(start -> new Joined(WireTime.micros(start)))
             .orElseThrow(() -> new Refusal(ErrorCode.NOT_FOUND, "the queue has no such group; open it first"));
@@ -123,16 +150,24 @@ public class PullResource {
 
     @POST
     @Path("release")
+    @QueueFrom(Source.CODE)
     public void release(byte[] body) {
         ReleaseBody request = requests.readKnown(body, ReleaseBody.class);
+        Optional<LeaseId> lease = LeaseId.parse(request.leaseId());
+        if (lease.isPresent() && !partitionRights.requireForLease(lease.get().partitionIds(),
+            () -> transactions.call(() -> leases.isLive(caller.get().tenant(), lease.get())))) {
+            return;
+        }
         pulls.release(caller.get(), Objects.requireNonNullElse(request.consumerGroup(), ""), request.leaseId(), request.partitionId(),
             request.offsets());
     }
 
     @POST
     @Path("peek")
+    @QueueFrom(Source.CODE)
     public Peeked peek(byte[] body) {
         PeekBody request = requests.readKnown(body, PeekBody.class);
+        caller.rights().require(Right.CONSUME, request.queue());
         Peek page = new Peek(request.queue(), partition(request.partition()), Objects.requireNonNullElse(request.after(), -1L),
             request.deliverable());
         return new Peeked(pulls.peek(caller.get(), page).stream().map(PullResource::view).toList());
@@ -140,8 +175,10 @@ public class PullResource {
 
     @POST
     @Path("take")
+    @QueueFrom(Source.CODE)
     public Taken take(byte[] body) {
         TakeBody request = requests.readKnown(body, TakeBody.class);
+        caller.rights().require(Right.CONSUME, request.queue());
         return new Taken(pulls.take(caller.get(), request.queue(), partition(request.partition()), request.offsets(),
             request.leaseSeconds()).map(lease -> lease.messages().get(0).message()).stream().toList());
     }

@@ -10,7 +10,10 @@ import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.platform.security.Right;
 import dev.lockstep.platform.trace.MessagingCall;
 import dev.lockstep.platform.trace.SpanLinks;
 import dev.lockstep.platform.trace.TraceContext;
@@ -49,9 +52,11 @@ public class PushResource {
     private HttpHeaders headers;
 
     @POST
+    @QueueFrom(Source.CODE)
     public Response push(byte[] body) {
         TraceContext trace = TraceContext.of(headers).orElse(null);
         List<Push> items = parse(body);
+        caller.rights().require(Right.PUSH, items, Push::queue);
         SpanLinks.ofThisCall().describe(() -> MessagingCall.sending("push", items));
         List<ItemResponse> responses = pushes.push(caller.get(), trace, items,
             calls.key(body, Response.Status.CREATED.getStatusCode()));

@@ -6,9 +6,13 @@ import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.input.Booleans;
 import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.security.AccessLevel;
+import dev.lockstep.platform.security.CallRights;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.platform.security.Right;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.POST;
@@ -16,6 +20,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.util.Optional;
 import java.util.UUID;
 
 /** {@code POST /api/v1/configure} (contract section B.2). */
@@ -50,10 +55,17 @@ public class ConfigureResource {
 
     @POST
     @Audited
+    @QueueFrom(Source.CODE)
     public Response configure(@QueryParam("createOnly") String createOnly, byte[] body) {
         boolean mustBeNew = Booleans.read("createOnly", createOnly, false);
         ConfigureRequest request = ConfigureRequest.parse(body, defaults.configured());
-        Queue queue = transactions.retry(() -> service.configure(caller.get(), request, mustBeNew));
+        CallRights rights = caller.rights();
+        boolean onlyLooks = !mustBeNew && !rights.has(Right.OPERATE, request.queue()) && rights.has(Right.OPTIONS, request.queue());
+        Optional<Queue> asItIs = onlyLooks ? transactions.retry(() -> service.findUnchanged(caller.get(), request)) : Optional.empty();
+        Queue queue = asItIs.orElseGet(() -> {
+            rights.require(Right.OPERATE, request.queue());
+            return transactions.retry(() -> service.configure(caller.get(), request, mustBeNew));
+        });
         boolean isPlain = queue.options().encryptionEnabled() && !cipher.isActive();
         OptionWarnings.ofQueue(request.options().keySet(), queue.options());
         if (isPlain) {

@@ -16,6 +16,7 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Creates a queue or changes its options, in one transaction (contract section B.2). */
@@ -57,6 +58,14 @@ public class ConfigureService {
             throw new Refusal(ErrorCode.CONFLICT, "queue is taken: a queue with this name exists already");
         }
         return configure(existing.orElseGet(() -> lockCreated(caller, request)), isNew, request);
+    }
+
+    /** The queue, if it exists and the request would change nothing of it. */
+    public Optional<Queue> findUnchanged(Caller caller, ConfigureRequest request) {
+        return queues.find(caller.tenant(), request.queue()).filter(queue ->
+            request.optionsAfter(queue.options(), defaults.configured()).values().equals(queue.options().values())
+                && Objects.equals(request.labelAfter(queue.namespace(), request.namespace()), queue.namespace())
+                && Objects.equals(request.labelAfter(queue.task(), request.task()), queue.task()));
     }
 
     /** Creates the queue as the request describes it. Returns false and changes nothing if it exists. */

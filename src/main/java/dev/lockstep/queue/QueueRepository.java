@@ -7,6 +7,7 @@ import dev.lockstep.step.Push;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
+import jakarta.persistence.TypedQuery;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,10 +39,16 @@ public class QueueRepository extends PipelineRepository {
 
     /** Locks the queue until the transaction ends, so that no other call configures it. */
     Optional<Queue> lock(UUID tenant, String name) {
+        return named(tenant, name).setLockMode(LockModeType.PESSIMISTIC_WRITE).getResultStream().findFirst();
+    }
+
+    Optional<Queue> find(UUID tenant, String name) {
+        return named(tenant, name).getResultStream().findFirst();
+    }
+
+    private TypedQuery<Queue> named(UUID tenant, String name) {
         return entities.createQuery("select q from Queue q where q.tenant = :tenant and q.name = :name", Queue.class)
-            .setParameter("tenant", tenant).setParameter("name", name)
-            .setLockMode(LockModeType.PESSIMISTIC_WRITE)
-            .getResultStream().findFirst();
+            .setParameter("tenant", tenant).setParameter("name", name);
     }
 
     /** Creates the queue without labels; false if it exists already. */

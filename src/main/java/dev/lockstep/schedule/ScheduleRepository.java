@@ -170,11 +170,6 @@ public class ScheduleRepository extends PipelineRepository {
     }
 
     /** Returns whether there was such a schedule. */
-    boolean delete(UUID tenant, String name) {
-        return entities.createQuery("delete from Schedule s where s.tenant = :tenant and s.name = :name")
-            .setParameter("tenant", tenant).setParameter("name", name).executeUpdate() > 0;
-    }
-
     /** The schedules that the code of a deployment declares. */
     List<Schedule> declaredBy(String deployment) {
         return entities.createQuery("select s from Schedule s where s.declaredBy = :deployment order by s.name", Schedule.class)

@@ -8,7 +8,10 @@ import dev.lockstep.platform.input.Destructive;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.platform.security.Right;
 import dev.lockstep.push.PushResponses.ItemResponse;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -54,6 +57,7 @@ public class ScheduleResource {
     }
 
     @GET
+    @QueueFrom(Source.NOWHERE)
     public SchedulePage list(@QueryParam("after") String after, @QueryParam("limit") String limit) {
         String start = Parameters.name(after);
         int rows = (int) Math.max(1, Math.min(Parameters.number("limit", limit, MAX_PAGE), MAX_PAGE));
@@ -63,9 +67,11 @@ public class ScheduleResource {
 
     @GET
     @Path("{name: [^/]+}")
+    @QueueFrom(Source.CODE)
     public ScheduleView get(@Encoded @PathParam("name") String name) {
-        return transactions.call(() -> repository.find(caller.get().tenant(),
-                Names.ofSegment(name))).orElseThrow(Schedule::notFound).view();
+        Schedule found = transactions.call(() -> repository.find(caller.get().tenant(), Names.ofSegment(name))).orElseThrow(Schedule::notFound);
+        caller.rights().requireStored(Right.READ, found.queueName(), "schedule");
+        return found.view();
     }
 
     /** Creates a schedule or, unless {@code replace} is false, replaces it. */
@@ -73,10 +79,11 @@ public class ScheduleResource {
     @Audited
     @Path("{name: [^/]+}")
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.CODE)
     public ScheduleView put(@Encoded @PathParam("name") String name, @QueryParam("replace") String replace, byte[] body) {
         ScheduleDefinition definition = ScheduleDefinition.parse(Names.ofSegment(name), body);
         boolean mayReplace = Booleans.read("replace", replace, true);
-        return transactions.retry(() -> service.put(caller.get(), definition, mayReplace)).view();
+        return transactions.retry(() -> service.put(caller.get(), caller.rights(), definition, mayReplace)).view();
     }
 
     @DELETE
@@ -84,11 +91,13 @@ public class ScheduleResource {
     @Destructive
     @Path("{name: [^/]+}")
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.CODE)
     public Deleted delete(@Encoded @PathParam("name") String name) {
         String decoded = Names.ofSegment(name);
-        if (!transactions.call(() -> repository.delete(caller.get().tenant(), decoded))) {
-            throw Schedule.notFound();
-        }
+        transactions.retry(() -> {
+            service.delete(caller.get(), caller.rights(), decoded);
+            return null;
+        });
         return new Deleted(true, decoded);
     }
 
@@ -97,8 +106,9 @@ public class ScheduleResource {
     @Destructive
     @Path("{name: [^/]+}/pause")
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.CODE)
     public ScheduleView pause(@Encoded @PathParam("name") String name) {
-        return transactions.retry(() -> service.pause(caller.get(), Names.ofSegment(name), true)).view();
+        return transactions.retry(() -> service.pause(caller.get(), caller.rights(), Names.ofSegment(name), true)).view();
     }
 
     @POST
@@ -106,8 +116,9 @@ public class ScheduleResource {
     @Destructive
     @Path("{name: [^/]+}/resume")
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.CODE)
     public ScheduleView resume(@Encoded @PathParam("name") String name) {
-        return transactions.retry(() -> service.pause(caller.get(), Names.ofSegment(name), false)).view();
+        return transactions.retry(() -> service.pause(caller.get(), caller.rights(), Names.ofSegment(name), false)).view();
     }
 
     /** Pushes the message now, also while the schedule is paused. Its next run stays as it is. */
@@ -116,7 +127,8 @@ public class ScheduleResource {
     @Destructive
     @Path("{name: [^/]+}/run")
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.CODE)
     public ItemResponse run(@Encoded @PathParam("name") String name) {
-        return transactions.retry(() -> service.runNow(caller.get(), Names.ofSegment(name)));
+        return transactions.retry(() -> service.runNow(caller.get(), caller.rights(), Names.ofSegment(name)));
     }
 }

@@ -8,7 +8,9 @@ import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Warnings;
+import dev.lockstep.platform.security.CallRights;
 import dev.lockstep.platform.security.Caller;
+import dev.lockstep.platform.security.Right;
 import dev.lockstep.platform.upgrade.OlderFormat;
 import dev.lockstep.platform.upgrade.OlderNodes;
 import dev.lockstep.platform.wake.AfterCommit;
@@ -74,14 +76,15 @@ public class ScheduleService {
      *
      * @throws Refusal conflict if it exists and may not be replaced; limit_exceeded if the tenant has as many schedules as it may have
      */
-    public Schedule put(Caller caller, ScheduleDefinition definition, boolean mayReplace) {
+    public Schedule put(Caller caller, CallRights rights, ScheduleDefinition definition, boolean mayReplace) {
+        rights.require(Right.OPERATE, definition.message().queue());
         if (definition.timing().needsNewNodes()) {
             olderNodes.requireNone(OlderFormat.TWO, "cron with a nickname or such steps");
         }
         if (!definition.message().headers().isEmpty()) {
             olderNodes.requireNone(OlderFormat.TWO, "headers");
         }
-        Schedule schedule = save(caller, definition, null, mayReplace);
+        Schedule schedule = save(caller, rights, definition, null, mayReplace);
         if (!definition.overlap() && !readers.hasReader(schedule)) {
             Warnings.add((definition.consumerGroup().equals(Ack.QUEUE_MODE) ? "consumerGroup is missing, and nobody reads the queue without"
                 + " a group" : "consumerGroup does not read the queue") + " yet: all runs after the first are left out until that changes");
@@ -93,9 +96,9 @@ public class ScheduleService {
     }
 
     /** @param deployment whose code declares it, or null */
-    private Schedule save(Caller caller, ScheduleDefinition definition, String deployment, boolean mayReplace) {
+    private Schedule save(Caller caller, CallRights rights, ScheduleDefinition definition, String deployment, boolean mayReplace) {
         Instant now = schedules.now();
-        Schedule schedule = schedules.lock(caller.tenant(), definition.name()).orElse(null);
+        Schedule schedule = lock(caller, rights, definition.name()).orElse(null);
         if (schedule != null && !mayReplace) {
             throw new Refusal(ErrorCode.CONFLICT, "name is taken: there is such a schedule already");
         }
@@ -115,6 +118,18 @@ public class ScheduleService {
         return schedule;
     }
 
+    /** The right is checked under the lock, because a schedule can be given another queue. */
+    private Optional<Schedule> lock(Caller caller, CallRights rights, String name) {
+        Optional<Schedule> schedule = schedules.lock(caller.tenant(), name);
+        schedule.ifPresent(found -> rights.requireStored(Right.OPERATE, found.queueName(), "schedule"));
+        return schedule;
+    }
+
+    /** @throws Refusal not_found */
+    public void delete(Caller caller, CallRights rights, String name) {
+        schedules.remove(lock(caller, rights, name).orElseThrow(Schedule::notFound));
+    }
+
     private void requireRoom(UUID tenant) {
         long most = settings.number(Setting.MAX_SCHEDULES);
         if (schedules.count(tenant) >= most) {
@@ -127,21 +142,21 @@ public class ScheduleService {
     public int declare(String deployment, List<ScheduleDefinition> definitions) {
         Set<String> names = definitions.stream().map(ScheduleDefinition::name).collect(Collectors.toSet());
         schedules.declaredBy(deployment).stream().filter(schedule -> !names.contains(schedule.name())).forEach(schedules::remove);
-        definitions.forEach(definition -> save(Caller.ANONYMOUS, definition, deployment, true));
+        definitions.forEach(definition -> save(Caller.ANONYMOUS, CallRights.UNRESTRICTED, definition, deployment, true));
         return definitions.size();
     }
 
     /** Stops the runs of a schedule, or starts them again. @throws Refusal not_found */
-    public Schedule pause(Caller caller, String name, boolean pauses) {
-        Schedule schedule = schedules.lock(caller.tenant(), name).orElseThrow(Schedule::notFound);
+    public Schedule pause(Caller caller, CallRights rights, String name, boolean pauses) {
+        Schedule schedule = lock(caller, rights, name).orElseThrow(Schedule::notFound);
         schedule.pause(pauses, schedules.now());
         afterCommit.fire(List.of(new Replanned()));
         return schedule;
     }
 
     /** Pushes the message of a schedule, and leaves its next run as it is. @throws Refusal not_found */
-    public ItemResponse runNow(Caller caller, String name) {
-        Schedule schedule = schedules.lock(caller.tenant(), name).orElseThrow(Schedule::notFound);
+    public ItemResponse runNow(Caller caller, CallRights rights, String name) {
+        Schedule schedule = lock(caller, rights, name).orElseThrow(Schedule::notFound);
         return push(caller.tenant(), List.of(NewMessage.of(schedule.runNow(schedules.now()), caller.producerSub(), null))).get(0);
     }
 

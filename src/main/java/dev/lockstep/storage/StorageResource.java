@@ -7,6 +7,8 @@ import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.storage.StorageRepository.Measurement;
 import dev.lockstep.storage.StorageRepository.QueueUsage;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
 @RequiredLevel(AccessLevel.READ_ONLY)
+@QueueFrom(Source.NOWHERE)
 public class StorageResource {
     private static final int MAX_QUEUES = 100;
 

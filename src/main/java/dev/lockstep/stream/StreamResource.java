@@ -10,6 +10,8 @@ import dev.lockstep.platform.rest.ErrorResponse;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.platform.trace.TraceContext;
 import dev.lockstep.push.PushResponses.ItemResponse;
@@ -38,6 +40,7 @@ import java.util.function.Supplier;
 @Path("streams/v1")
 @Produces(MediaType.APPLICATION_JSON)
 @RequiredLevel(AccessLevel.READ_WRITE)
+@QueueFrom(Source.NOWHERE)
 public class StreamResource {
     @Inject
     private StreamService service;

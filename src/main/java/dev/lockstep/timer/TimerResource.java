@@ -24,7 +24,10 @@ import dev.lockstep.platform.rest.ErrorResponse;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.Payload;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.platform.security.Right;
 import dev.lockstep.step.Timer;
 import dev.lockstep.timer.TimerRepository.Upcoming;
 import jakarta.enterprise.context.RequestScoped;
@@ -132,9 +135,11 @@ public class TimerResource {
     /** Schedules, reschedules and cancels timers, all or none. */
     @POST
     @RequiredLevel(AccessLevel.WRITE_ONLY)
+    @QueueFrom(Source.CODE)
     public Response apply(byte[] body) {
         try {
             List<Timer> timers = TimerParser.parse(elements(body), TimerParser.Limits.of(settings));
+            caller.rights().requireTimers(timers);
             IdempotencyKey key = idempotencyKey(body);
             if (timers.stream().anyMatch(Timer.Schedule.class::isInstance)) {
                 calls.check(key, () -> switches.require(Switch.TIMERS_SCHEDULE));
@@ -145,7 +150,8 @@ public class TimerResource {
         } catch (LimitRefusal refusal) {
             return ErrorResponse.of(refusal.code(), refusal.getMessage());
         } catch (Refusal refusal) {
-            return ErrorResponse.response(refusal.code(), Error.of(refusal));
+            return refusal.code() == ErrorCode.FORBIDDEN ? ErrorResponse.of(refusal.code(), refusal.getMessage())
+                : ErrorResponse.response(refusal.code(), Error.of(refusal));
         }
     }
 
@@ -166,6 +172,7 @@ public class TimerResource {
 
     /** Lists the timers of all queues, or of one, in the order in which they fire. */
     @GET
+    @QueueFrom(Source.QUERY)
     public Upcoming upcoming(@QueryParam("queue") String queue, @QueryParam("from") String from, @QueryParam("to") String to,
                              @QueryParam("after") String after, @QueryParam("limit") String limit) {
         TimerFilter filter = TimerFilter.of(queue, from, to, after);
@@ -180,8 +187,9 @@ public class TimerResource {
     @Destructive
     @Path("/{queue}/{timerKey: .+}")
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.CODE)
     public Response move(@Context UriInfo uri, byte[] body) {
-        TimerKey key = key(uri.getRequestUri());
+        TimerKey key = permitted(Right.OPERATE, uri);
         try {
             Duration delay = requests.readKnown(body, Move.class).delay(TimerParser.Limits.of(settings).maxDelayMillis());
             IdempotencyKey idempotencyKey = idempotencyKey(body);
@@ -197,8 +205,9 @@ public class TimerResource {
     @Destructive
     @Path("/{queue}/{timerKey: .+}")
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.CODE)
     public TimerResponse cancel(@Context UriInfo uri, @QueryParam("txn") String txn) {
-        TimerKey key = key(uri.getRequestUri());
+        TimerKey key = permitted(Right.OPERATE, uri);
         List<Timer> cancel = List.of(new Timer.Cancel(key.queue(), key.timerKey(), txn));
         return calls.commit(idempotencyKey(null), () -> TimerResponse.of(service.apply(caller.get(), cancel).get(0)));
     }
@@ -206,8 +215,9 @@ public class TimerResource {
     /** Reads a timer. */
     @GET
     @Path("/{queue}/{timerKey: .+}")
+    @QueueFrom(Source.CODE)
     public Response get(@Context UriInfo uri) {
-        TimerKey key = key(uri.getRequestUri());
+        TimerKey key = permitted(Right.READ, uri);
         UUID tenant = caller.get().tenant();
         return Response.ok(transactions.call(() -> repository.find(tenant, key))
             .<Object>map(timer -> new Found(true, timer.row(), timer.payload(), timer.headers()))
@@ -217,8 +227,9 @@ public class TimerResource {
     /** Lists the timers of a queue. */
     @GET
     @Path("/{queue}")
+    @QueueFrom(Source.CODE)
     public Response list(@Context UriInfo uri, @QueryParam("after") String after, @QueryParam("limit") String limit) {
-        String queue = key(uri.getRequestUri()).queue();
+        String queue = permitted(Right.READ, uri).queue();
         String start = after == null ? "" : after;
         if (start.indexOf('\0') >= 0) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "after holds a NUL");
@@ -226,6 +237,12 @@ public class TimerResource {
         int rows = limit(limit);
         UUID tenant = caller.get().tenant();
         return Response.ok(Page.of(transactions.call(() -> repository.list(tenant, queue, start, rows + 1)), rows)).build();
+    }
+
+    private TimerKey permitted(Right right, UriInfo uri) {
+        TimerKey key = key(uri.getRequestUri());
+        caller.rights().require(right, key.queue());
+        return key;
     }
 
     static int limit(String limit) {

@@ -70,6 +70,10 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
         return new StepCall(caller, step, acks, traced, pop, key, handler, isAtCommit);
     }
 
+    StepCall withAcks(List<Ack> checked) {
+        return new StepCall(caller, step, checked, messages, pop, key, handler, isAtCommit);
+    }
+
     StepCall atCommit() {
         return new StepCall(caller, step, acks, messages, pop, key, handler, true);
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonRawValue;
 import dev.lockstep.ack.AckParser;
 import dev.lockstep.claim.Delivery;
 import dev.lockstep.kv.KvLimits;
+import dev.lockstep.message.PartitionRights;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.connection.ClientConnection;
 import dev.lockstep.platform.database.DatabaseFailure;
@@ -19,9 +20,13 @@ import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.platform.rest.ErrorResponse;
 import dev.lockstep.platform.security.AccessLevel;
+import dev.lockstep.platform.security.CallRights;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.CurrentRequest;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.platform.security.Right;
 import dev.lockstep.platform.trace.MessagingCall;
 import dev.lockstep.platform.trace.SpanLinks;
 import dev.lockstep.platform.trace.TraceContext;
@@ -66,6 +71,8 @@ public class TransactionResource {
     private IdempotentCalls calls;
     @Inject
     private AfterWarnings afterWarnings;
+    @Inject
+    private PartitionRights partitionRights;
     @Context
     private HttpHeaders headers;
 
@@ -86,6 +93,7 @@ public class TransactionResource {
     }
 
     @POST
+    @QueueFrom(Source.CODE)
     public Response commit(byte[] body) {
         Step step = null;
         try {
@@ -94,11 +102,12 @@ public class TransactionResource {
             Step parsed = StepParser.parse(root, KvLimits.ofStep(settings));
             step = parsed;
             SpanLinks.ofThisCall().describe(() -> MessagingCall.of(parsed));
+            JsonValue asked = root.fieldOrNull("pop");
+            StepPop pop = asked == null ? null : StepPop.parse(asked, settings);
+            StepCall call = permitted(StepCall.of(caller.get(), step, TraceContext.of(headers).orElse(null)).with(key), pop);
             calls.check(key, () -> StepParser.requireNotPaused(parsed, switches));
             afterWarnings.add(caller.get().tenant(), parsed);
-            StepCall call = StepCall.of(caller.get(), step, TraceContext.of(headers).orElse(null)).with(key);
-            JsonValue pop = root.fieldOrNull("pop");
-            return pop == null ? ok(StepResponse.committed(step, steps.commit(call), null)) : commitAndPop(call, StepPop.parse(pop, settings));
+            return pop == null ? ok(StepResponse.committed(step, steps.commit(call), null)) : commitAndPop(call, pop);
         } catch (LimitRefusal e) {
             return ErrorResponse.of(e.code(), e.getMessage());
         } catch (Refusal e) {
@@ -116,6 +125,19 @@ public class TransactionResource {
             }
             throw e;
         }
+    }
+
+    /** Requires the right for each part of the step, and for its pop unless that is null. */
+    private StepCall permitted(StepCall call, StepPop pop) {
+        CallRights rights = caller.rights();
+        if (!rights.isRestricted()) {
+            return call;
+        }
+        rights.requireParts(call.step());
+        if (pop != null) {
+            rights.require(Right.CONSUME, pop.target().queue());
+        }
+        return call.withAcks(partitionRights.requireForAcks(call.acks()));
     }
 
     private static void warnOfAckWithoutGroup(Step step, byte[] body, StepRefusedException refused) {

@@ -5,6 +5,8 @@ import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.worker.HandlerActivity.Report;
 import dev.lockstep.worker.HandlerActivity.Seen;
@@ -86,17 +88,20 @@ public class WorkerResource {
     }
 
     @GET
+    @QueueFrom(Source.QUERY)
     public Workers list(@QueryParam("queue") String queue) {
         String asked = Parameters.name(queue);
         UUID tenant = caller.get().tenant();
         boolean isDefault = tenant.equals(Caller.DEFAULT_TENANT);
+        // pops of a namespace or a task may be those of other queues
+        boolean seesAll = caller.rights().hasPlainRole();
         List<NodeReport> nodes = reports.all();
         Instant heardSince = nodes.get(0).at().minus(SILENT);
         return new Workers(
             nodes.stream().flatMap(node -> node.handlers().stream().map(handler -> WorkerView.of(node, handler)))
                 .filter(handler -> isDefault && (asked == null || asked.equals(handler.queue()))).toList(),
             nodes.stream().filter(node -> node.at().isAfter(heardSince)).flatMap(node -> node.pops().stream()
-                .filter(some -> some.tenant().equals(tenant) && (asked == null || some.queue() == null || asked.equals(some.queue())))
+                .filter(some -> some.tenant().equals(tenant) && (asked == null || (some.queue() == null ? seesAll : asked.equals(some.queue()))))
                 .map(some -> new NodePops(isDefault ? node.node() : node.node().substring(node.node().lastIndexOf('-') + 1), some.queue(),
                     some.partition(), some.namespace(), some.task(), some.group(), some.pops()))).toList());
     }

@@ -173,9 +173,9 @@ public final class Browser implements AutoCloseable {
     }
 
     /** Saves what is seen now in {@code target/console}. */
-    void picture(String name) {
+    public void picture(String name) {
         try {
-            Path file = Path.of(System.getProperty("basedir"), "target", "console", name + ".png");
+            Path file = Path.of(System.getProperty("basedir", "."), "target", "console", name + ".png");
             Files.createDirectories(file.getParent());
             Files.write(file, driver.getScreenshotAs(OutputType.BYTES));
         } catch (IOException e) {

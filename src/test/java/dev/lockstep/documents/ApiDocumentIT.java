@@ -14,8 +14,6 @@ import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.Json;
 import dev.lockstep.testing.LockstepArchive;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -131,7 +129,7 @@ class ApiDocumentIT {
             body = scenario.fill(Json.write(content.get("example")));
         }
 
-        Response answer = http.send(operation.verb(), path(document, operation, scenario), body, Map.of());
+        Response answer = http.send(operation.verb(), ExampleCalls.path(document, operation, scenario), body, Map.of());
 
         assertTrue(answer.status() < FIRST_ERROR, answer.toString());
         JsonNode response = document.responses(operation).get(answer.status());
@@ -142,26 +140,6 @@ class ApiDocumentIT {
         } else {
             assertEquals(response.has("content"), !answer.text().isEmpty());
         }
-    }
-
-    private static String path(ApiDocument document, Operation operation, Scenario scenario) {
-        String path = operation.path();
-        StringBuilder query = new StringBuilder();
-        for (JsonNode parameter : document.parameters(operation)) {
-            String name = parameter.get("name").asText();
-            String example = encoded(scenario.fill(parameter.path("example").asText()));
-            if (parameter.get("in").asText().equals("path")) {
-                assertFalse(example.isEmpty(), "no example of " + name);
-                path = path.replace("{" + name + "}", example);
-            } else if (parameter.get("in").asText().equals("query") && parameter.has("example")) {
-                query.append(query.isEmpty() ? '?' : '&').append(name).append('=').append(example);
-            }
-        }
-        return path + query;
-    }
-
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     private static void assertSame(ApiDocument document, JsonNode schema, JsonNode value) {

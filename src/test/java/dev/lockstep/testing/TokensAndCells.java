@@ -20,7 +20,8 @@ public final class TokensAndCells {
             database.execute(PassingHandler.TABLE);
             server = ServerProcess.named("cells").running(LockstepArchive.fileWith(PassingHandler.class.getPackageName())).on(database)
                 .with("LOCKSTEP_CELLS", "eu, us").with("QUEEN_TENANCY_HEADER", "true").with("QUEEN_KV_TRUSTED_PROXY", "1")
-                .with("JWT_ENABLED", "true").with("JWT_SECRET", Tokens.SECRET).with("LOCKSTEP_JWT_READ_ONLY_PAYLOADS", "false");
+                .with("JWT_ENABLED", "true").with("JWT_SECRET", Tokens.SECRET).with("LOCKSTEP_JWT_READ_ONLY_PAYLOADS", "false")
+                .with("LOCKSTEP_JWT_QUEUE_ROLES", "true");
             server.start();
         }
         return server;

@@ -6,6 +6,8 @@ import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.QuotesValues;
 import dev.lockstep.platform.security.RequiredLevel;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -23,6 +25,7 @@ import java.util.regex.Pattern;
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
 @RequiredLevel(AccessLevel.READ_ONLY)
+@QueueFrom(Source.NOWHERE)
 public class AuditResource {
     private static final int LIMIT = 100;
     private static final int MAX_LIMIT = 1000;

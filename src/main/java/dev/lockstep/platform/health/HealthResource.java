@@ -4,6 +4,8 @@ import dev.lockstep.platform.BuildVersion;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.database.DatabaseProbe;
 import dev.lockstep.platform.security.AccessLevel;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -19,6 +21,7 @@ import jakarta.ws.rs.core.Response.Status;
 @ServerWide
 @ApplicationScoped
 @RequiredLevel(AccessLevel.PUBLIC)
+@QueueFrom(Source.NOWHERE)
 public class HealthResource {
     @Inject
     private DatabaseProbe database;

@@ -3,6 +3,8 @@ package dev.lockstep.platform.metrics;
 import dev.lockstep.platform.BuildVersion;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.security.AccessLevel;
+import dev.lockstep.platform.security.QueueFrom;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import io.micrometer.core.instrument.Measurement;
 import io.micrometer.core.instrument.Meter;
@@ -25,6 +27,7 @@ import java.util.TreeMap;
 @ServerWide
 @ApplicationScoped
 @RequiredLevel(AccessLevel.PUBLIC)
+@QueueFrom(Source.NOWHERE)
 public class MetricsResource {
     private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=utf-8";
 

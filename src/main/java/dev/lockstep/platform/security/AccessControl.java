@@ -13,7 +13,6 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -58,6 +57,10 @@ public class AccessControl {
             throw new IllegalStateException("LOCKSTEP_JWT_READ_ONLY_PAYLOADS=false without JWT_ENABLED=true: without tokens every caller is an"
                 + " administrator, and gets payloads");
         }
+        if (settings.flag(Setting.JWT_QUEUE_ROLES) && !settings.flag(Setting.JWT_ENABLED)) {
+            throw new IllegalStateException("LOCKSTEP_JWT_QUEUE_ROLES=true without JWT_ENABLED=true: without tokens every caller is an"
+                + " administrator of all queues");
+        }
         if (settings.flag(Setting.JWT_ENABLED)) {
             keys = new TokenKeys(settings, task -> executor.execute(task));
             tokens = new TokenCheck(settings, keys);
@@ -87,20 +90,31 @@ public class AccessControl {
     }
 
     /** A caller with its roles. */
-    record Admitted(Caller caller, Set<Role> roles, boolean mayReadPayloads) {
+    record Admitted(Caller caller, Rights rights, CallRights onQueues, boolean getsAllPayloads) {
+        static final Admitted NOBODY = new Admitted(Caller.ANONYMOUS, Rights.NONE, CallRights.UNRESTRICTED, false);
+
+        /** Final only once the call's queues are checked. */
+        boolean mayReadPayloads() {
+            return getsAllPayloads || onQueues.operatesItsQueues();
+        }
     }
 
-    /** Checks the call against the level of its route and returns its caller. Without tokens everybody is an admin. */
+    /**
+     * Checks the call against the level of its route and returns its caller. Without tokens everybody is an admin. A token with patterns
+     * passes, and is left to its {@link CallRights}.
+     */
     Admitted check(ContainerRequestContext call, AccessLevel level) throws AccessRefusedException {
         if (level == AccessLevel.PUBLIC) {
-            return new Admitted(Caller.ANONYMOUS, Set.of(), false);
+            return Admitted.NOBODY;
         }
         TokenCheck.User user = authenticate(call);
-        if (user != null && !user.may(level)) {
+        Rights rights = user == null ? Rights.ALL : user.rights();
+        if (user != null && !rights.hasPatterns() && !rights.may(level)) {
             throw new AccessRefusedException(Reason.INSUFFICIENT_PERMISSIONS);
         }
         return new Admitted(new Caller(tenant(call.getHeaders().get(TENANT_HEADER)), user == null ? null : user.subject()),
-            user == null ? Set.of(Role.ADMIN) : user.roles(), readersGetPayloads || user != null && user.may(AccessLevel.READ_WRITE));
+            rights, rights.hasPatterns() ? new CallRights(rights, level, tokens.roleNames()::of, readersGetPayloads) : CallRights.UNRESTRICTED,
+            readersGetPayloads || user != null && rights.may(AccessLevel.READ_WRITE));
     }
 
     /** Checks the call's token. Returns null if the call needs none. */

@@ -1,5 +1,6 @@
 package dev.lockstep.platform.security;
 
+import dev.lockstep.platform.Names;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.error.Refusal;
@@ -16,8 +17,10 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import jakarta.ws.rs.ext.Provider;
 import java.lang.annotation.Annotation;
+import java.util.List;
 
 /**
  * Checks each call before anything reads its body. A call that matches no route needs a token too: a stranger must not learn which
@@ -49,13 +52,29 @@ public class AccessFilter implements ContainerRequestFilter, ContainerResponseFi
             AccessControl.Admitted admitted = access.check(call, level);
             CurrentRequest.admit(admitted);
             cell(call, level, admitted.caller()).enter();
-            // the other routes that such a caller may use return no payloads
+            if (admitted.onQueues().isRestricted()) {
+                checkQueues(call.getUriInfo(), RouteLevels.queueOf(resource, route.getResourceMethod()), level, admitted.onQueues());
+            }
+            // the other routes that such a caller may use return no payloads, or those that it consumes
             if (level == AccessLevel.READ_ONLY && !admitted.mayReadPayloads()) {
-                PayloadFilter.hidePayloads(call);
+                PayloadFilter.hidePayloads(call, admitted);
             }
         } catch (AccessRefusedException e) {
             call.abortWith(e.response());
         }
+    }
+
+    private static void checkQueues(UriInfo uri, QueueFrom.Source source, AccessLevel level, CallRights rights) {
+        if (source == QueueFrom.Source.CODE) {
+            return;
+        }
+        List<String> queues = source == QueueFrom.Source.PATH
+            ? uri.getPathParameters(false).get(RouteLevels.QUEUE).stream().map(Names::ofSegment).toList()
+            : source == QueueFrom.Source.QUERY ? uri.getQueryParameters().getOrDefault(RouteLevels.QUEUE, List.of()) : List.of();
+        if (queues.isEmpty()) {
+            rights.requirePlainRole();
+        }
+        queues.forEach(queue -> rights.requireFilter(Right.of(level), queue));
     }
 
     /** @throws Refusal if another than the default tenant names a cell, or if this server does not have it */

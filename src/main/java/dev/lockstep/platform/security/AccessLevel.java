@@ -4,6 +4,8 @@ package dev.lockstep.platform.security;
 public enum AccessLevel {
     /** Open to everybody, without a token. */
     PUBLIC,
+    /** Tells the caller about itself. */
+    ANY_ROLE,
     /** Reads and changes nothing. */
     READ_ONLY,
     /** Pushes messages, and returns nothing about the messages of others. */

@@ -5,22 +5,24 @@ import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Objects;
-import java.util.Set;
 
 /** The caller of the {@link CurrentRequest}. */
 @ServerWide
 @ApplicationScoped
 public class CurrentCaller {
-    private static final AccessControl.Admitted NOBODY = new AccessControl.Admitted(Caller.ANONYMOUS, Set.of(), false);
-
     /** Returns the anonymous caller of the default tenant if the server asks for no tokens. */
     public Caller get() {
         return admitted().caller();
     }
 
     /** The roles of the caller's token; admin if the server asks for none. */
-    Set<Role> roles() {
-        return admitted().roles();
+    Rights roles() {
+        return admitted().rights();
+    }
+
+    /** What checks the queues that this call names. */
+    public CallRights rights() {
+        return admitted().onQueues();
     }
 
     /** Whether the caller gets payloads, values of keys and data of traces. {@link PayloadFilter} removes them from responses to others. */
@@ -40,6 +42,6 @@ public class CurrentCaller {
     }
 
     private static AccessControl.Admitted admitted() {
-        return Objects.requireNonNullElse(CurrentRequest.admitted(), NOBODY);
+        return Objects.requireNonNullElse(CurrentRequest.admitted(), AccessControl.Admitted.NOBODY);
     }
 }

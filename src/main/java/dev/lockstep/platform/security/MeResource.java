@@ -2,6 +2,7 @@ package dev.lockstep.platform.security;
 
 import dev.lockstep.platform.BuildVersion;
 import dev.lockstep.platform.cell.Cell;
+import dev.lockstep.platform.security.QueueFrom.Source;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -9,14 +10,14 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 
 /** {@code /api/v1/me}: who the caller is, and what it may do. */
 @Path("/api/v1/me")
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
-@RequiredLevel(AccessLevel.READ_ONLY)
+@RequiredLevel(AccessLevel.ANY_ROLE)
+@QueueFrom(Source.NOWHERE)
 public class MeResource {
     @Inject
     private CurrentCaller caller;
@@ -29,7 +30,7 @@ public class MeResource {
      * The caller.
      *
      * @param subject of its token; null without one
-     * @param role the one that allows most
+     * @param role the one without a pattern that allows most; null if all have one
      * @param mayReadPayloads whether it gets payloads, values of keys and data of traces
      * @param mayOperate whether it may call routes of the level read-write
      * @param mayAdminister whether it may call routes of the level admin
@@ -39,22 +40,25 @@ public class MeResource {
      * @param commit that the server was built from
      * @param dataFormat that the server writes
      * @param cells those that it may choose; none unless it is of the default tenant
+     * @param rights all its roles, with their patterns
      */
     public record Me(String subject, UUID tenant, String role, boolean mayReadPayloads, boolean mayOperate, boolean mayAdminister,
                      boolean mayChangeServer, boolean tokensRequired, String version, String commit, int dataFormat,
                      boolean encryptionActive,
-                     List<String> cells) {
+                     List<String> cells, List<String> rights) {
     }
 
     @GET
     public Me me() {
+        Rights rights = caller.roles();
         // the order of the roles is that of what they allow
-        Role role = caller.roles().stream().min(Role::compareTo).orElseThrow();
-        return new Me(caller.get().producerSub(), caller.get().tenant(), role.name().toLowerCase(Locale.ROOT).replace('_', '-'),
-            caller.mayReadPayloads(), role.may(AccessLevel.READ_WRITE), role.may(AccessLevel.ADMIN),
-            role.may(AccessLevel.ADMIN) && caller.get().isOperator(), access.requiresTokens(), BuildVersion.application(),
+        String role = rights.plain().stream().min(Role::compareTo).map(Role::text).orElse(null);
+        boolean isOperator = caller.get().isOperator();
+        return new Me(caller.get().producerSub(), caller.get().tenant(), role,
+            caller.mayReadPayloads(), rights.may(AccessLevel.READ_WRITE), rights.may(AccessLevel.ADMIN),
+            rights.may(AccessLevel.ADMIN) && isOperator, access.requiresTokens(), BuildVersion.application(),
             BuildVersion.commit(), BuildVersion.DATA_FORMAT,
             cipher.isActive(),
-            caller.get().isOperator() ? Cell.all().stream().map(Cell::name).toList() : List.of());
+            isOperator && rights.may(AccessLevel.READ_ONLY) ? Cell.all().stream().map(Cell::name).toList() : List.of(), rights.texts());
     }
 }

@@ -35,9 +35,9 @@ public class PayloadFilter implements ContainerResponseFilter {
         .registerModule(new SimpleModule().addSerializer(RawValue.class, new HiddenPayload<>()))
         .setAnnotationIntrospector(new WithoutPayloads());
 
-    /** Hides the payloads in the response to this call. */
-    static void hidePayloads(ContainerRequestContext call) {
-        call.setProperty(HIDES, true);
+    /** Hides the payloads in the response to this call, unless its queues turn out to be such that the caller gets them. */
+    static void hidePayloads(ContainerRequestContext call, AccessControl.Admitted caller) {
+        call.setProperty(HIDES, caller);
     }
 
     /** The JSON text of a response as this call may get it, for routes that keep their responses. */
@@ -47,7 +47,7 @@ public class PayloadFilter implements ContainerResponseFilter {
 
     /** Whether the response to this call has no payloads. */
     public static boolean hides(ContainerRequestContext call) {
-        return call.getProperty(HIDES) != null;
+        return call.getProperty(HIDES) instanceof AccessControl.Admitted caller && !caller.mayReadPayloads();
     }
 
     @Override

@@ -1,21 +1,29 @@
 package dev.lockstep.platform.security;
 
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.container.DynamicFeature;
 import jakarta.ws.rs.container.ResourceInfo;
 import jakarta.ws.rs.core.FeatureContext;
 import jakarta.ws.rs.ext.Provider;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.util.stream.Stream;
 
-/** Reads the {@link RequiredLevel} of each route. The application does not start if a route has none. */
+/** Reads the {@link RequiredLevel} and the {@link QueueFrom} of each route. The application does not start if a route lacks one. */
 @Provider
 public class RouteLevels implements DynamicFeature {
+    /** The name of the parameter that names a queue. */
+    static final String QUEUE = "queue";
+
     private static final String JERSEY = "org.glassfish.jersey.";
 
     @Override
     public void configure(ResourceInfo route, FeatureContext context) {
         if (isRoute(route.getResourceClass())) {
             of(route.getResourceClass(), route.getResourceMethod());
+            requireParameter(route.getResourceClass(), route.getResourceMethod());
         }
     }
 
@@ -38,6 +46,33 @@ public class RouteLevels implements DynamicFeature {
             throw new IllegalStateException(resource.getName() + "." + method.getName() + " is a route without a @RequiredLevel");
         }
         return ofClass.value();
+    }
+
+    /** Only {@code NOWHERE} counts on a class, so that a new method does not become open to patterns by accident. */
+    static QueueFrom.Source queueOf(Class<?> resource, Method method) {
+        QueueFrom ofMethod = method.getAnnotation(QueueFrom.class);
+        QueueFrom ofClass = resource.getAnnotation(QueueFrom.class);
+        if (ofMethod == null && (ofClass == null || ofClass.value() != QueueFrom.Source.NOWHERE)) {
+            throw new IllegalStateException(resource.getName() + "." + method.getName() + " is a route without a @QueueFrom");
+        }
+        return ofMethod == null ? QueueFrom.Source.NOWHERE : ofMethod.value();
+    }
+
+    /** A route that does not read the parameter which was checked would answer for all queues. */
+    static void requireParameter(Class<?> resource, Method method) {
+        QueueFrom.Source source = queueOf(resource, method);
+        boolean isRead = switch (source) {
+            case NOWHERE, CODE -> true;
+            case PATH -> parameters(method, PathParam.class).anyMatch(parameter -> parameter.value().equals(QUEUE));
+            case QUERY -> parameters(method, QueryParam.class).anyMatch(parameter -> parameter.value().equals(QUEUE));
+        };
+        if (!isRead) {
+            throw new IllegalStateException(resource.getName() + "." + method.getName() + " has no parameter queue in its " + source);
+        }
+    }
+
+    private static <A extends Annotation> Stream<A> parameters(Method method, Class<A> kind) {
+        return Stream.of(method.getParameters()).flatMap(parameter -> Stream.ofNullable(parameter.getAnnotation(kind)));
     }
 
     private static boolean isForReading(AccessLevel level) {

@@ -4,8 +4,6 @@ import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.security.AccessRefusedException.Reason;
 import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,16 +41,13 @@ final class TokenCheck {
      *
      * @param subject the claim {@code sub}; null if there is none
      */
-    record User(String subject, Set<Role> roles) {
-        boolean may(AccessLevel level) {
-            return level == AccessLevel.PUBLIC || roles.stream().anyMatch(role -> role.may(level));
-        }
+    record User(String subject, Rights rights) {
     }
 
     private final JwtConsumer consumer;
     private final String roleClaim;
     private final String rolesClaim;
-    private final Map<Role, String> roleNames = new EnumMap<>(Role.class);
+    private final RoleNames roleNames;
 
     TokenCheck(Settings settings, TokenKeys keys) {
         String issuer = settings.text(Setting.JWT_ISSUER);
@@ -72,16 +67,17 @@ final class TokenCheck {
         consumer = (audience.isEmpty() ? builder.setSkipDefaultAudienceValidation() : builder.setExpectedAudience(audience)).build();
         roleClaim = settings.text(Setting.JWT_ROLES_CLAIM);
         rolesClaim = settings.text(Setting.JWT_ROLES_ARRAY_CLAIM);
-        roleNames.put(Role.ADMIN, settings.text(Setting.JWT_ROLE_ADMIN));
-        roleNames.put(Role.READ_WRITE, settings.text(Setting.JWT_ROLE_READ_WRITE));
-        roleNames.put(Role.READ_ONLY, settings.text(Setting.JWT_ROLE_READ_ONLY));
-        roleNames.put(Role.WRITE_ONLY, settings.text(Setting.JWT_ROLE_WRITE_ONLY));
+        roleNames = new RoleNames(settings);
+    }
+
+    RoleNames roleNames() {
+        return roleNames;
     }
 
     User check(String token) throws AccessRefusedException {
         try {
             JwtClaims claims = consumer.processToClaims(token);
-            return new User(subject(claims), roles(claims));
+            return new User(subject(claims), rights(claims));
         } catch (InvalidJwtException e) {
             throw new AccessRefusedException(reason(e));
         }
@@ -121,18 +117,13 @@ final class TokenCheck {
     }
 
     /** Roles with unknown names are ignored. */
-    private Set<Role> roles(JwtClaims claims) {
+    private Rights rights(JwtClaims claims) {
         Object one = claim(claims, roleClaim);
         List<Object> several = new ArrayList<>(claim(claims, rolesClaim) instanceof List<?> list ? list : List.of());
         // OAuth separates scopes by spaces. In any other claim a space is part of a role's name
         Stream.of(roleClaim, rolesClaim).filter(SCOPE_CLAIMS::contains).map(claims::getClaimValue).filter(String.class::isInstance)
             .forEach(scopes -> several.addAll(List.of(((String) scopes).split(" "))));
-        Set<Role> roles = EnumSet.noneOf(Role.class);
-        roleNames.forEach((role, name) -> {
-            if (name.equals(one) || several.contains(name)) {
-                roles.add(role);
-            }
-        });
-        return roles;
+        several.add(one);
+        return roleNames.read(several);
     }
 }

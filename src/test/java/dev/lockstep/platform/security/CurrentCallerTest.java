@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -21,7 +20,7 @@ class CurrentCallerTest {
     @BeforeEach
     void admit() {
         CurrentRequest.begin(null);
-        CurrentRequest.admit(new AccessControl.Admitted(SHOP, Set.of(Role.ADMIN), true));
+        CurrentRequest.admit(new AccessControl.Admitted(SHOP, Rights.ALL, CallRights.UNRESTRICTED, true));
     }
 
     @AfterEach
@@ -34,7 +33,7 @@ class CurrentCallerTest {
         assertEquals(SHOP, caller.get());
         CurrentRequest.begin(null);
         assertEquals(Caller.ANONYMOUS, caller.get());
-        assertEquals(Set.of(), caller.roles());
+        assertEquals(Rights.NONE, caller.roles());
         assertFalse(caller.mayReadPayloads());
     }
 

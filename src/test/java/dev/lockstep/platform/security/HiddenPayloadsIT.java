@@ -114,6 +114,25 @@ class HiddenPayloadsIT {
     }
 
     @Test
+    void hidesPayloadsByTheRoleOnTheirQueue() {
+        TestCaller onlyReads = TestCaller.with(server.http(), Map.of("roles", List.of("read-only:" + NAME, "consume:" + NAME, "admin:other")));
+        TestCaller owns = TestCaller.with(server.http(), Map.of("roles", List.of("read-only", "read-write:" + NAME)));
+        for (String path : List.of("/api/v1/dlq?queue=" + NAME, "/api/v1/messages/" + partition + "/" + NAME, "/api/v1/schedules/" + NAME,
+            "/api/v1/kv/" + NAME + "/" + NAME)) {
+            assertTrue(owns.get(path).text().contains(SECRET), path);
+            String hidden = onlyReads.get(path).text();
+            assertTrue(hidden.contains("\"payloadAvailable\":false") && !hidden.contains(SECRET), hidden);
+        }
+        assertFalse(owns.get("/api/v1/dlq").text().contains(SECRET));
+        List<Object> get = List.of(Map.of("op", "get", "ns", NAME, "key", NAME));
+        Map.of("/api/v1/kv", get, "/api/v1/transaction", Map.of("kv", get),
+            "/api/v1/fetch", Map.of("entries", List.of(Map.of("queue", NAME, "partition", NAME, "offset", 0)))).forEach((path, body) -> {
+                assertTrue(owns.post(path, body).text().contains(SECRET), path);
+                assertEquals(403, onlyReads.post(path, body).status(), path);
+            });
+    }
+
+    @Test
     void showsNoPayloadToReaders() {
         assertAll(routesOfReaders().stream().map(route -> () -> {
             Response response = call(reader, route);

@@ -44,9 +44,9 @@ interface RoleMatrix {
     @Test
     default void admitsEachRoleToItsRoutesOnly() {
         assertAll(Stream.of(Role.values()).flatMap(role -> Routes.all().stream().map(route -> () -> {
-            String name = role.name().toLowerCase(java.util.Locale.ROOT).replace('_', '-');
+            String name = role.text();
             Response response = call(TestCaller.with(server().http(), Map.of("role", name)), route);
-            if (role.may(route.level())) {
+            if (role == Role.CONSUME ? route.level() == AccessLevel.PUBLIC : role.may(route.level())) {
                 assertAdmitted(response, name + " " + route);
             } else {
                 assertRefused(403, FORBIDDEN, response, name + " " + route);

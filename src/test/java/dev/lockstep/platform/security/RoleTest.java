@@ -15,6 +15,7 @@ class RoleTest {
     @ParameterizedTest
     @CsvSource({
         "PUBLIC,     true, true, true, true",
+        "ANY_ROLE,   true, true, true, true",
         "READ_ONLY,  true, true, true, false",
         "WRITE_ONLY, true, true, false, true",
         "READ_WRITE, true, true, false, false",
@@ -27,12 +28,12 @@ class RoleTest {
     @ParameterizedTest
     @EnumSource(AccessLevel.class)
     void allowsOnlyPublicRoutesWithoutARole(AccessLevel level) {
-        assertEquals(level == AccessLevel.PUBLIC, new TokenCheck.User("x", Set.of()).may(level));
+        assertEquals(level == AccessLevel.PUBLIC, Rights.NONE.may(level));
     }
 
     @Test
     void combinesRoles() {
-        TokenCheck.User both = new TokenCheck.User("x", Set.of(Role.READ_ONLY, Role.WRITE_ONLY));
+        Rights both = new Rights(Set.of(Role.READ_ONLY, Role.WRITE_ONLY), List.of());
 
         assertTrue(both.may(AccessLevel.READ_ONLY) && both.may(AccessLevel.WRITE_ONLY));
         assertTrue(!both.may(AccessLevel.READ_WRITE) && !both.may(AccessLevel.ADMIN));

@@ -63,6 +63,23 @@ class RouteLevelsTest {
         assertEquals(AccessLevel.READ_WRITE, RouteLevels.of(Working.class, method(Working.class, "change")));
     }
 
+    @Test
+    void requiresEachRouteToSayHowItsQueueIsFound() {
+        Routes.all().forEach(route -> RouteLevels.requireParameter(route.resource(), route.method()));
+        assertEquals(QueueFrom.Source.NOWHERE, RouteLevels.queueOf(Reading.class, method(Reading.class, "look")));
+        assertNoStart(Undeclared.class, "look", " is a route without a @QueueFrom");
+        assertNoStart(Working.class, "change", " is a route without a @QueueFrom");
+        assertNoStart(Reading.class, "change", " has no parameter queue in its PATH");
+        assertNoStart(Reading.class, "remove", " has no parameter queue in its QUERY");
+    }
+
+    private static void assertNoStart(Class<?> resource, String name, String why) {
+        Method method = method(resource, name);
+
+        assertEquals(resource.getName() + "." + name + why,
+            assertThrows(IllegalStateException.class, () -> RouteLevels.requireParameter(resource, method)).getMessage());
+    }
+
     private static void assertUndeclared(Class<?> resource, String method) {
         String message = assertThrows(IllegalStateException.class, () -> RouteLevels.of(resource, method(resource, method))).getMessage();
 
@@ -90,7 +107,8 @@ class RouteLevelsTest {
         rows.put("GET /api/v1/pop(/.*)?", AccessLevel.READ_WRITE);
         rows.put("(POST|DELETE) /api/v1/resources/queues/[^/]+/delayed/.+", AccessLevel.READ_WRITE);
         rows.put("POST /api/v1/(resources/kv/list|consumer-groups/positions|fetch(/offsets)?|partitions/changed)", AccessLevel.READ_ONLY);
-        rows.put("GET /api/v1/(me|attention|bundles|kv|timers|resources|messages|consumer-groups|dlq|traces|status|analytics)(/.*)?", AccessLevel.READ_ONLY);
+        rows.put("GET /api/v1/me", AccessLevel.ANY_ROLE);
+        rows.put("GET /api/v1/(attention|bundles|kv|timers|resources|messages|consumer-groups|dlq|traces|status|analytics)(/.*)?", AccessLevel.READ_ONLY);
         rows.put("GET /api/v1/(archive|pauses|schedules|steps|audit|search|workers)(/.*)?", AccessLevel.READ_ONLY);
         rows.put("POST /api/v1/(ack(/batch)?|lease/\\{\\w+}/extend|transaction|configure|kv|traces|locks)", AccessLevel.READ_WRITE);
         rows.put("POST /api/v1/consumer-groups/.*/(seek|subscription)", AccessLevel.READ_WRITE);
@@ -113,14 +131,17 @@ class RouteLevelsTest {
     }
 
     @RequiredLevel(AccessLevel.READ_ONLY)
+    @QueueFrom(QueueFrom.Source.NOWHERE)
     static class Reading {
         @GET
         void look() {}
 
         @POST
+        @QueueFrom(QueueFrom.Source.PATH)
         void change() {}
 
         @POST
+        @QueueFrom(QueueFrom.Source.QUERY)
         @RequiredLevel(AccessLevel.ADMIN)
         void remove() {}
     }
@@ -132,6 +153,7 @@ class RouteLevelsTest {
     }
 
     @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(QueueFrom.Source.CODE)
     static class Working {
         @POST
         void change() {}

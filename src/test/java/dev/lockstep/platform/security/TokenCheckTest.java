@@ -30,7 +30,7 @@ class TokenCheckTest {
     void acceptsTokensOfTheSharedSecret(String algorithm) throws Exception {
         String token = Tokens.secret(algorithm, SECRET).of(ALICE);
 
-        assertEquals(new TokenCheck.User("alice", Set.of(Role.ADMIN)), tokens("JWT_ALGORITHM", algorithm).check(token));
+        assertEquals(new TokenCheck.User("alice", Rights.ALL), tokens("JWT_ALGORITHM", algorithm).check(token));
         assertEquals("alice", tokens("JWT_ALGORITHM", "auto").check(token).subject());
     }
 
@@ -346,7 +346,7 @@ class TokenCheckTest {
     }
 
     private static Set<Role> roles(TokenCheck tokens, Map<String, ?> claims) throws AccessRefusedException {
-        return tokens.check(Tokens.secret("HS256", SECRET).of(claims)).roles();
+        return tokens.check(Tokens.secret("HS256", SECRET).of(claims)).rights().plain();
     }
 
     private static void assertResult(Reason reason, TokenCheck tokens, Map<String, ?> claims) throws AccessRefusedException {

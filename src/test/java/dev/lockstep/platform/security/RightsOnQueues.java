@@ -1,0 +1,222 @@
+package dev.lockstep.platform.security;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.console.Browser;
+import dev.lockstep.testing.CountingProxy;
+import dev.lockstep.testing.Http.Response;
+import dev.lockstep.testing.ServerProcess;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.openqa.selenium.Keys;
+
+/** Calls that name several queues, or name one indirectly. Each test has a tenant of its own. */
+interface RightsOnQueues {
+    ServerProcess server();
+
+    CountingProxy wire();
+
+    @Test
+    default void oneMissingRightRefusesAWholePushOrBatchOfAcks() {
+        UUID tenant = UUID.randomUUID();
+        TestCaller service = as(tenant, "write-only:mine", "consume:mine");
+        JsonNode mine = leased(tenant, "mine");
+        JsonNode theirs = leased(tenant, "theirs");
+
+        assertLacks("write-only on the queue theirs", service.post("/api/v1/push", Map.of("items", List.of(item("mine"), item("theirs")))));
+        assertLacks("consume on the queue of this partition",
+            service.post("/api/v1/ack/batch", Map.of("acknowledgments", List.of(ack(mine), ack(theirs)))));
+
+        assertEquals(1, as(tenant, "admin").get("/api/v1/messages?queue=mine").json().get("messages").size());
+        JsonNode acked = service.post("/api/v1/ack", ack(mine)).json().get(0);
+        assertTrue(acked.get("success").asBoolean() && !acked.get("noop").asBoolean(), acked::toString);
+    }
+
+    @Test
+    default void unknownIdsAndEndedLeasesAreAnsweredAsWithoutPatterns() {
+        UUID tenant = UUID.randomUUID();
+        TestCaller service = as(tenant, "admin:mine");
+        as(tenant, "admin").post("/api/v1/configure", Map.of("queue", "jobs", "ordered", false));
+        for (String queue : List.of("theirs", "jobs")) {
+            JsonNode theirs = leased(tenant, queue);
+            String extend = "/api/v1/lease/" + theirs.get("leaseId").asText() + "/extend";
+            Map<String, Object> release = Map.of("leaseId", theirs.get("leaseId"), "offsets", List.of(0));
+            assertLacks("consume on the queue of this lease", service.post(extend, "{}"));
+            assertLacks("consume on the queue of this lease", service.post("/api/v1/pull/release", release));
+            as(tenant, "admin").post("/api/v1/ack", ack(theirs));
+            assertAsToday(tenant, "POST", extend, "{}");
+            assertAsToday(tenant, "POST", "/api/v1/pull/release", release);
+        }
+        for (String id : List.of("999999999", leased(UUID.randomUUID(), "theirs").get("partitionId").asText())) {
+            Map<String, Object> ack = Map.of("type", "ack", "transactionId", "t", "partitionId", id);
+            assertAsToday(tenant, "POST", "/api/v1/ack", ack);
+            assertEquals(as(tenant, "admin").post("/api/v1/transaction", Map.of("operations", List.of(ack))).json().get("error"),
+                service.post("/api/v1/transaction", Map.of("operations", List.of(ack))).json().get("error"));
+            assertAsToday(tenant, "GET", "/api/v1/resources/partitions/" + id, null);
+            assertAsToday(tenant, "GET", "/api/v1/messages/" + id + "/t", null);
+            assertAsToday(tenant, "GET", "/api/v1/traces/" + id + "/t", null);
+            assertAsToday(tenant, "DELETE", "/api/v1/messages/" + id + "/t", null);
+        }
+        assertAsToday(tenant, "POST", "/api/v1/dlq/" + UUID.randomUUID() + "/replay", "");
+    }
+
+    @Test
+    default void checksRightsBeforeItRepeatsAResponse() {
+        UUID tenant = UUID.randomUUID();
+        Map.of("/api/v1/push", Map.of("items", List.of(item("theirs"))), "/api/v1/ack", ack(leased(tenant, "theirs")),
+            "/api/v1/timers", List.of(timer("theirs", null)), "/api/v1/kv", List.of(Map.of("op", "get", "ns", "theirs", "key", "k")),
+            "/api/v1/transaction", Map.of("timers", List.of(timer("mine", null)), "pop", Map.of("queue", "theirs")))
+                .forEach((path, body) -> {
+                assertTrue(as(tenant, "read-write:*").with("Idempotency-Key", path).post(path, body).status() < 300, path);
+                assertEquals(403, as(tenant, "read-write:mine").with("Idempotency-Key", path).post(path, body).status(), path);
+            });
+    }
+
+    @Test
+    default void anyRightReadsOptionsAndConfirmsThem() {
+        UUID tenant = UUID.randomUUID();
+        Map<String, Object> declared = Map.of("queue", "mine", "leaseTime", 7, "retryBackoff", Map.of("initialMs", 100));
+        assertEquals(200, as(tenant, "read-write:mine").post("/api/v1/configure", declared).status());
+        for (String role : List.of("write-only", "consume", "read-only")) {
+            TestCaller service = as(tenant, role + ":mi*");
+            JsonNode queue = service.get("/api/v1/resources/queues/mine").json();
+            assertEquals(7, queue.at("/options/leaseTime").asInt());
+            assertEquals(role.equals("read-only"), queue.has("totals"));
+            assertEquals(7, service.post("/api/v1/configure", declared).json().at("/options/leaseTime").asInt());
+            assertFalse(service.post("/api/v1/pull/open", Map.of("queue", "mine", "options", List.of("leaseTime=9"))).json()
+                .get("created").asBoolean());
+            for (Map<String, ?> change : List.of(Map.of("queue", "mine", "leaseTime", 8), Map.of("queue", "mine", "mode", "replace"),
+                Map.of("queue", "mine", "task", "t"), Map.of("queue", "missing"))) {
+                assertLacks("read-write on the queue " + change.get("queue"), service.post("/api/v1/configure", change));
+            }
+        }
+        for (Map<String, ?> change : List.of(Map.of("queue", "missing"), Map.of("queue", "mine", "consumerGroup", "g"),
+            Map.of("queue", "mine", "lifetimeSeconds", 5))) {
+            assertLacks("consume on the queue " + change.get("queue"), as(tenant, "write-only:mi*").post("/api/v1/pull/open", change));
+        }
+    }
+
+    @Test
+    default void aSecondQueueOfACallNeedsItsOwnRight() {
+        UUID tenant = UUID.randomUUID();
+        TestCaller owner = as(tenant, "read-write:mine", "write-only:target");
+        Map<String, Object> dead = ack(leased(tenant, "mine"));
+        dead.put("status", "dlq");
+        owner.post("/api/v1/ack", dead);
+        String id = owner.get("/api/v1/dlq?queue=mine").json().at("/messages/0/id").asText();
+        assertLacks("write-only on the queue theirs", owner.post("/api/v1/dlq/" + id + "/replay", Map.of("queue", " theirs ")));
+        assertLacks("read-write on the queue of this dead letter", as(tenant, "admin:other").post("/api/v1/dlq/replay",
+            Map.of("ids", List.of(id))));
+        assertEquals(403, owner.post("/api/v1/dlq/replay", Map.of("partition", "Default")).status());
+        assertEquals("moved", owner.post("/api/v1/dlq/" + id + "/replay", Map.of("queue", "target")).json().get("result").asText());
+
+        assertEquals(200, as(tenant, "read-write:theirs").send("PUT", "/api/v1/schedules/s", schedule("theirs")).status());
+        assertLacks("read-write on the queue of this schedule", owner.send("PUT", "/api/v1/schedules/s", schedule("mine")));
+        assertLacks("read-write on the queue mine", as(tenant, "read-write:theirs").send("PUT", "/api/v1/schedules/s", schedule("mine")));
+        assertEquals(200, as(tenant, "read-write:theirs", "read-write:mine").send("PUT", "/api/v1/schedules/s", schedule("mine")).status());
+
+        List<Object> waiting = List.of(timer("target", "theirs"));
+        assertLacks("read-only or consume on the queue theirs", owner.post("/api/v1/timers", waiting));
+        for (TestCaller allowed : List.of(as(tenant, "write-only:target", "consume:theirs"), as(tenant, "write-only:target",
+            "read-only:theirs"),
+            as(tenant, "write-only"), as(tenant, "write-only", "consume:other"))) {
+            assertEquals(200, allowed.post("/api/v1/timers", waiting).status());
+        }
+        assertLacks("consume on the queue theirs", owner.get("/api/v1/pop/queue/theirs?wait=true&timeout=1"));
+        assertEquals(204, owner.get("/api/v1/pop/queue/mine/partition/p?wait=true&timeout=1").status());
+        assertEquals(403, owner.post("/api/v1/consumer-groups/g/subscription", Map.of("queue", "theirs", "where", "")).status());
+        assertEquals(403, owner.post("/api/v1/consumer-groups/positions", Map.of("consumerGroup", "g")).status());
+        assertEquals(403, owner.post("/api/v1/traces", Map.of("transactionId", "t")).status());
+    }
+
+    /** Periodic jobs add round trips, so the test looks for a step between them. A look-up would add two to every step. */
+    @Test
+    default void aStepWithPatternsTakesItsThreeRoundTrips() {
+        UUID tenant = UUID.randomUUID();
+        TestCaller service = as(tenant, "consume:mine", "write-only:next");
+        Awaitility.await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(20)).until(() -> {
+            Map<String, Object> step = Map.of("operations", List.of(ack(leased(tenant, "mine")), Map.of("type", "push", "items",
+                List.of(item("next")))));
+            long before = wire().roundTrips();
+            assertTrue(service.post("/api/v1/transaction", step).json().get("success").asBoolean());
+            return wire().roundTrips() - before;
+        }, roundTrips -> roundTrips == 3);
+    }
+
+    @Test
+    default void showsEveryTokenItsRights() {
+        UUID tenant = UUID.randomUUID();
+        JsonNode me = as(tenant, "consume:orders", "other", "write-only:receipts.*").get("/api/v1/me").json();
+
+        assertEquals("null [\"consume:orders\",\"write-only:receipts.*\"] false", me.get("role") + " " + me.get("rights") + " "
+            + me.get("mayOperate"));
+        assertEquals("[\"write-only\"]", as(tenant, "write-only").get("/api/v1/me").json().get("rights").toString());
+    }
+
+    @Test
+    @EnabledIf(value = "dev.lockstep.console.Browser#isWanted", disabledReason = "there is no chromium or no chromedriver on the PATH")
+    default void theConsoleAsksForARoleWithoutAPattern() {
+        try (Browser browser = Browser.start(server().httpPort())) {
+            browser.wide("light");
+            browser.open("#/");
+            browser.await("#token").sendKeys(TestCaller.token(Map.of("roles", List.of("admin:<b>shop.*", "write-only"))), Keys.ENTER);
+            browser.awaitText("main", "The console needs a role without a pattern");
+            browser.awaitText("main", "write-only, admin:<b>shop.*");
+            browser.picture("login-with-patterns");
+            browser.await("#token").sendKeys(TestCaller.token(Map.of("roles", List.of("admin:shop.*", "read-only"))), Keys.ENTER);
+            browser.awaitText(".foot", "read-only");
+        }
+    }
+
+    private TestCaller as(UUID tenant, String... roles) {
+        return TestCaller.with(server().http(), Map.of("roles", List.of(roles))).of(tenant);
+    }
+
+    private JsonNode leased(UUID tenant, String queue) {
+        as(tenant, "write-only:" + queue).post("/api/v1/push", Map.of("items", List.of(item(queue))));
+        return as(tenant, "consume:" + queue).get("/api/v1/pop/queue/" + queue + "?batch=1&wait=true").json().at("/messages/0");
+    }
+
+    private void assertAsToday(UUID tenant, String method, String path, Object body) {
+        Response plain = as(tenant, "admin").send(method, path, body);
+        Response limited = as(tenant, "admin:mine").send(method, path, body);
+
+        assertEquals(plain.status() + plain.text(), limited.status() + limited.text(), path);
+    }
+
+    private static void assertLacks(String right, Response response) {
+        assertEquals("403 forbidden Insufficient permissions: the token lacks the right " + right,
+            response.status() + " " + response.json().path("code").asText() + " " + response.json().path("error").asText());
+    }
+
+    private static Map<String, Object> item(String queue) {
+        return Map.of("queue", queue, "payload", 1);
+    }
+
+    private static Map<String, Object> ack(JsonNode message) {
+        return new HashMap<>(Map.of("type", "ack", "transactionId", message.get("transactionId"), "partitionId", message.get("partitionId"),
+            "leaseId", message.get("leaseId")));
+    }
+
+    private static Map<String, Object> schedule(String queue) {
+        return Map.of("everySeconds", 86_400, "queue", queue, "payload", 1);
+    }
+
+    private static Map<String, Object> timer(String queue, String after) {
+        Map<String, Object> timer = new HashMap<>(Map.of("op", "schedule", "queue", queue, "timerKey", "k", "txn", "t",
+            "delayMs", 3_600_000, "payload", "MQ=="));
+        if (after != null) {
+            timer.put("after", Map.of("bundle", "b", "queues", List.of(after)));
+        }
+        return timer;
+    }
+}
