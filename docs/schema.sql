@@ -246,6 +246,8 @@ create table lockstep.intake_limit (
     payload_bytes bigint not null,
     headers bigint not null,
     header_bytes bigint not null,
+    public_writes boolean not null default true,
+    public_consumes boolean not null default true,
     PRIMARY KEY (id),
     CHECK (id)
 );
@@ -519,6 +521,15 @@ create table lockstep.retention_due (
 ) with (fillfactor=70, autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
 CREATE INDEX retention_due_at ON lockstep.retention_due USING btree (due_at);
 
+create table lockstep.role_right (
+    permission text not null,
+    pattern text collate "C" not null,
+    role_name text collate "C" not null,
+    role_id oid generated always as (lockstep.role_id(role_name)) stored,
+    PRIMARY KEY (permission, pattern, role_name),
+    CHECK (permission = ANY (ARRAY['write-only'::text, 'consume'::text]))
+);
+
 create table lockstep.schedule (
     tenant uuid not null,
     name text collate "C" not null,
@@ -658,6 +669,25 @@ create table lockstep.worker_node (
 
 create sequence lockstep.kv_version;
 
+create view lockstep.queue_rights as
+ SELECT r.permission,
+    r.pattern,
+    lockstep.role_name(r.role_id) AS grantee
+   FROM lockstep.role_right r
+  WHERE lockstep.role_name(r.role_id) IS NOT NULL
+UNION ALL
+ SELECT 'write-only'::text AS permission,
+    '*'::text AS pattern,
+    'public'::text AS grantee
+   FROM lockstep.intake_limit l
+  WHERE l.public_writes
+UNION ALL
+ SELECT 'consume'::text AS permission,
+    '*'::text AS pattern,
+    'public'::text AS grantee
+   FROM lockstep.intake_limit l
+  WHERE l.public_consumes;
+
 CREATE OR REPLACE FUNCTION lockstep.accepting_queue(queue text, body text, partition_name text, transaction_id text, options jsonb, heeds_backlog boolean)
  RETURNS bigint
  LANGUAGE plpgsql
@@ -672,10 +702,15 @@ begin
         perform "lockstep".refuse_if_distributed();
     end if;
     select q.id, q.xmax <> '0' as was_touched, q.encryption_enabled, q.max_backlog > 0 as has_bound,
-        (select l.payload_bytes from "lockstep".intake_limit l where l.id) as payload_bytes,
+        (select l.payload_bytes from "lockstep".intake_limit l where l.public_writes) as payload_bytes,
         (select r.reason from "lockstep".intake_refusal r where r.queue_id = 0) as no_room
     into target
     from "lockstep".queue q where q.tenant = '00000000-0000-0000-0000-000000000001' and q.name = queue;
+    -- Comes before all that tells whether the queue exists. The limit is null unless everybody may write.
+    if target.payload_bytes is null then
+        perform "lockstep".require_right('write-only', queue) where queue <> '';
+        select l.payload_bytes into target.payload_bytes from "lockstep".intake_limit l where l.id and target.id is not null;
+    end if;
     fault := case
         when coalesce(queue, '') = '' then 'queue is required'
         when body is null then 'payload is required; the JSON value null is written ''null'''
@@ -943,6 +978,7 @@ begin
     if coalesce(queue, '') = '' or coalesce(timer_key, '') = '' then
         raise exception 'queue and timer_key are required' using errcode = '22023';
     end if;
+    perform "lockstep".require_right('write-only', queue);
     delete from "lockstep".timer t
     where t.tenant = '00000000-0000-0000-0000-000000000001' and t.queue_name = queue and t.timer_key = timer_key;
     return found;
@@ -1090,7 +1126,13 @@ begin
         raise exception 'the lease is lost or has expired, or the message is settled' using errcode = 'LK002',
             detail = format('It is the message at the offset %s of the partition %s.', offsets[settled + 1], in_partition);
     end if;
-    insert into "lockstep".intake (queue_id, acked_partition, acked_group, acks) values (in_queue, in_partition, in_group, settled);
+    insert into "lockstep".intake (queue_id, acked_partition, acked_group, acks)
+    select in_queue, in_partition, in_group, settled from "lockstep".intake_limit l where l.public_consumes;
+    if not found then
+        -- Only now, because the error names the queue: a receipt that is made up must not get that far. The error undoes the ack.
+        perform "lockstep".require_right('consume', (select q.name from "lockstep".queue q where q.id = in_queue));
+        insert into "lockstep".intake (queue_id, acked_partition, acked_group, acks) values (in_queue, in_partition, in_group, settled);
+    end if;
     acked := '<' || in_queue::text || '>';
     acked := set_config('lockstep.acked_queues', replace(coalesce(current_setting('lockstep.acked_queues', true), ''), acked, '') || acked,
         true);
@@ -1192,6 +1234,14 @@ AS $function$
 begin
     delete from "lockstep".partition_number n where n.id = old.id;
     return null;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.grant_queue(permission text, pattern text, grantee text)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+begin
+    perform "lockstep".set_right(permission, pattern, grantee, true);
 end $function$;
 
 CREATE OR REPLACE FUNCTION lockstep.is_held_by(holder xid)
@@ -1378,6 +1428,32 @@ begin
     return found;
 end $function$;
 
+CREATE OR REPLACE FUNCTION lockstep.refresh_rights()
+ RETURNS text[]
+ LANGUAGE plpgsql
+AS $function$
+declare
+    stale "lockstep".role_right[];
+begin
+    -- the workers of Citus have other ids
+    begin
+        perform "lockstep".refuse_if_distributed() where current_setting('citus.version', true) is not null;
+    exception when feature_not_supported then
+        return '{}';
+    end;
+    if not exists (select from "lockstep".role_right r where "lockstep".role_name(r.role_id) is distinct from r.role_name) then
+        return '{}';
+    end if;
+    lock table "lockstep".role_right in share row exclusive mode;
+    -- not an update, because two roles may have swapped their names
+    with gone as (delete from "lockstep".role_right r where "lockstep".role_name(r.role_id) is distinct from r.role_name returning r)
+    select array_agg(gone.r) into stale from gone;
+    insert into "lockstep".role_right (permission, pattern, role_name)
+    select s.permission, s.pattern, "lockstep".role_name(s.role_id) from unnest(stale) s where "lockstep".role_name(s.role_id) is not null
+    on conflict do nothing;
+    return array(select distinct s.role_name from unnest(stale) s where "lockstep".role_name(s.role_id) is null order by 1);
+end $function$;
+
 CREATE OR REPLACE FUNCTION lockstep.refuse_commit()
  RETURNS void
  LANGUAGE plpgsql
@@ -1452,6 +1528,26 @@ begin
     return new;
 end $function$;
 
+CREATE OR REPLACE FUNCTION lockstep.require_right(permission text, queue text)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+#variable_conflict use_variable
+begin
+    if exists (select from "lockstep".intake_limit l
+               where l.id and case permission when 'consume' then l.public_consumes else l.public_writes end)
+        or pg_has_role(session_user, current_user, 'usage') then
+        return;
+    end if;
+    if not exists (select from "lockstep".role_right r
+                   where r.permission = permission
+                       and (r.pattern = queue or right(r.pattern, 1) = '*' and starts_with(queue, left(r.pattern, -1)))
+                       and (r.role_id = 0 or pg_has_role(session_user, r.role_id, 'usage'))) then
+        raise exception 'the database role % lacks the right % on the queue %', quote_literal(session_user), permission,
+            quote_literal(left(queue, 411)) using errcode = '42501', hint = 'Lockstep''s database user gives it with grant_queue.';
+    end if;
+end $function$;
+
 CREATE OR REPLACE FUNCTION lockstep.require_rows(expected bigint, changed bigint)
  RETURNS boolean
  LANGUAGE plpgsql
@@ -1473,6 +1569,64 @@ AS $function$
         case when enabled and retention > 0 then least(retention, 3155760000) end,
         case when enabled and completed > 0 then least(completed, 3155760000) end))
 $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.revoke_queue(permission text, pattern text, grantee text)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+begin
+    if not "lockstep".set_right(permission, pattern, grantee, false) then
+        raise warning 'nothing is revoked: % was not given % on %', quote_literal(grantee), permission, quote_literal(pattern)
+            using errcode = '01006', hint = 'Name a row of the view queue_rights.';
+    end if;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.role_id(name text)
+ RETURNS oid
+ LANGUAGE plpgsql
+ IMMUTABLE
+AS $function$
+begin
+    return case when name = 'public' then 0 else pg_catalog.to_regrole(pg_catalog.quote_ident(name))::oid end;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.role_name(id oid)
+ RETURNS text
+ LANGUAGE sql
+ STABLE
+AS $function$
+    select case when id = 0 then 'public' else (select r.rolname::text from pg_catalog.pg_roles r where r.oid = id) end
+$function$;
+
+CREATE OR REPLACE FUNCTION lockstep.set_right(permission text, pattern text, grantee text, is_granted boolean)
+ RETURNS boolean
+ LANGUAGE plpgsql
+AS $function$
+#variable_conflict use_variable
+begin
+    if current_setting('citus.version', true) is not null then
+        perform "lockstep".refuse_if_distributed();
+    end if;
+    if coalesce(permission, '') not in ('write-only', 'consume') then
+        raise exception 'the right is write-only or consume, not %', quote_nullable(left(permission, 100)) using errcode = '22023';
+    elsif coalesce(pattern, '') = '' or octet_length(pattern) - (right(pattern, 1) = '*')::int > 411 then
+        raise exception 'the pattern is the name of a queue, or a prefix and *; either has at most 411 bytes' using errcode = '22023';
+    elsif grantee is null or "lockstep".role_name("lockstep".role_id(grantee)) is distinct from grantee then
+        raise exception 'there is no role %', quote_nullable(left(grantee, 100)) using errcode = '42704';
+    end if;
+    lock table "lockstep".role_right in share row exclusive mode;
+    perform "lockstep".refresh_rights();
+    if grantee = 'public' and pattern = '*' and permission = 'consume' then
+        update "lockstep".intake_limit l set public_consumes = is_granted where l.public_consumes <> is_granted;
+    elsif grantee = 'public' and pattern = '*' then
+        update "lockstep".intake_limit l set public_writes = is_granted where l.public_writes <> is_granted;
+    elsif is_granted then
+        insert into "lockstep".role_right (permission, pattern, role_name) values (permission, pattern, grantee) on conflict do nothing;
+    else
+        delete from "lockstep".role_right r where r.permission = permission and r.pattern = pattern and r.role_name = grantee;
+    end if;
+    return found;
+end $function$;
 
 CREATE OR REPLACE FUNCTION lockstep.set_timer(queue text, timer_key text, delay_ms bigint, payload anycompatible, partition text DEFAULT NULL::text, transaction_id text DEFAULT NULL::text, options jsonb DEFAULT NULL::jsonb)
  RETURNS void
@@ -1508,6 +1662,9 @@ begin
         raise exception '%', fault using errcode = '22023';
     end if;
     queue_id := "lockstep".accepting_queue(queue, body, coalesce(partition, 'Default'), transaction_id, given - 'after', false);
+    if after is not null then
+        perform "lockstep".require_right('consume', q.name) from jsonb_array_elements_text(after -> 'queues') q (name);
+    end if;
     if exists (select from "lockstep".system_switch s where s.name = 'timers_schedule' and not s.is_on) then
         raise exception 'an operator has paused the setting of timers' using errcode = '55000';
     elsif after is not null or nullif(given -> 'headers', 'null') <> '{}' then
