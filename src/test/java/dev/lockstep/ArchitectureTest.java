@@ -20,6 +20,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.lang.conditions.ArchConditions;
+import com.tngtech.archunit.library.Architectures;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.lockstep.ack.DeadLetterWriteRepository;
@@ -193,6 +194,18 @@ class ArchitectureTest {
             .allowEmptyShould(true);
 
     @ArchTest
+    static final ArchRule EACH_WING_USES_THOSE_BEFORE_IT = Architectures.layeredArchitecture().consideringOnlyDependenciesInLayers()
+        .layer("log").definedBy(packages("queue message append push fetch filter storage pause archive"))
+        .layer("delivery").definedBy(packages("group cursor ack limit claim workqueue ready pop hold"))
+        .layer("features").definedBy(packages("kv timer schedule bundle stream intake deadletter retention"))
+        .layer("ways in").definedBy(packages("transaction worker pull"))
+        .layer("operate").definedBy(packages("browse observe history admin application"))
+        .whereLayer("log").mayNotAccessAnyLayer()
+        .whereLayer("delivery").mayOnlyAccessLayers("log")
+        .whereLayer("features").mayOnlyAccessLayers("log", "delivery")
+        .whereLayer("ways in").mayOnlyAccessLayers("log", "delivery", "features");
+
+    @ArchTest
     static final ArchRule NOTHING_DEPENDS_ON_A_RESOURCE = classes()
             .should(ArchConditions.onlyHaveDependenciesWhere(describe("the target is no part of another resource", dependency -> {
                 JavaClass target = topLevel(dependency.getTargetClass().getBaseComponentType());
@@ -355,5 +368,10 @@ class ArchitectureTest {
 
     private static JavaClass topLevel(JavaClass type) {
         return type.getEnclosingClass().map(ArchitectureTest::topLevel).orElse(type);
+    }
+
+    /** Without the public types of handlers, which all may use. */
+    private static String[] packages(String names) {
+        return Stream.of(names.split(" ")).map(name -> "dev.lockstep." + name).toArray(String[]::new);
     }
 }
