@@ -895,33 +895,42 @@ begin
     if not found then
         perform pg_advisory_xact_lock(hashtextextended('"lockstep".partition', v.id))
         from (select v.id from "lockstep".partition v where v.queue_id = in_queue and v.name = in_partition order by v.era desc limit 1) v;
-        select p.ctid, p.id, p.next_offset, p.log_start, p.swept_end, p.has_delayed, p.last_created_at
-        into place, partition_id, message_offset, first_offset, swept_end, has_delayed, instant
-        from "lockstep".partition p where p.queue_id = in_queue and p.name = in_partition order by p.era desc limit 1
-        for no key update;
+        if found then
+            select p.ctid, p.id, p.next_offset, p.log_start, p.swept_end, p.has_delayed, p.last_created_at
+            into place, partition_id, message_offset, first_offset, swept_end, has_delayed, instant
+            from "lockstep".partition p where p.queue_id = in_queue and p.name = in_partition order by p.era desc limit 1
+            for no key update;
+        else
+            -- inserts nothing if another transaction has created it meanwhile
+            insert into "lockstep".partition as p (queue_id, name, next_offset, last_created_at, largest_message)
+            values (in_queue, in_partition, 1, clock_timestamp(), in_bytes)
+            returning p.id, 0, 0, p.last_created_at into partition_id, message_offset, first_offset, instant;
+        end if;
         if not found then
             return;
         end if;
     end if;
-    if in_transaction_id is not null then
-        perform from "lockstep".message m
-        where m.partition_id + 0 = partition_id and left(m.transaction_id, 11) collate "C" = left(in_transaction_id, 11)
-            and hashtext(m.transaction_id) = hashtext(in_transaction_id);
-        if not found and first_offset + swept_end > 0 then
-            perform from "lockstep".removed_message m
+    if place is not null then
+        if in_transaction_id is not null then
+            perform from "lockstep".message m
             where m.partition_id + 0 = partition_id and left(m.transaction_id, 11) collate "C" = left(in_transaction_id, 11)
                 and hashtext(m.transaction_id) = hashtext(in_transaction_id);
+            if not found and first_offset + swept_end > 0 then
+                perform from "lockstep".removed_message m
+                where m.partition_id + 0 = partition_id and left(m.transaction_id, 11) collate "C" = left(in_transaction_id, 11)
+                    and hashtext(m.transaction_id) = hashtext(in_transaction_id);
+            end if;
+            if found or has_delayed then
+                return;
+            end if;
         end if;
-        if found or has_delayed then
+        instant := greatest(clock_timestamp(), instant + interval '1 microsecond');
+        update "lockstep".partition p
+        set next_offset = message_offset + 1, last_created_at = instant, largest_message = greatest(p.largest_message, in_bytes)
+        where p.ctid = place;
+        if not found then
             return;
         end if;
-    end if;
-    instant := greatest(clock_timestamp(), instant + interval '1 microsecond');
-    update "lockstep".partition p
-    set next_offset = message_offset + 1, last_created_at = instant, largest_message = greatest(p.largest_message, in_bytes)
-    where p.ctid = place;
-    if not found then
-        return;
     end if;
     was_empty := message_offset = first_offset;
     created_micros := (extract(epoch from instant) * 1000000)::bigint;

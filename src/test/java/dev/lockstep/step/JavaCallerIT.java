@@ -210,6 +210,41 @@ class JavaCallerIT {
     }
 
     @Test
+    void pushesToAPartitionThatAnotherTransactionIsCreating() throws Exception {
+        broker.push(queue, "first", null, 0);
+        pushInOwnTransaction("first", "learns the queue");
+        for (String end : List.of("commit", "rollback")) {
+            try (Connection other = database.open(); Statement statement = other.createStatement()) {
+                statement.execute("begin; select lockstep.create_partitions(tenant, array[name], array['" + end + "']) "
+                    + "from lockstep.queue where name = '" + queue + "'");
+                CompletableFuture<Void> ended = CompletableFuture.runAsync(() -> endWhenAwaited(other, end));
+                assertEquals(List.of(0L, 1L), List.of(pushInOwnTransaction(end, "a"), pushInOwnTransaction(end, "b")));
+                ended.join();
+            }
+            assertEquals("duplicate", broker.push(queue, end, "a", 0).json().at("/0/status").asText());
+        }
+        assertEquals(6, broker.drain(queue).size());
+    }
+
+    private long pushInOwnTransaction(String partition, String transactionId) throws Exception {
+        transaction.begin();
+        lockstep.apply(new Step().push(Push.to(queue, 1).partition(partition).transactionId(transactionId)));
+        transaction.commit();
+        return database.number("select m.message_offset from lockstep.message m join lockstep.partition p on p.id = m.partition_id "
+            + "join lockstep.queue q on q.id = p.queue_id where q.name = '%s' and p.name = '%s' and m.transaction_id = '%s'"
+                .formatted(queue, partition, transactionId));
+    }
+
+    private void endWhenAwaited(Connection other, String end) {
+        try (Statement statement = other.createStatement()) {
+            database.awaitWaiting(other, "");
+            statement.execute(end);
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Test
     void refusesToJoinATransactionMarkedForRollback() throws Exception {
         transaction.begin();
         assertThrows(StepRefusedException.class, () -> lockstep.apply(new Step()));

@@ -63,14 +63,10 @@ public final class JobHandlers {
         }
     }
 
-    /** For a partition of each message. Its follow-ups go to 100 partitions too. */
+    /** For a partition of each message. Each follow-up creates a partition too. */
     @ApplicationScoped
     @QueueHandler(queue = "jobs_scattered", concurrency = 16)
     public static class Scattered extends Job {
-        @Override
-        String next(Message message) {
-            return "p" + message.partitionId() % 100;
-        }
     }
 
     /** For a work queue whose follow-ups go to another. */

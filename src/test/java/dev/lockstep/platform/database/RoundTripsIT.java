@@ -199,15 +199,16 @@ class RoundTripsIT {
         database.execute(PassingHandler.TABLE);
         broker.push(PassingHandler.QUEUE, "p", null, 0);
         broker.push(PassingHandler.NEXT_QUEUE, "p", null, 0);
-        handled(7, "push and a handler's row and push", PassingHandler.QUEUE);
-        handled(6, "push and a handler that does nothing", GrouplessHandler.QUEUE);
+        handled(7, "push and a handler's row and push", PassingHandler.QUEUE, i -> "p");
+        handled(8, "the same, each to a new partition", PassingHandler.QUEUE, i -> "order" + i);
+        handled(6, "push and a handler that does nothing", GrouplessHandler.QUEUE, i -> "p");
     }
 
     /** Counts only the two transactions that see the message: this takes so long that the server's periodic queries often join in. */
-    private void handled(long most, String kind, String queue) {
+    private void handled(long most, String kind, String queue, IntFunction<String> partition) {
         compare(most, kind, i -> {
             int before = proxy.markedTransactions().size();
-            broker.push(queue, "p", "m" + i, CountingProxy.MARK);
+            broker.push(queue, partition.apply(i), "m" + i, CountingProxy.MARK);
             return Awaitility.await().pollInterval(Duration.ofMillis(5)).until(proxy::markedTransactions, all -> all.size() >= before + 2)
                 .stream().skip(before).mapToLong(Integer::longValue).sum();
         });
