@@ -1,6 +1,6 @@
 package dev.lockstep.spring;
 
-import jakarta.persistence.FlushModeType;
+import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -19,6 +19,7 @@ import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * PostgreSQL's driver reports the commit of an aborted transaction as a success. So a transaction with a push or an ack is checked last:
@@ -152,10 +153,15 @@ final class CommitCheck implements TransactionSynchronization {
     }
 
     private static final class Jpa {
-        /** JPA does not tell a manual flush from one at the commit, so only the default counts. */
         static boolean flushesAtCommit() {
             return TransactionSynchronizationManager.getResourceMap().values().stream().anyMatch(resource ->
-                resource instanceof EntityManagerHolder holder && holder.getEntityManager().getFlushMode() == FlushModeType.AUTO);
+                resource instanceof EntityManagerHolder holder && !isManual(holder.getEntityManager().getDelegate()));
+        }
+
+        /** JPA's own modes both flush at the commit. It has no name for this one of Hibernate. */
+        private static boolean isManual(Object session) {
+            Method mode = ReflectionUtils.findMethod(session.getClass(), "getHibernateFlushMode");
+            return mode != null && String.valueOf(ReflectionUtils.invokeMethod(mode, session)).equals("MANUAL");
         }
     }
 }

@@ -9,9 +9,12 @@ import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.FlushModeType;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
+import org.hibernate.FlushMode;
+import org.hibernate.Session;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.context.ApplicationEventPublisher;
@@ -50,6 +53,10 @@ class SpringAbortedIT extends OnSharedServer {
                 case "swallows before the commit" -> store(name, this::swallowAnError);
                 case "swallows a rollback" -> store(name, this::swallowARollback);
                 case "swallows in the flush" -> persist(name, this::swallowAnError);
+                case "flushes only at the commit" -> {
+                    session().setFlushMode(FlushModeType.COMMIT);
+                    persist(name, this::swallowAnError);
+                }
                 default -> store(name, () -> { });
             }
         }
@@ -64,6 +71,10 @@ class SpringAbortedIT extends OnSharedServer {
             row.name = name;
             row.whenWritten = whenWritten;
             EntityManagerFactoryUtils.getTransactionalEntityManager(entities).persist(row);
+        }
+
+        Session session() {
+            return EntityManagerFactoryUtils.getTransactionalEntityManager(entities).unwrap(Session.class);
         }
 
         void swallowAnError() {
@@ -99,7 +110,7 @@ class SpringAbortedIT extends OnSharedServer {
     @SpringTest
     void aListenerWithJpaFails() {
         application.withJpa();
-        listenerFails("swallows before the commit", "swallows a rollback", "swallows in the flush");
+        listenerFails("swallows before the commit", "swallows a rollback", "swallows in the flush", "flushes only at the commit");
     }
 
     private void listenerFails(String... failing) {
@@ -147,6 +158,12 @@ class SpringAbortedIT extends OnSharedServer {
             producerLearns(context);
             assertRolledBack(context.getBean(TransactionTemplate.class),
                 () -> context.getBean(Orders.class).persist("in the flush", () -> swallowAPush(context)));
+
+            context.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
+                context.getBean(Orders.class).session().setHibernateFlushMode(FlushMode.MANUAL);
+                context.getBean(Orders.class).persist("never flushed", () -> { });
+                context.getBean(LockstepTemplate.class).push(next.name(), "by itself");
+            });
         }
         assertEquals(List.of(), Row.names());
     }
