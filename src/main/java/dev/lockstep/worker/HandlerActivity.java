@@ -12,19 +12,19 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /** What one handler does on this node, and has done since it was deployed. */
-final class HandlerActivity {
+public final class HandlerActivity {
     /** Running messages that a report names, the longest running first. */
     private static final int MAX_MESSAGES = 10;
 
     /** A message at the handler, or one that has failed there. @param millisAgo when the handler was called, or when it failed */
-    record Seen(long millisAgo, String partitionId, String partition, String transactionId, int attempt, String error) {
+    public record Seen(long millisAgo, String partitionId, String partition, String transactionId, int attempt, String error) {
     }
 
     /** What other nodes learn of the handler. */
-    record Report(String queue, String consumerGroup, String handler, String mode, int concurrency, boolean started, int running,
-                  List<Seen> messages, long handled, long failed, Seen lastFailure, String advice) {
+    public record Report(String queue, String consumerGroup, String handler, String mode, int concurrency, boolean started, int running,
+                         List<Seen> messages, long handled, long failed, Seen lastFailure, String advice) {
         /** Whether nothing but time has passed since the other report. */
-        boolean isLike(Report other) {
+        public boolean isLike(Report other) {
             return handler.equals(other.handler) && concurrency == other.concurrency && started == other.started && running == 0
                 && other.running == 0 && handled == other.handled && failed == other.failed;
         }

@@ -232,7 +232,7 @@ public class WorkerRuntime extends HandlerHost {
     }
 
     /** What each handler of this node does. */
-    List<HandlerActivity.Report> reports() {
+    public List<HandlerActivity.Report> reports() {
         return all().stream().map(Worker::report).toList();
     }
 

@@ -1,8 +1,7 @@
 /**
  * Runs handlers inside the server. They are written against {@link dev.lockstep.worker.spi}; docs/workers.md describes what they can rely on.
  *
- * <p>Owns the table {@code worker_node}, by which nodes tell each other what their handlers do. {@code MessageSource} says how a
- * handler gets its messages, and the step service writes all that a handler does.
+ * <p>{@code MessageSource} says how a handler gets its messages, and the step service writes all that it does.
  *
  * <p>What always holds:
  * <ul>

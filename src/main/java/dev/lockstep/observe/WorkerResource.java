@@ -1,5 +1,6 @@
-package dev.lockstep.worker;
+package dev.lockstep.observe;
 
+import dev.lockstep.observe.WorkerReports.NodeReport;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
@@ -10,7 +11,6 @@ import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.worker.HandlerActivity.Report;
 import dev.lockstep.worker.HandlerActivity.Seen;
-import dev.lockstep.worker.WorkerReports.NodeReport;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;

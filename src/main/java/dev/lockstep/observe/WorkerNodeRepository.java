@@ -1,4 +1,4 @@
-package dev.lockstep.worker;
+package dev.lockstep.observe;
 
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;

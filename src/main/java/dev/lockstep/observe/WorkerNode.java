@@ -1,4 +1,4 @@
-package dev.lockstep.worker;
+package dev.lockstep.observe;
 
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;

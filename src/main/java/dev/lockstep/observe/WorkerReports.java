@@ -1,4 +1,4 @@
-package dev.lockstep.worker;
+package dev.lockstep.observe;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
@@ -9,6 +9,7 @@ import dev.lockstep.platform.job.PeriodicJob;
 import dev.lockstep.ready.ReadinessIndexes;
 import dev.lockstep.ready.ReadinessIndexes.Waiting;
 import dev.lockstep.worker.HandlerActivity.Report;
+import dev.lockstep.worker.WorkerRuntime;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.event.Observes;
