@@ -46,7 +46,8 @@ final class Scenario {
         post("/api/v1/kv", List.of(Map.of("op", "put", "ns", named("orders"), "key", "order-7", "value", "new", "ttlSeconds", 600)));
         post("/api/v1/timers", List.of(Map.of("op", "schedule", "queue", named("reminders"), "timerKey", "order-7", "delayMs", 600_000,
             "txn", "t", "payload", "MQ==")));
-        checked(http.put("/api/v1/schedules/" + named("reminders"), Map.of("everySeconds", 86_400, "queue", named("reminders"), "payload", 1)));
+        checked(http.put("/api/v1/schedules/" + named("reminders"), Map.of("everySeconds", 86_400, "queue", named("reminders"), "payload", 1,
+            "from", "2999-01-01T00:00:00Z")));
         checked(http.get("/api/v1/pop/queue/" + named("invoices") + "?subscriptionMode=all&autoAck=true&consumerGroup=positions"));
         push("orders", "customer-123", "order-7-paid");
         JsonNode popped = pop("orders");
@@ -82,7 +83,8 @@ final class Scenario {
     }
 
     private JsonNode pop(String queue) {
-        return checked(http.get("/api/v1/pop/queue/" + named(queue) + "?subscriptionMode=all&batch=1&consumerGroup=" + named("billing")));
+        return checked(http.get("/api/v1/pop/queue/" + named(queue) + "?subscriptionMode=all&batch=1&leaseSeconds=600&consumerGroup="
+            + named("billing")));
     }
 
     private void post(String path, Object body) {

@@ -152,6 +152,32 @@ interface RightsOnQueues {
         }, roundTrips -> roundTrips == 3);
     }
 
+    /** After a restore, an id that the node remembers may belong to another queue. */
+    @Test
+    default void refusesNoAckFromMemory() {
+        UUID tenant = UUID.randomUUID();
+        Map<String, Object> ack = ack(leased(tenant, "former"));
+        assertEquals(403, as(tenant, "consume:mine").post("/api/v1/ack", ack).status());
+
+        server().database().execute("update lockstep.queue set name = 'mine' where tenant = ?::uuid", tenant.toString());
+
+        assertTrue(as(tenant, "consume:mine").post("/api/v1/ack", ack).json().at("/0/success").asBoolean());
+    }
+
+    @Test
+    default void checksTheNameThatARouteDecodes() {
+        UUID tenant = UUID.randomUUID();
+        List.of("a/b+c", "a;x", "a").forEach(queue -> leased(tenant, queue));
+        TestCaller reader = as(tenant, "read-only:a/b+c", "read-only:a;x");
+
+        assertEquals("a/b+c", reader.get("/api/v1/status/queues/a%2Fb+c").json().at("/queue/name").asText());
+        assertEquals("a;x", reader.get("/api/v1/status/queues/a%3Bx").json().at("/queue/name").asText());
+        assertEquals(1, reader.get("/api/v1/messages?queue=a%2Fb%2Bc").json().get("messages").size());
+        assertLacks("read-only on the queue a/b c", reader.get("/api/v1/messages?queue=a%2Fb+c"));
+        assertFalse(reader.get("/api/v1/status/queues/a;x").text().contains("\"name\":\"a\""));
+        assertFalse(as(tenant, "read-only:a").get("/api/v1/status/queues/a;x").text().contains("\"name\":\"a;x\""));
+    }
+
     @Test
     default void showsEveryTokenItsRights() {
         UUID tenant = UUID.randomUUID();
