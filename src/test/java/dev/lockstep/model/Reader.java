@@ -130,7 +130,18 @@ final class Reader {
         for (Task task : leased) {
             if (!task.isLeasedAt(until) && leased.stream().filter(other -> other.lease.equals(task.lease)).count() == 1) {
                 task.possibleCrashes++;
+                task.countedLease = task.lease;
                 task.sureCrashes += task.lease.isAlone() && queue.maxDeliveries > 0 ? 1 : 0;
+            }
+        }
+    }
+
+    /** A message also becomes the last one left of its batch if the others are settled after the lease has expired. */
+    void countLastOfExpiredLeases() {
+        for (Task task : tasks(one -> one.lease != null && !isLeased(one) && !one.lease.equals(one.countedLease))) {
+            if (tasks(other -> task.lease.equals(other.lease)).size() == 1) {
+                task.possibleCrashes++;
+                task.countedLease = task.lease;
             }
         }
     }

@@ -17,6 +17,8 @@ final class Task {
     /** The expired leases that must count for {@code maxDeliveries}, and those that may. */
     int sureCrashes;
     int possibleCrashes;
+    /** Its last lease that has counted among them. */
+    Lease countedLease;
 
     /** @param isAlone whether the pop got one message */
     record Lease(String name, long until, boolean isAlone) {
