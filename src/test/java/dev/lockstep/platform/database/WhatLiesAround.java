@@ -68,9 +68,8 @@ interface WhatLiesAround {
             + "due_at = case when message_offset in (7, 4000) then now() else 'infinity' end");
         broker().push(queue, null, null, 1);
 
-        // a sample for the charts counts all open messages, and may fall into one try
-        SOON.pollInSameThread().untilAsserted(() -> assertCosts("open_message", ROWS, 2, 100, () -> assertCosts("message", ROWS, 3, 100,
-            () -> assertEquals(List.of(7L, 4000L, (long) MANY), peek(queue, -1)))));
+        assertCosts("open_message", ROWS, 2, 100, () -> assertCosts("message", ROWS, 3, 100,
+            () -> assertEquals(List.of(7L, 4000L, (long) MANY), peek(queue, -1))));
         assertEquals(List.of(4000L, (long) MANY), peek(queue, 7));
     }
 
