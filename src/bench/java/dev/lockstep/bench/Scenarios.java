@@ -11,6 +11,7 @@ final class Scenarios {
     private static final int FEW = 16;
     private static final int MANY = 64;
     private static final int GROUPS = 10;
+    private static final int CLIENTS_OF_LANES = 48;
 
     private Scenarios() {
     }
@@ -56,6 +57,9 @@ final class Scenarios {
         all.add(options("delivery-cap", "{\"maxDeliveries\":5}"));
         all.add(new GrowthScenario("old-snapshot", "no snapshot", Growths::snapshot));
         all.add(new GrowthScenario("stored", "few stored", Growths::stored));
+        // last, because their trigger stays
+        all.add(new ClosedLoop("lanes-push", false, CLIENTS_OF_LANES, new LanesComparison(new PushComparison("lanes-push", 1, CLIENTS_OF_LANES))));
+        all.add(new ClosedLoop("lanes-step", false, CLIENTS_OF_LANES, new LanesComparison(new StepComparison("lanes-step", 1, false, false, 7))));
         return all;
     }
 

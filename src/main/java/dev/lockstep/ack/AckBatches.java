@@ -2,10 +2,12 @@ package dev.lockstep.ack;
 
 import dev.lockstep.ack.AckResponses.ItemResponse;
 import dev.lockstep.platform.batch.BatchCommitter;
+import dev.lockstep.platform.batch.Lanes;
 import dev.lockstep.platform.idempotency.IdempotencyKey;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.step.Ack;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -14,12 +16,19 @@ import java.util.Optional;
 /** Commits small ack calls in batches. A batch waits for no lock: a call whose cursor is locked or missing gets its own transaction. */
 @ApplicationScoped
 public class AckBatches {
-    private final BatchCommitter<AckCall, List<ItemResponse>> batches = new BatchCommitter<>(this::ackTogether);
+    private BatchCommitter<AckCall, List<ItemResponse>> batches;
 
+    @Inject
+    private Lanes lanes;
     @Inject
     private AckService acks;
     @Inject
     private IdempotentCalls calls;
+
+    @PostConstruct
+    void start() {
+        batches = new BatchCommitter<>(this::ackTogether, lanes);
+    }
 
     /**
      * The result of each item, in order. Must not be called inside a transaction.

@@ -3,6 +3,8 @@ package dev.lockstep.append;
 import dev.lockstep.message.DelayedMessage;
 import dev.lockstep.message.DelayedMessageRepository;
 import dev.lockstep.message.DelayedMessageRepository.Upcoming;
+import dev.lockstep.platform.OwnThreads;
+import dev.lockstep.platform.batch.Lanes;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
@@ -37,6 +39,10 @@ public class DelayedMessageJob implements PeriodicJob, Polled, DueMessages.Sourc
     private DelayedMessageRepository repository;
     @Inject
     private Transactions transactions;
+    @Inject
+    private Lanes lanes;
+    @Inject
+    private OwnThreads threads;
 
     /** Instants are of {@link System#nanoTime()}. */
     private final Map<Long, Long> skippedUntil = new ConcurrentHashMap<>();
@@ -78,7 +84,7 @@ public class DelayedMessageJob implements PeriodicJob, Polled, DueMessages.Sourc
         latest = run;
         pauseMillis = RETRY_MILLIS; // if this run fails
         wakesAt = after(MAX_PAUSE_MILLIS); // so that what is pushed during this run starts another
-        DueMessages.appendAll(this, run);
+        DueMessages.appendAll(this, run, new SideBySide<>(lanes, threads, Upcoming::partitionId, Upcoming::messages));
         pauseMillis = Math.min(untilNextMillis, skippedUntil.isEmpty() ? MAX_PAUSE_MILLIS : RETRY_MILLIS);
         wakesAt = after(pauseMillis);
     }

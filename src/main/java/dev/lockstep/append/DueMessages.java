@@ -5,6 +5,9 @@ import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.job.PeriodicJob.Run;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -61,19 +64,35 @@ public final class DueMessages {
 
     /** Appends until nothing is due. Returns false if it stops earlier because others have locked what is. */
     public static <T> boolean appendAll(Source<T> source, Run run) {
+        return appendAll(source, run, (due, work) -> work.test(due));
+    }
+
+    /** The same for a source that several threads may use. */
+    public static <T> boolean appendAll(Source<T> source, Run run, SideBySide<T> lanes) {
+        return appendAll(source, run, lanes::run);
+    }
+
+    private static <T> boolean appendAll(Source<T> source, Run run, BiPredicate<List<List<T>>, Predicate<List<List<T>>>> lanes) {
+        AtomicBoolean isOver = new AtomicBoolean();
         for (List<List<T>> due = source.due(); !due.isEmpty(); due = source.due()) {
-            boolean wentOn = false;
-            for (List<T> batch : due) {
-                if (!run.continues() || !source.isOn()) {
-                    return true;
-                }
-                wentOn |= append(source, batch, run);
-            }
-            if (!wentOn) {
-                return false;
+            boolean wentOn = lanes.test(due, batches -> appendInOrder(source, batches, run, isOver));
+            if (isOver.get() || !wentOn) {
+                return isOver.get();
             }
         }
         return true;
+    }
+
+    private static <T> boolean appendInOrder(Source<T> source, List<List<T>> batches, Run run, AtomicBoolean isOver) {
+        boolean wentOn = false;
+        for (List<T> batch : batches) {
+            if (!run.continues() || !source.isOn()) {
+                isOver.set(true);
+                break;
+            }
+            wentOn |= append(source, batch, run);
+        }
+        return wentOn;
     }
 
     private static <T> boolean append(Source<T> source, List<T> batch, Run run) {

@@ -50,9 +50,9 @@ public class DelayedMessageRepository extends PipelineRepository {
         from unnest(?) as a (id) cross join lateral %s newest
         where p.ctid = newest.place and not p.has_delayed""".formatted(Newest.of("lockstep.partition", "id", "a.id"));
     private static final String FIRST = """
-        select p.id, q.tenant, q.name as queue, p.name as partition,
+        select p.id, q.tenant, q.name as queue, p.name as partition, f.messages,
           ceil(extract(epoch from f.due_at - statement_timestamp()) * 1000)::bigint as millis
-        from (select partition_id, min(due_at) as due_at
+        from (select partition_id, min(due_at) as due_at, count(*) filter (where due_at <= statement_timestamp()) as messages
               from (select d.partition_id, d.due_at from lockstep.delayed_message d where d.partition_id <> all (?)
                     order by d.due_at at time zone 'UTC' limit ?) d
               group by partition_id) f
@@ -90,8 +90,8 @@ public class DelayedMessageRepository extends PipelineRepository {
 
     private static final String CANCEL = "delete from lockstep.delayed_message" + ONE;
 
-    /** A partition whose first delayed message is due in so many milliseconds. */
-    public record Upcoming(long partitionId, UUID tenant, PartitionName name, long millis) {
+    /** A partition whose first delayed message is due in so many milliseconds, and how many of those that were read are due now. */
+    public record Upcoming(long partitionId, UUID tenant, PartitionName name, long millis, int messages) {
     }
 
     /** A message whose delay has ended. */
@@ -131,7 +131,7 @@ public class DelayedMessageRepository extends PipelineRepository {
     /** Adds the statement that finds the partitions of the messages that are due first, in that order. */
     public Rows<Upcoming> first(Pipeline pipeline, int messages, List<Long> skipped) {
         return pipeline.query(FIRST, row -> new Upcoming(row.getLong("id"), Columns.uuid(row, "tenant"),
-            new PartitionName(row.getString("queue"), row.getString("partition")), row.getLong("millis")),
+            new PartitionName(row.getString("queue"), row.getString("partition")), row.getLong("millis"), row.getInt("messages")),
             SqlArray.bigints(skipped), messages);
     }
 

@@ -2,6 +2,8 @@ package dev.lockstep.pop;
 
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
+import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.limit.Limits;
 import dev.lockstep.platform.batch.BatchedCall;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +45,7 @@ public final class PopCall implements BatchedCall {
     private final PopRequest request;
     private final Target target;
     private Set<Long> shared = Set.of();
+    private List<Limits.Key> limits = List.of();
 
     /**
      * @param partitionIds what it may claim from, in this order
@@ -73,6 +76,12 @@ public final class PopCall implements BatchedCall {
     /** Says which of its partitions other calls of a batch may have too. */
     PopCall sharing(Set<Long> ids) {
         shared = ids;
+        return this;
+    }
+
+    /** Says which limits its claims will probably lock. */
+    PopCall under(List<Limits.Key> keys) {
+        limits = keys;
         return this;
     }
 
@@ -107,6 +116,13 @@ public final class PopCall implements BatchedCall {
     @Override
     public List<Long> conflicts() {
         return shared.isEmpty() ? partitionIds() : partitionIds().stream().filter(id -> !shared.contains(id)).toList();
+    }
+
+    @Override
+    public List<Object> locks() {
+        List<Object> locks = new ArrayList<>(limits);
+        partitionIds().forEach(id -> locks.add(new CursorKey(id, request.group())));
+        return locks;
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.lockstep.claim.Delivery;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
 import dev.lockstep.platform.batch.BatchCommitter;
+import dev.lockstep.platform.batch.Lanes;
 import dev.lockstep.platform.connection.ClientConnection;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.maintenance.Switch;
@@ -14,6 +15,7 @@ import dev.lockstep.ready.ReadinessIndex;
 import dev.lockstep.ready.ReadinessIndex.Selection;
 import dev.lockstep.ready.ReadinessIndexes;
 import dev.lockstep.step.Ack;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -41,6 +43,8 @@ public class Pops {
     private static final int MAX_LOOKS_AGAIN = 12;
 
     @Inject
+    private Lanes lanes;
+    @Inject
     private PopService service;
     @Inject
     private Transactions transactions;
@@ -53,8 +57,12 @@ public class Pops {
     @Inject
     private PopGroups groups;
 
-    private final BatchCommitter<PopCall, Delivery> batches = new BatchCommitter<>(
-        calls -> service.claim(calls, PopService.Company.POPS), PopCall.MAX_MESSAGES_OF_BATCH);
+    private BatchCommitter<PopCall, Delivery> batches;
+
+    @PostConstruct
+    void start() {
+        batches = new BatchCommitter<>(calls -> service.claim(calls, PopService.Company.POPS), lanes, PopCall.MAX_MESSAGES_OF_BATCH);
+    }
 
     /** Whether pops are in maintenance, and find nothing. */
     public boolean areClosed() {
@@ -137,7 +145,8 @@ public class Pops {
     private Delivery claim(ReadinessIndex index, PopCall call) {
         Set<Long> shared = index.shared(call.partitionIds());
         try {
-            Optional<Delivery> batched = call.fitsBatch() && !index.isFiltered() ? batches.commit(call.sharing(shared)) : Optional.empty();
+            Optional<Delivery> batched = call.fitsBatch() && !index.isFiltered()
+                ? batches.commit(call.sharing(shared).under(index.limits(call.partitionIds()))) : Optional.empty();
             Delivery delivery = batched.orElseGet(() -> claimAlone(call));
             if (!shared.isEmpty()) {
                 index.forgetSharing(shared.stream()
@@ -194,8 +203,8 @@ public class Pops {
         if (candidates.size() < request.partitions()) {
             candidates.addAll(index.deliverable(own.stream()));
         }
-        return new StepPop(pop.target(), request, index,
-            new PopCall(caller.tenant(), request, List.copyOf(candidates), limit -> List.of()).sharing(index.shared(candidates)));
+        return new StepPop(pop.target(), request, index, new PopCall(caller.tenant(), request, List.copyOf(candidates), limit -> List.of())
+            .sharing(index.shared(candidates)).under(index.limits(candidates)));
     }
 
     /** Tells the readiness index what became of the partitions. @param delivery null if the step was not committed */

@@ -2,6 +2,7 @@ package dev.lockstep.push;
 
 import dev.lockstep.append.Origin;
 import dev.lockstep.platform.batch.BatchCommitter;
+import dev.lockstep.platform.batch.Lanes;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.idempotency.IdempotencyKey;
@@ -10,6 +11,7 @@ import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.trace.TraceContext;
 import dev.lockstep.push.PushResponses.ItemResponse;
 import dev.lockstep.step.Push;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -18,8 +20,10 @@ import java.util.Optional;
 /** Stores small pushes in batches. A batch waits for no lock: a push whose partition is locked or new gets its own transaction. */
 @ApplicationScoped
 public class PushBatches {
-    private final BatchCommitter<PushCall, List<ItemResponse>> batches = new BatchCommitter<>(this::pushTogether);
+    private BatchCommitter<PushCall, List<ItemResponse>> batches;
 
+    @Inject
+    private Lanes lanes;
     @Inject
     private PushService pushes;
     @Inject
@@ -28,6 +32,11 @@ public class PushBatches {
     private IdempotentCalls calls;
     @Inject
     private Settings settings;
+
+    @PostConstruct
+    void start() {
+        batches = new BatchCommitter<>(this::pushTogether, lanes);
+    }
 
     /**
      * The result of each item, in order. Must not be called inside a transaction.

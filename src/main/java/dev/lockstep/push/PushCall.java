@@ -15,6 +15,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * One call of push.
@@ -62,6 +63,11 @@ public record PushCall(UUID tenant, List<NewMessage> messages, Set<PartitionName
             conflicts.add(key.text());
         }
         return conflicts;
+    }
+
+    @Override
+    public Collection<?> locks() {
+        return Stream.concat(fitting().stream().map(NewMessage::target), Stream.ofNullable(key).map(IdempotencyKey::text)).toList();
     }
 
     @Override

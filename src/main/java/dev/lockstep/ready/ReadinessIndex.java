@@ -7,6 +7,7 @@ import dev.lockstep.claim.ClaimDecision.Expired;
 import dev.lockstep.claim.Delivery;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
+import dev.lockstep.limit.Limits;
 import dev.lockstep.limit.Uptime;
 import dev.lockstep.platform.wake.PartitionsReady;
 import dev.lockstep.platform.wake.RemotePartitionsReady;
@@ -157,6 +158,12 @@ public final class ReadinessIndex {
             }
         }
         return shared;
+    }
+
+    /** The limits that claims from these partitions lock, as far as the index knows. */
+    public synchronized List<Limits.Key> limits(Collection<Long> partitionIds) {
+        return partitionIds.stream().map(partitions::find).filter(known -> known != null && known.limitKey != null)
+            .map(known -> known.limitKey).toList();
     }
 
     /** A pop has learnt nothing of these partitions: they may be gone. The next one takes them out like any other. */

@@ -2,7 +2,10 @@ package dev.lockstep.timer;
 
 import dev.lockstep.append.DueMessages;
 import dev.lockstep.append.DueMessages.Scope;
+import dev.lockstep.append.SideBySide;
 import dev.lockstep.message.PartitionName;
+import dev.lockstep.platform.OwnThreads;
+import dev.lockstep.platform.batch.Lanes;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
@@ -73,6 +76,10 @@ public class TimerFiring implements PeriodicJob, Polled, DueMessages.Source<Due>
     @Inject
     private Transactions transactions;
     @Inject
+    private Lanes lanes;
+    @Inject
+    private OwnThreads threads;
+    @Inject
     private Settings settings;
     @Inject
     private Switches switches;
@@ -135,7 +142,7 @@ public class TimerFiring implements PeriodicJob, Polled, DueMessages.Source<Due>
     public void run(Run run) {
         latest = run;
         pause = Duration.ofMillis(retries.transientMillis()); // if this run fails
-        if (isOn() && !DueMessages.appendAll(this, run)) {
+        if (isOn() && !DueMessages.appendAll(this, run, new SideBySide<>(lanes, threads, Due::destination, timer -> 1))) {
             // another server, or a call that changes them, has locked the timers that are due
             clock.ringBy(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.number(Setting.TIMER_TICK_MS)));
         }

@@ -49,7 +49,7 @@ public class TimerFiringRepository extends PipelineRepository {
             limit 1) n on true""";
 
     private static final String DUE = """
-        select t.tenant, t.queue_name, t.timer_key, t.due_at, octet_length(t.payload) as bytes
+        select t.tenant, t.queue_name, t.timer_key, t.partition_name, t.due_at, octet_length(t.payload) as bytes
         from lockstep.timer t
         where t.due_at >= ? and t.due_at <= (select clock_timestamp()) and t.waits_for is null
         order by t.due_at
@@ -114,7 +114,10 @@ public class TimerFiringRepository extends PipelineRepository {
      *
      * @param bytes of the payload
      */
-    public record Due(UUID tenant, TimerKey key, Instant dueAt, long bytes) {
+    public record Due(UUID tenant, TimerKey key, String partition, Instant dueAt, long bytes) {
+        PartitionName destination() {
+            return new PartitionName(key.queue(), partition);
+        }
     }
 
     /**
@@ -140,8 +143,8 @@ public class TimerFiringRepository extends PipelineRepository {
     Supplier<Found> search(Pipeline pipeline, Instant from, int limit) {
         // in this order a timer that becomes due in between is in the second result
         Rows<Found> next = pipeline.query(NEXT, row -> new Found(Columns.instant(row, "now"), Columns.longOrNull(row, "micros"), List.of()));
-        Rows<Due> due = pipeline.query(DUE, row -> new Due(Columns.uuid(row, "tenant"), key(row), Columns.instant(row, "due_at"),
-            row.getLong("bytes")), from, limit);
+        Rows<Due> due = pipeline.query(DUE, row -> new Due(Columns.uuid(row, "tenant"), key(row), row.getString("partition_name"),
+            Columns.instant(row, "due_at"), row.getLong("bytes")), from, limit);
         return () -> new Found(next.list().get(0).now(), next.list().get(0).microsUntilNext(), due.list());
     }
 

@@ -1,11 +1,13 @@
 package dev.lockstep.transaction;
 
 import dev.lockstep.platform.batch.BatchCommitter;
+import dev.lockstep.platform.batch.Lanes;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
 import dev.lockstep.pop.PopCall;
 import dev.lockstep.push.KnownPartitions;
 import dev.lockstep.step.StepRefusedException;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -19,8 +21,10 @@ import java.util.Optional;
 public class StepBatches {
     private static final System.Logger LOG = System.getLogger(StepBatches.class.getName());
 
-    private final BatchCommitter<StepCall, Outcome> batches = new BatchCommitter<>(this::applyBatch, PopCall.MAX_MESSAGES_OF_BATCH);
+    private BatchCommitter<StepCall, Outcome> batches;
 
+    @Inject
+    private Lanes lanes;
     @Inject
     private StepService steps;
     @Inject
@@ -31,6 +35,11 @@ public class StepBatches {
     private Transactions transactions;
     @Inject
     private StepHistoryRepository history;
+
+    @PostConstruct
+    void start() {
+        batches = new BatchCommitter<>(this::applyBatch, lanes, PopCall.MAX_MESSAGES_OF_BATCH);
+    }
 
     /**
      * Applies a step and commits it. Must not be called inside a transaction.

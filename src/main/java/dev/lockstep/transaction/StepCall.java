@@ -191,6 +191,17 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
         return conflicts;
     }
 
+    /** Beside its conflicts, the partitions that it pushes to, and what its pop shares with others. */
+    @Override
+    public List<Object> locks() {
+        List<Object> locks = conflicts();
+        messages.forEach(message -> locks.add(message.target()));
+        if (pop != null) {
+            locks.addAll(pop.call().locks());
+        }
+        return locks;
+    }
+
     /** Without the popped messages. */
     @Override
     public Object response(Outcome outcome) {

@@ -12,9 +12,11 @@ import dev.lockstep.claim.DeliverySamples;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopRequest.Subscription;
 import dev.lockstep.group.SubscriptionMode;
+import dev.lockstep.limit.Limits;
 import dev.lockstep.platform.batch.Batches;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PopCallTest {
@@ -25,6 +27,15 @@ class PopCallTest {
         assertTrue(Batches.canShare(call(request(1, 1), 7), call(request(5, 3), 8, 9), call(leasing(request(1, 1), 90), 10),
             call(new PopRequest(1, 1, true, 1, DeliverySamples.G, false, 0, NEW, false), 11)));
         assertFalse(Batches.canShare(call(request(1, 1), 7), call(request(1, 2), 8, 7)));
+    }
+
+    @Test
+    void runsBesideOtherPopsUnlessTheyHaveItsWorkQueueOrItsLimit() {
+        List<Limits.Key> limit = List.of(new Limits.Key(1, "g", null, "", ""));
+
+        assertTrue(Batches.canRunAtOnce(call(request(1, 1), 7).under(limit), call(request(1, 1), 8)));
+        assertFalse(Batches.canRunAtOnce(call(request(1, 1), 7).under(limit), call(request(1, 1), 8).under(limit)));
+        assertFalse(Batches.canRunAtOnce(call(request(1, 1), 7).sharing(Set.of(7L)), call(request(1, 1), 7).sharing(Set.of(7L))));
     }
 
     @Test

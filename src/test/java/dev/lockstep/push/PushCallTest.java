@@ -31,6 +31,12 @@ class PushCallTest {
     }
 
     @Test
+    void onlyPushesToOtherPartitionsRunAtOnce() {
+        assertTrue(Batches.canRunAtOnce(call("p", "a"), call("q", "a")));
+        assertFalse(Batches.canRunAtOnce(call("p", "a"), call("p", "b")));
+    }
+
+    @Test
     void joinsABatchUpToTheLimitOfItems() {
         assertTrue(callOf(PushCall.MAX_BATCHED_ITEMS).fitsBatch());
         assertFalse(callOf(PushCall.MAX_BATCHED_ITEMS + 1).fitsBatch());

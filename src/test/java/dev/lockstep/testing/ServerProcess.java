@@ -88,7 +88,7 @@ public final class ServerProcess implements AutoCloseable {
             shared = named("shared").running(LockstepArchive.fileWith("dev.lockstep.worker.scripted")).withOwnPostgres()
                 .with("LOCKSTEP_ENCRYPTION_KEY", "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff")
                 .with("LOCKSTEP_RETENTION_INTERVAL_MS", "200").with("LOCKSTEP_PARTITION_CLEANUP_INTERVAL_S", "1")
-                .with("LOCKSTEP_TIMERS_BACKOFF_MIN_MS", "200").with("LOCKSTEP_TIMERS_BACKOFF_MAX_MS", "400");
+                .with("LOCKSTEP_TIMERS_BACKOFF_MIN_MS", "200").with("LOCKSTEP_TIMERS_BACKOFF_MAX_MS", "400").with("LOCKSTEP_LANES", "4");
             Runtime.getRuntime().addShutdownHook(new Thread(shared::close));
         } else if (shared.process != null) {
             // for its restarts

@@ -88,6 +88,6 @@ class TimerFiringTest {
     }
 
     private static Due due(UUID tenant, int millis, long bytes) {
-        return new Due(tenant, new TimerKey("q", "k" + millis), Instant.ofEpochMilli(millis), bytes);
+        return new Due(tenant, new TimerKey("q", "k" + millis), "p", Instant.ofEpochMilli(millis), bytes);
     }
 }

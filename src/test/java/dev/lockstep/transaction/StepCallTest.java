@@ -39,6 +39,16 @@ class StepCallTest {
     }
 
     @Test
+    void onlyStepsThatLockDifferentThingsRunAtOnce() {
+        assertTrue(Batches.canRunAtOnce(call(operations(ACK.formatted("t", 1, "g"), push("p", "a"))),
+            call(operations(ACK.formatted("t", 2, "g"), push("q", "a")))));
+        assertFalse(Batches.canRunAtOnce(call(operations(push("p", "a"))), call(operations(push("p", "b")))));
+        assertFalse(Batches.canRunAtOnce(call(operations(ACK.formatted("t", 1, "g"))), call(operations(ACK.formatted("u", 1, "g")))));
+        assertFalse(Batches.canRunAtOnce(call(kv("put", "k")), call(kv("put", "k"))));
+        assertFalse(Batches.canRunAtOnce(call(timer("t")), call(timer("t"))));
+    }
+
+    @Test
     void stepsOfDifferentCallersDoNotShareABatch() {
         assertFalse(Batches.canShare(call(kv("put", "one")), StepCall.of(PRODUCER, StepSamples.parse(kv("put", "two")), null)));
         assertFalse(Batches.canShare(call(kv("put", "one")), StepCall.of(OTHER_TENANT, StepSamples.parse(kv("put", "two")), null)));

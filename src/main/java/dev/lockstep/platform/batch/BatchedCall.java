@@ -10,6 +10,11 @@ public interface BatchedCall {
     /** What the call changes. Two calls that name an equal object never share a batch, so neither can affect the other's result. */
     Collection<?> conflicts();
 
+    /** What the call locks in the database. Calls that name an equal object may share a batch, but never run in two at once. */
+    default Collection<?> locks() {
+        return conflicts();
+    }
+
     /** How much of {@link BatchCommitter}'s weight limit the call uses. */
     default int weight() {
         return 0;

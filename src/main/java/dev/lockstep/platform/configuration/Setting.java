@@ -65,6 +65,8 @@ public enum Setting {
         "Further schemas that this server serves, each for the tenants that are assigned to it (docs/scaling.md)."),
     POOL_MAX("lockstep.pool.max", Shape.number("connections", 2, 1000, 32),
         "The maximum number of connections to the database. A call that gets none in 5 s gets 429 (the server's).", "DB_POOL_SIZE"),
+    LANES("lockstep.lanes", Shape.number("batches", 0, 256, 0),
+        "How many batches of pushes, of pops, of acks and of steps run at once; 0 for half the processors (docs/scaling.md)."),
     STATEMENT_TIMEOUT_MS("lockstep.statement-timeout-ms", Shape.number("milliseconds", 100, 60_000, 29_000),
         "The deadline of a database statement, including its waits for locks (the server's).", "QUEEN_STMT_TIMEOUT_MS"),
     PG_RESPONSE_TIMEOUT_S("lockstep.pg.response-timeout-s", Shape.number("seconds", 1, 3600, 30),

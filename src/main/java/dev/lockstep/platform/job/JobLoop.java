@@ -31,7 +31,7 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
     private volatile long duration;
     private volatile boolean lastRunFailed;
     /** Whether the run has asked to continue since it began or failed. If it asks again, it has completed a step. */
-    private boolean hasTakenStep;
+    private volatile boolean hasTakenStep;
 
     /** @param failureCounter called for each failure */
     JobLoop(PeriodicJob job, Runnable failureCounter) {

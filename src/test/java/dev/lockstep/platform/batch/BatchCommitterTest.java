@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.platform.batch.BatchCommitter.PendingCall;
 import dev.lockstep.platform.database.DatabaseException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -52,14 +51,14 @@ class BatchCommitterTest {
 
     @Test
     void singleCallIsCommittedAtOnce() {
-        assertEquals(Optional.of(14), new BatchCommitter<>(DOUBLE).commit(Call.of(7)));
+        assertEquals(Optional.of(14), withOneLane(DOUBLE).commit(Call.of(7)));
     }
 
     @Test
     void callsThatArriveDuringABatchFormTheNextOne() throws Exception {
         List<List<Call>> batches = new CopyOnWriteArrayList<>();
         CountDownLatch gate = new CountDownLatch(1);
-        BatchCommitter<Call, Integer> committer = new BatchCommitter<>(batch -> {
+        BatchCommitter<Call, Integer> committer = withOneLane(batch -> {
             batches.add(batch);
             pass(gate);
             return DOUBLE.apply(batch);
@@ -81,7 +80,7 @@ class BatchCommitterTest {
     @Test
     void aCallDoesNotWaitForABatchOfAnotherKind() throws Exception {
         CountDownLatch gate = new CountDownLatch(1);
-        BatchCommitter<Call, Integer> committer = new BatchCommitter<>(batch -> {
+        BatchCommitter<Call, Integer> committer = withOneLane(batch -> {
             if (batch.get(0).kind().equals(0)) {
                 pass(gate);
             }
@@ -116,7 +115,7 @@ class BatchCommitterTest {
             batches.add(batch.stream().map(Call::number).toList());
             pass(gate);
             return DOUBLE.apply(batch);
-        }, Integer.MAX_VALUE, yieldThread));
+        }, new Lanes(), Integer.MAX_VALUE, yieldThread));
         for (int call = 0; call < 3; call++) {
             int waiting = call;
             commit(committer.get(), Call.of(call));
@@ -140,10 +139,9 @@ class BatchCommitterTest {
 
     @Test
     void aCallThatIsLeftOutReservesNothing() {
-        List<PendingCall<Call, Integer>> pending = List.of(new PendingCall<>(new Call(1, 0, "a", 5)),
-            new PendingCall<>(new Call(2, 1, "b", 5)), new PendingCall<>(new Call(3, 0, "b", 5)));
+        List<Call> pending = List.of(new Call(1, 0, "a", 5), new Call(2, 1, "b", 5), new Call(3, 0, "b", 5));
 
-        assertEquals(List.of(pending.get(0), pending.get(2)), BatchCommitter.selectBatch(pending, 10));
+        assertEquals(List.of(pending.get(0), pending.get(2)), Batches.first(new Lanes(), 10, pending));
     }
 
     @Test
@@ -161,13 +159,13 @@ class BatchCommitterTest {
 
     @Test
     void aCallWithoutResultIsLeftToItsCaller() {
-        assertTrue(new BatchCommitter<Call, Integer>(batch -> List.of(Optional.empty())).commit(Call.of(7)).isEmpty());
+        assertTrue(withOneLane(batch -> List.of(Optional.empty())).commit(Call.of(7)).isEmpty());
     }
 
     @Test
     void afterAFailureThatOneCallMayHaveCausedEachIsLeftToItsCaller() {
         for (String state : List.of("40P01", "55P03", "22001")) {
-            assertTrue(new BatchCommitter<Call, Integer>(batch -> {
+            assertTrue(withOneLane(batch -> {
                 throw failure(state);
             }).commit(Call.of(7)).isEmpty(), state);
         }
@@ -176,12 +174,12 @@ class BatchCommitterTest {
     @Test
     void aDeadlineOrLackOfMemoryFailsOnlyABatchOfOne() throws Exception {
         for (RuntimeException failure : List.of(failure("57014"), new IllegalStateException(new OutOfMemoryError()))) {
-            assertThrows(RuntimeException.class, () -> new BatchCommitter<Call, Integer>(batch -> {
+            assertThrows(RuntimeException.class, () -> withOneLane(batch -> {
                 throw failure;
             }).commit(Call.of(7)));
 
             CountDownLatch gate = new CountDownLatch(1);
-            BatchCommitter<Call, Integer> committer = new BatchCommitter<>(batch -> {
+            BatchCommitter<Call, Integer> committer = withOneLane(batch -> {
                 pass(gate);
                 if (batch.size() > 1) {
                     throw failure;
@@ -205,7 +203,7 @@ class BatchCommitterTest {
     void aFailureThatNoCallCausedIsThrownToAll() {
         RuntimeException gone = failure("08006");
 
-        assertSame(gone, assertThrows(DatabaseException.class, () -> new BatchCommitter<Call, Integer>(batch -> {
+        assertSame(gone, assertThrows(DatabaseException.class, () -> withOneLane(batch -> {
             throw gone;
         }).commit(Call.of(7))));
     }
@@ -213,7 +211,7 @@ class BatchCommitterTest {
     @Test
     void anInterruptedCallerRunsItsBatchAndIsInterruptedAfterwards() {
         Thread.currentThread().interrupt();
-        Optional<Integer> result = new BatchCommitter<Call, Integer>(batch -> {
+        Optional<Integer> result = withOneLane(batch -> {
             assertFalse(Thread.currentThread().isInterrupted());
             return DOUBLE.apply(batch);
         }).commit(Call.of(7));
@@ -224,15 +222,15 @@ class BatchCommitterTest {
 
     @Test
     void noCallerWaitsForeverAfterAnErrorOrAMissingResult() {
-        assertThrows(OutOfMemoryError.class, () -> new BatchCommitter<Call, Integer>(batch -> {
+        assertThrows(OutOfMemoryError.class, () -> withOneLane(batch -> {
             throw new OutOfMemoryError();
         }).commit(Call.of(7)));
-        assertThrows(IllegalStateException.class, () -> new BatchCommitter<Call, Integer>(batch -> List.of()).commit(Call.of(7)));
+        assertThrows(IllegalStateException.class, () -> withOneLane(batch -> List.of()).commit(Call.of(7)));
     }
 
     @Test
     void aCallThatFailsWhileTheBatchIsSelectedBlocksNoOther() {
-        BatchCommitter<BatchedCall, Integer> committer = new BatchCommitter<>(batch -> List.of(Optional.of(1)));
+        BatchCommitter<BatchedCall, Integer> committer = new BatchCommitter<>(batch -> List.of(Optional.of(1)), new Lanes());
         BatchedCall broken = new BatchedCall() {
             @Override
             public Object kind() {
@@ -253,6 +251,10 @@ class BatchCommitterTest {
 
     private CompletableFuture<Optional<Integer>> commit(BatchCommitter<Call, Integer> committer, Call call) {
         return CompletableFuture.supplyAsync(() -> committer.commit(call), threads);
+    }
+
+    private static BatchCommitter<Call, Integer> withOneLane(Function<List<Call>, List<Optional<Integer>>> commit) {
+        return new BatchCommitter<>(commit, new Lanes());
     }
 
     private static Call[] calls(int count) {

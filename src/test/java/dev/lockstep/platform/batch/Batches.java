@@ -1,8 +1,7 @@
 package dev.lockstep.platform.batch;
 
-import dev.lockstep.platform.batch.BatchCommitter.PendingCall;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /** Tells which calls share a batch. */
 public final class Batches {
@@ -18,7 +17,31 @@ public final class Batches {
     /** Whether all these calls fit one batch whose weights may add up to the limit. */
     @SafeVarargs
     public static <C extends BatchedCall> boolean canShare(int maxWeight, C... calls) {
-        List<PendingCall<C, Object>> pending = Stream.of(calls).map(call -> new PendingCall<C, Object>(call)).toList();
-        return BatchCommitter.selectBatch(pending, maxWeight).size() == calls.length;
+        return first(new Lanes(), maxWeight, List.of(calls)).size() == calls.length;
+    }
+
+    /** Whether a batch with the second call may begin while the first one is in a batch that runs. */
+    public static <C extends BatchedCall> boolean canRunAtOnce(C running, C next) {
+        CallQueue<C, Object> queue = new CallQueue<>(new Lanes(2, 2, 32), Integer.MAX_VALUE);
+        PendingCall<C, Object> first = new PendingCall<>(running, running.locks());
+        queue.add(first);
+        queue.begin(first);
+        PendingCall<C, Object> second = new PendingCall<>(next, next.locks());
+        queue.add(second);
+        return leads(second);
+    }
+
+    /** The first batch of calls that wait. */
+    static <C extends BatchedCall> List<C> first(Lanes lanes, int maxWeight, List<C> calls) {
+        CallQueue<C, Object> queue = new CallQueue<>(lanes, maxWeight);
+        List<PendingCall<C, Object>> pending = calls.stream().map(call -> new PendingCall<C, Object>(call, call.locks())).toList();
+        pending.forEach(queue::add);
+        return queue.begin(pending.get(0)).stream().map(PendingCall::call).toList();
+    }
+
+    /** Answers the call, so that the question does not wait. */
+    static boolean leads(PendingCall<?, Object> call) {
+        call.complete(Optional.empty());
+        return call.awaitLead();
     }
 }
