@@ -25,6 +25,7 @@
       <includes>
         <include>LICENSE</include><include>docs/**</include>
         <include>server-config/*.cli</include><include>server-config/*.yaml</include><include>server-config/monitoring/*</include>
+        <include>server-config/haproxy/*</include>
       </includes>
       <excludes><exclude>**/target/**</exclude></excludes>
     </fileSet>

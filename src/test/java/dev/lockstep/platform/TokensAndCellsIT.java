@@ -7,7 +7,8 @@ import org.junit.platform.suite.api.Suite;
 
 /** The tests of {@link TokensAndCells}. */
 @Suite
-@SelectClasses(names = {"dev.lockstep.platform.cell.CellsIT", "dev.lockstep.platform.security.HiddenPayloadsIT"})
+@SelectClasses(names = {"dev.lockstep.platform.cell.CellsIT", "dev.lockstep.platform.cell.OneAddressIT",
+    "dev.lockstep.platform.security.HiddenPayloadsIT"})
 public class TokensAndCellsIT {
     @AfterSuite
     static void stop() {
