@@ -4,8 +4,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls that store one message each, while a trigger makes that take 10 ms. The other side is one connection that only sleeps as long, so the
- * ratio is the number of connections that the calls keep busy. The sleep stands for work on processors that this machine may lack.
+ * Calls that store one message each, while a trigger makes that take 10 ms. The other side is one connection that only sleeps as long,
+ * so the ratio is the number of connections that the calls keep busy. The sleep stands for work on processors that the machine may lack.
  */
 @NullMarked
 record LanesComparison(Comparison calls) implements Comparison {
@@ -26,7 +26,8 @@ record LanesComparison(Comparison calls) implements Comparison {
         calls.prepare(bench);
         bench.execute("""
             create or replace function public.slow() returns trigger language plpgsql as 'begin perform %s; return null; end';
-            create or replace trigger slow after insert on lockstep.message for each row execute function public.slow()""".formatted(SLEEP));
+            create or replace trigger slow after insert on lockstep.message for each row execute function public.slow()"""
+            .formatted(SLEEP));
     }
 
     @Override

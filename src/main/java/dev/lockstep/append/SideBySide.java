@@ -30,7 +30,7 @@ public final class SideBySide<T> {
         this.messages = messages;
     }
 
-    /** Gives each lane its parts of the batches, and returns whether the work of any returned true. Ends when all have, also if one fails. */
+    /** Gives each lane its parts of the batches, and returns whether any work returned true. Waits for all, also if one fails. */
     boolean run(List<List<T>> batches, Predicate<List<List<T>>> work) {
         int wanted = Math.min(lanes.most(), batches.stream().flatMap(List::stream).mapToInt(messages).sum() / MIN_MESSAGES_OF_A_LANE);
         int width = 1;

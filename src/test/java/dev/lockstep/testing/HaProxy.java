@@ -34,7 +34,8 @@ public final class HaProxy implements AutoCloseable {
         Path configuration = Files.writeString(folder.resolve("haproxy.cfg"), text.replace("inter 1s", "inter 60s"));
         process = new ProcessBuilder(PROGRAM.toString(), "-db", "-f", configuration.toString())
             .redirectErrorStream(true).redirectOutput(log.toFile()).start();
-        Awaitility.await().atMost(Duration.ofSeconds(60)).ignoreExceptions().until(() -> !process.isAlive() || http().get("/").status() > 0);
+        Awaitility.await().atMost(Duration.ofSeconds(60)).ignoreExceptions()
+            .until(() -> !process.isAlive() || http().get("/").status() > 0);
         assertTrue(process.isAlive(), Files.readString(log));
     }
 

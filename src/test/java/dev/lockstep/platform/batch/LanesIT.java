@@ -33,7 +33,8 @@ import org.junit.jupiter.api.Test;
 class LanesIT {
     private static final int BACKLOG = 200;
     private static final String STORED = """
-        from lockstep.message m join lockstep.partition p on p.id = m.partition_id join lockstep.queue q on q.id = p.queue_id where q.name = ?""";
+        from lockstep.message m join lockstep.partition p on p.id = m.partition_id join lockstep.queue q on q.id = p.queue_id
+        where q.name = ?""";
 
     private final Broker broker = Broker.ofTestServer();
     private final TestDatabase database = TestDatabase.ofTestServer();
@@ -60,14 +61,16 @@ class LanesIT {
     void aSlowBatchOfAcksDelaysNoOtherPartition() throws Exception {
         fill();
         Map<String, JsonNode> popped = new HashMap<>();
-        Broker.messages(broker.pop(queue, "batch=2&partitions=2")).forEach(message -> popped.put(message.get("partition").textValue(), message));
+        Broker.messages(broker.pop(queue, "batch=2&partitions=2"))
+            .forEach(message -> popped.put(message.get("partition").textValue(), message));
         passesASlowOne("update on lockstep.cursor", partition -> broker.ack(popped.get(partition), "completed"));
     }
 
     @Test
     void aBacklogOfTimersIsDividedAndKeepsItsOrder() {
-        Response set = broker.http().post("/api/v1/timers", IntStream.range(0, BACKLOG).mapToObj(i -> Map.of("op", "schedule", "queue", queue,
-            "partition", "p" + i % 8, "timerKey", name(i), "txn", name(i), "delayMs", 200, "payload", "MQ==")).toList());
+        Response set = broker.http().post("/api/v1/timers", IntStream.range(0, BACKLOG).mapToObj(i -> Map.of("op", "schedule",
+            "queue", queue, "partition", "p" + i % 8, "timerKey", name(i), "txn", name(i), "delayMs", 200, "payload", "MQ=="))
+            .toList());
 
         assertEquals(200, set.status(), set.text());
         assertDividedInOrder();
@@ -75,8 +78,8 @@ class LanesIT {
 
     @Test
     void aBacklogOfDelayedMessagesIsDividedAndKeepsItsOrder() {
-        Response pushed = broker.push(IntStream.range(0, BACKLOG).mapToObj(i -> Map.<String, Object>of("queue", queue, "partition", "p" + i % 8,
-            "transactionId", name(i), "delayMs", 200, "payload", i)).toList());
+        Response pushed = broker.push(IntStream.range(0, BACKLOG).mapToObj(i -> Map.<String, Object>of("queue", queue,
+            "partition", "p" + i % 8, "transactionId", name(i), "delayMs", 200, "payload", i)).toList());
 
         assertEquals(201, pushed.status(), pushed.text());
         assertDividedInOrder();
@@ -102,7 +105,8 @@ class LanesIT {
         long slow = database.number("select p.id " + STORED + " and p.name = 'slow'", queue);
         database.execute("""
             create function slow_lane() returns trigger language plpgsql as 'begin perform pg_advisory_xact_lock(6464); return null; end';
-            create trigger slow_lane after %s for each row when (new.partition_id = %d) execute function slow_lane()""".formatted(write, slow));
+            create trigger slow_lane after %s for each row when (new.partition_id = %d) execute function slow_lane()"""
+            .formatted(write, slow));
         try (Connection holder = database.open(); Statement statement = holder.createStatement()) {
             statement.execute("select pg_advisory_lock(6464)");
             CompletableFuture<Response> waiting = CompletableFuture.supplyAsync(() -> call.apply("slow"));

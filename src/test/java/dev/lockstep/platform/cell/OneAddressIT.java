@@ -111,8 +111,8 @@ class OneAddressIT {
         try (HaProxy proxy = beforeInstallations()) {
             Broker us = broker(proxy, IN_US);
             try (Socket gone = new Socket("127.0.0.1", proxy.port())) {
-                gone.getOutputStream().write("GET /api/v1/pop/queue/%s?wait=true&timeout=60000 HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\n\r\n"
-                    .formatted(queue, token(IN_US)).getBytes(StandardCharsets.US_ASCII));
+                gone.getOutputStream().write(String.join("\r\n", "GET /api/v1/pop/queue/" + queue + "?wait=true&timeout=60000 HTTP/1.1",
+                    "Host: localhost", "Authorization: Bearer " + token(IN_US), "", "").getBytes(StandardCharsets.US_ASCII));
                 awaitWaitingPops(1);
             }
             awaitWaitingPops(0);
@@ -158,8 +158,9 @@ class OneAddressIT {
     }
 
     private void awaitWaitingPops(int count) {
-        await().atMost(Duration.ofSeconds(45)).until(() -> Http.ofTestServer().get("/api/v1/workers?queue=" + queue).json().get("waitingPops")
-            .valueStream().filter(one -> one.get("queue").isTextual()).mapToInt(one -> one.get("pops").intValue()).sum() == count);
+        await().atMost(Duration.ofSeconds(45)).until(() -> Http.ofTestServer().get("/api/v1/workers?queue=" + queue).json()
+            .get("waitingPops").valueStream().filter(one -> one.get("queue").isTextual())
+            .mapToInt(one -> one.get("pops").intValue()).sum() == count);
     }
 
     private static Broker broker(HaProxy proxy, String tenant) {
