@@ -4,12 +4,12 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls that store one message each, while a trigger makes that take 10 ms. The other side is one connection that only sleeps as long,
+ * Calls that store one message each, while a trigger makes that take 20 ms. The other side is one connection that only sleeps as long,
  * so the ratio is the number of connections that the calls keep busy. The sleep stands for work on processors that the machine may lack.
  */
 @NullMarked
 record LanesComparison(Comparison calls) implements Comparison {
-    private static final String SLEEP = "pg_sleep(0.010)";
+    private static final String SLEEP = "pg_sleep(0.020)";
 
     @Override
     public String unit() {

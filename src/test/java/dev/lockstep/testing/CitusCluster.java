@@ -41,7 +41,7 @@ public final class CitusCluster {
 
     /** Replaces the schema of an earlier run by an empty one on the coordinator. Fails if somebody else has made that one. */
     public void createCell() {
-        createCell(local -> local.execute("create schema lockstep"));
+        createCell(local -> local.execute("set citus.enable_ddl_propagation = on; create schema lockstep"));
     }
 
     /** The same with code that creates the schema. */

@@ -94,7 +94,7 @@ public final class BatchCommitter<C extends BatchedCall, R> {
     private void awaitMoreCalls(CallQueue<C, R> queue) {
         int before = 0;
         int now = queue.size();
-        while (queue.isConcurrent() && before < now && now < MAX_CALLS) {
+        while (queue.isWorthWaiting() && before < now && now < MAX_CALLS) {
             before = now;
             yieldThread.run();
             now = queue.size();

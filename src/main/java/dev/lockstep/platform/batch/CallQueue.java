@@ -124,9 +124,9 @@ final class CallQueue<C extends BatchedCall, R> {
         }
     }
 
-    /** Whether calls have come at the same time lately. */
-    synchronized boolean isConcurrent() {
-        return lastBatch > 1 || pending.size() > 1;
+    /** Whether calls have come at the same time lately. Not beside other batches: while a leader waits, no further lane begins. */
+    synchronized boolean isWorthWaiting() {
+        return busy == 1 && (lastBatch > 1 || pending.size() > 1);
     }
 
     synchronized boolean isRunning() {
