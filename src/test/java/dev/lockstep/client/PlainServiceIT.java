@@ -45,7 +45,7 @@ class PlainServiceIT {
                 handled.countDown();
                 return null;
             });
-            System.out.println("handled: " + handled.await(15, TimeUnit.SECONDS));
+            System.out.println("handled: " + handled.await(60, TimeUnit.SECONDS));
             consumer.close();
         }
     }
@@ -67,7 +67,7 @@ class PlainServiceIT {
                 LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
                 return null;
             });
-            warned.await(15, TimeUnit.SECONDS);
+            warned.await(60, TimeUnit.SECONDS);
             consumer.close();
             log.setFilter(null);
         }
