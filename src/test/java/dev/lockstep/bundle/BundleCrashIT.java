@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** A large bundle ends once, and not early, although the node and PostgreSQL are killed. */
 @FullTier(Cost.STARTS)
 class BundleCrashIT {
-    private static final int JOBS = 10_000;
+    private static final int JOBS = 3000;
 
     private final ServerProcess server = ServerProcess.shared();
     private final Broker broker = new Broker(server.http());

@@ -172,8 +172,11 @@ public final class Browser implements AutoCloseable {
         return driver.manage().logs().get("browser").getAll().stream().map(entry -> entry.getMessage()).toList();
     }
 
-    /** Saves what is seen now in {@code target/console}. */
+    /** Saves what is seen now in {@code target/console}, unless {@code -Dbrowser.pictures=false} says that nobody will look. */
     public void picture(String name) {
+        if ("false".equals(System.getProperty("browser.pictures"))) {
+            return;
+        }
         try {
             Path file = Path.of(System.getProperty("basedir", "."), "target", "console", name + ".png");
             Files.createDirectories(file.getParent());

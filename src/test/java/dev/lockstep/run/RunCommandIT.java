@@ -22,13 +22,17 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Runs {@code mvn -Prun} from the point where Maven has built everything. It is started like a background job of a script, with SIGINT
  * ignored.
  */
 @FullTier(Cost.STARTS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RunCommandIT {
     private static final Duration START_LIMIT = Duration.ofSeconds(300);
     private static final Duration STOP_LIMIT = Duration.ofSeconds(90);
@@ -40,7 +44,7 @@ class RunCommandIT {
         "LOCKSTEP_MANAGEMENT_PORT", Integer.toString(FreePorts.next()), "LOCKSTEP_EMBEDDED_PORT", Integer.toString(FreePorts.next()),
         "LOCKSTEP_DATA_DIR", folder.resolve("data").toString(),
         // the servers of this test end soon
-        "JAVA_TOOL_OPTIONS", ShortRun.LINE);
+        "JAVA_TOOL_OPTIONS", ShortRun.LINE, "JAVA_OPTS", "-Xms384m -Xmx512m");
     private Process command;
 
     @AfterEach
@@ -49,7 +53,9 @@ class RunCommandIT {
         assertTrue(command.waitFor(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS));
     }
 
+    /** It leaves the archive of classes that the other test would have to write. */
     @Test
+    @Order(1)
     void keepsItsDataThroughAKillAndEndsEverythingWhenInterrupted() throws IOException {
         Folders.delete(folder);
         start(Map.of());

@@ -28,6 +28,9 @@ public final class ServerProcess implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofSeconds(300);
     private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
 
+    /** Making it takes a tenth of a start. */
+    private static final String NO_API_DOCUMENT = "-Dmp.openapi.extensions.enabled=false";
+
     private static ServerProcess shared;
 
     private final String name;
@@ -54,7 +57,9 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Prepares a server with an empty database, without starting it. The name is that of its folder under {@code processes}. */
     public static ServerProcess named(String name) {
-        return new ServerProcess(name, Path.of(System.getProperty("test.server.home"))).running(Path.of(System.getProperty("test.war")));
+        ServerProcess server = new ServerProcess(name, Path.of(System.getProperty("test.server.home")));
+        server.javaOptions.add(NO_API_DOCUMENT);
+        return server.running(Path.of(System.getProperty("test.war")));
     }
 
     /** The same with the server and the application that another checkout has built into this folder. */
@@ -190,6 +195,12 @@ public final class ServerProcess implements AutoCloseable {
     /** Uses the JVM's default options, for measurements. Other tests turn off what pays only in a long run. */
     public ServerProcess asInProduction() {
         javaOptions.removeIf(option -> option.startsWith("-XX") || option.startsWith("-Xms"));
+        return withApiDocument();
+    }
+
+    /** Serves {@code /openapi}. */
+    public ServerProcess withApiDocument() {
+        javaOptions.remove(NO_API_DOCUMENT);
         return this;
     }
 

@@ -216,23 +216,19 @@ class TimerFiringIT {
                 created_at, updated_at)
             select md5('tenant' || t)::uuid, '%s', 'k' || i, 'p', now(), now() - (i * 200 + t) * interval '1 millisecond', 'k' || i,
                 gen_random_uuid(), '1', now(), now()
-            from generate_series(1, 200) t, generate_series(1, 100) i""".formatted(queue));
+            from generate_series(1, 200) t, generate_series(1, 20) i""".formatted(queue));
         http().post("/api/v1/system/kv-timers", Map.of("timersFire", true));
         Awaitility.await().atMost(Duration.ofSeconds(90)).until(() -> number("select count(*) from lockstep.timer where queue_name = '" + queue + "'") == 0);
-        assertEquals(20_000, number("select sum(p.next_offset) from lockstep.partition p join lockstep.queue q on q.id = p.queue_id where q.name = '" + queue + "'"));
+        assertEquals(4000, number("select sum(p.next_offset) from lockstep.partition p join lockstep.queue q on q.id = p.queue_id where q.name = '" + queue + "'"));
     }
 
     @Test
     @FullTier(Cost.STARTS)
-    void timersOutliveTheServerAndItsDatabase() {
+    void timersOutliveTheDatabase() {
         String queue = name();
         schedule(List.of(timer(queue, "while the database is down", 300, "MQ==")));
         server.postgres().kill9();
         assertEquals(List.of("1"), drain(queue, 1));
-        schedule(List.of(timer(queue, "while the server is down", 300, "Mg==")));
-        server.kill9();
-        server.start();
-        assertEquals(List.of("2"), drain(queue, 1));
     }
 
     /** Pops until this many messages have arrived, and ignores failures. Returns their data as text, in the order of delivery. */

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** Kills the server and the database while steps are committed. */
+/** Kills the server and the database while steps are committed, and while a timer waits. */
 class CrashIT {
     private static final int BEFORE_EACH_KILL = 90;
     private static final String STEP = "/api/v1/transaction";
@@ -34,9 +34,13 @@ class CrashIT {
         assertEquals("on", database.text("show fsync"));
         StepStream steps = new StepStream(new Broker(server.http()), database);
 
+        Broker broker = new Broker(server.http());
+        broker.commit(new StepRequest().timer("due-while-down", "t", 3_600_000));
         steps.interrupt(BEFORE_EACH_KILL, server::kill9);
+        database.execute("update lockstep.timer set deliver_at = now(), due_at = now() where queue_name = 'due-while-down'");
         server.start();
         steps.assertWhole();
+        assertEquals(1, Broker.messages(broker.pop("due-while-down", "wait=true&timeout=60000")).size());
 
         steps.interrupt(BEFORE_EACH_KILL, server.postgres()::kill9);
         server.awaitHealthy(Duration.ofSeconds(120));

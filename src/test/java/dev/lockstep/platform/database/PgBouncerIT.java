@@ -1,6 +1,8 @@
 package dev.lockstep.platform.database;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -27,7 +29,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
@@ -44,14 +45,14 @@ class PgBouncerIT {
         TestDatabase database = TestDatabase.create("pooled");
         Process pooler = pooler(port, database, 0);
         try (ServerProcess server = ServerProcess.named("pgbouncer").on(database).with("LOCKSTEP_PG_PORT", Integer.toString(port))) {
-            server.launch();
-            Awaitility.await().atMost(Duration.ofSeconds(300)).ignoreExceptions().until(() -> Files.readString(server.log())
-                .contains("Lockstep does not start: the database is behind a connection pooler"));
-            server.stop();
+            TestDatabase pooled = TestDatabase.at(database.url().replace(":" + database.port() + "/", ":" + port + "/"));
+            SchemaMigration start = new SchemaMigration(pooled.dataSource(), new Schema("lockstep"), "a test's database");
+            String refusal = assertThrows(IllegalStateException.class, () -> start.run(Duration.ofSeconds(60))).getMessage();
+            assertTrue(refusal.contains("the database is behind a connection pooler"), refusal);
 
             server.with("LOCKSTEP_PG_PREPARE_THRESHOLD", "0").with("LOCKSTEP_NOTIFICATIONS", "false").start();
             assertEquals(Map.of("200 true", STEPS), steps(server));
-            acksAndPushesInSql(server, database.url().replace(":" + database.port() + "/", ":" + port + "/"));
+            acksAndPushesInSql(server, pooled.url());
             assertEquals(0, database.number("select count(*) from pg_stat_activity where datname = current_database() and query = 'select pg_notify($1, $2)'"));
         } finally {
             pooler.destroy();

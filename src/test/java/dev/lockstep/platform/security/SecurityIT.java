@@ -28,7 +28,7 @@ class SecurityIT implements RoleMatrix, TenantSeparation, TenantLists, ProducerN
                 .with("LOCKSTEP_MAX_QUEUES", Integer.toString(QueueLimits.MOST)).with("LOCKSTEP_MAX_GROUPS", Integer.toString(QueueLimits.MOST))
                 .with("QUEEN_MAX_BODY_BYTES", Integer.toString(RoleMatrix.LONGEST_BODY));
         LIMITS.forEach(server::with);
-        server.start();
+        server.withApiDocument().start();
     }
 
     @AfterAll

@@ -12,6 +12,10 @@ import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Race;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.SqlSession;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -20,10 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -34,8 +40,6 @@ import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two servers on one database: each learns what commits on the other, and together they do nothing twice. */
 @TestMethodOrder(OrderAnnotation.class)
@@ -185,15 +189,20 @@ class TwoNodesIT {
         assertEquals("secret", new Broker(here.http()).drain("sealed").get(0).get("data").asText());
     }
 
-    /** One node is killed while they run, then the other, so that for some seconds there is none. */
+    /** One node is killed while schedules run and consumers work, then the other, so that for some seconds there is none. */
     @Test
     @Order(7)
-    void runsEachScheduleOnceWhicheverNodeIsKilled() {
+    void keepsLimitsAndRunsEachScheduleOnceWhicheverNodeIsKilled() {
         List<String> names = IntStream.range(0, 10).mapToObj(i -> "punctual-" + i).toList();
         Map<String, Object> schedule = Map.of("everySeconds", 1, "queue", "punctual", "payload", 1, "missed", 1000);
         names.forEach(name -> assertEquals(200, (name.endsWith("1") ? there : here).http().put("/api/v1/schedules/" + name, schedule).status()));
         awaitRuns(names, 3);
-        there.kill9();
+        AtomicBoolean isKilled = new AtomicBoolean();
+        CyclicBarrier kill = new CyclicBarrier(2, () -> {
+            there.kill9();
+            isKilled.set(true);
+        });
+        assertEquals(List.of(5L, 5L), Race.of(2, i -> mostLeasedOfAKey("limited" + i, i == 0 ? "prefix" : "/customer", kill, isKilled)));
         awaitRuns(names, 3);
         here.kill9();
         here.start();
@@ -231,52 +240,52 @@ class TwoNodesIT {
     }
 
     /** 16 workers take turns on both nodes, and one node is killed. What was leased there counts until it expires. */
-    @ParameterizedTest
-    @ValueSource(strings = {"prefix", "/customer"})
-    @Order(6)
-    void consumersOfBothNodesHaveNoMoreMessagesOfAKeyThanAllowed(String limitKey) {
+    private static long mostLeasedOfAKey(String queue, String limitKey, CyclicBarrier kill, AtomicBoolean isKilled) throws Exception {
         int messages = 600;
-        here.http().delete("/api/v1/resources/queues/limited");
-        here.http().post("/api/v1/configure", Map.of("queue", "limited", "options", Map.of("maxLeased", 5, "limitKey", limitKey)));
+        here.http().post("/api/v1/configure", Map.of("queue", queue, "options", Map.of("maxLeased", 5, "limitKey", limitKey)));
         new Broker(here.http()).push(IntStream.range(0, messages)
-            .mapToObj(i -> Broker.item("limited", i % 2 + "/" + i % 40, "m" + i, Map.of("customer", i % 2))).toList());
+            .mapToObj(i -> Broker.item(queue, i % 2 + "/" + i % 40, "m" + i, Map.of("customer", i % 2))).toList());
         AtomicLong settled = new AtomicLong();
         ExecutorService workers = Executors.newFixedThreadPool(2 * WORKERS);
         for (int i = 0; i < 2 * WORKERS; i++) {
             ServerProcess own = i % 2 == 0 ? here : there;
             workers.execute(() -> {
                 while (settled.get() < messages) {
-                    work(settled.get() < messages / 2 ? own : here);
+                    work(isKilled.get() ? here : own, queue);
                 }
             });
         }
-        long most = mostLeased(settled, messages / 2);
-        there.kill9();
-        most = Math.max(most, mostLeased(settled, messages));
+        long most = mostLeased(queue, settled, messages / 2);
+        kill.await();
+        most = Math.max(most, mostLeased(queue, settled, messages));
         workers.shutdown();
-        there.start();
-        assertEquals(5, most);
+        return most;
     }
 
     /** The most messages of a key that were leased at once until so many of the queue are settled. */
-    private static long mostLeased(AtomicLong settled, long end) {
+    private static long mostLeased(String queue, AtomicLong settled, long end) throws SQLException {
         AtomicLong most = new AtomicLong();
         String cursors = " from lockstep.cursor c join lockstep.partition p on p.id = c.partition_id join lockstep.queue q on q.id = p.queue_id"
-            + " where q.name = 'limited'";
-        Awaitility.await().atMost(Duration.ofMinutes(3)).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1)).until(() -> {
-            most.accumulateAndGet(here.database().number("select coalesce(max(leased), 0)::bigint from (select sum(c.lease_end"
-                + " - greatest(c.committed, c.lease_start - 1)) as leased" + cursors
-                + " and c.lease_until > clock_timestamp() group by left(p.name, 1)) k"), Math::max);
-            settled.set(here.database().number("select coalesce(sum(c.committed + 1), 0)::bigint" + cursors));
-            return settled.get() >= end;
-        });
+            + " where q.name = '" + queue + "'";
+        try (Connection connection = here.database().open(); PreparedStatement look = connection.prepareStatement(
+                "select (select coalesce(max(leased), 0) from (select sum(c.lease_end - greatest(c.committed, c.lease_start - 1)) as leased"
+                + cursors + " and c.lease_until > clock_timestamp() group by left(p.name, 1)) k), coalesce(sum(c.committed + 1), 0)" + cursors)) {
+            Awaitility.await().atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofMillis(10)).until(() -> {
+                try (ResultSet row = look.executeQuery()) {
+                    row.next();
+                    most.accumulateAndGet(row.getLong(1), Math::max);
+                    settled.set(row.getLong(2));
+                }
+                return settled.get() >= end;
+            });
+        }
         return most.get();
     }
 
-    private static void work(ServerProcess node) {
+    private static void work(ServerProcess node, String queue) {
         try {
             Broker broker = new Broker(node.http());
-            Broker.messages(broker.pop("limited", "batch=3&partitions=2&leaseSeconds=3&wait=true&timeout=1000"))
+            Broker.messages(broker.pop(queue, "batch=3&partitions=2&leaseSeconds=3&wait=true&timeout=1000"))
                 .forEach(message -> broker.ack(message, "completed"));
         } catch (RuntimeException | AssertionError killed) {
             // the lease expires, and another worker gets the message
