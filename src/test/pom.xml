@@ -18,7 +18,7 @@
     <test.includes>**/*IT.java</test.includes>
     <test.directory>${output.directory}/it-${surefire.forkNumber}</test.directory>
     <!-- the optimising compiler costs a short test run more than it gains -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.jvm>
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm>
     <argLine>${test.jvm}</argLine>
     <maven.main.skip>true</maven.main.skip>
     <maven.install.skip>true</maven.install.skip>
@@ -178,7 +178,7 @@
           <includes><include>${test.includes}</include></includes>
           <!-- Most tests wait more than they compute. Each fork has a server and a PostgreSQL of its own. -->
           <forkCount>${test.forks}</forkCount>
-          <!-- KillableServerIT comes first -->
+          <!-- the long suites of the top package come first -->
           <runOrder>alphabetical</runOrder>
           <properties><configurationParameters>junit.jupiter.extensions.autodetection.enabled = true</configurationParameters></properties>
           <basedir>${top.directory}</basedir>

@@ -10,7 +10,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 @ArquillianTest
 @RunAsClient
 abstract class OnSharedServer {
-    @Deployment(testable = false)
+    @Deployment
     static WebArchive war() {
         return LockstepArchive.with();
     }

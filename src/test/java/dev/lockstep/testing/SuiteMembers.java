@@ -1,8 +1,10 @@
 package dev.lockstep.testing;
 
 import dev.lockstep.KillableServerIT;
+import dev.lockstep.OtherInstallationsIT;
+import dev.lockstep.OwnServersIT;
+import dev.lockstep.SpringStarterIT;
 import dev.lockstep.platform.TokensAndCellsIT;
-import dev.lockstep.spring.AllSpringIT;
 import dev.lockstep.worker.AllScriptedIT;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +22,7 @@ import org.junit.platform.suite.api.SelectClasses;
  */
 public final class SuiteMembers implements PostDiscoveryFilter {
     static final List<Class<?>> SUITES = List.of(KillableServerIT.class, TokensAndCellsIT.class, AllScriptedIT.class,
-        AllSpringIT.class);
+        SpringStarterIT.class, OwnServersIT.class, OtherInstallationsIT.class);
 
     private final Set<String> members;
 

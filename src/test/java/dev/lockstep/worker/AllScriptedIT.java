@@ -3,9 +3,10 @@ package dev.lockstep.worker;
 import org.junit.platform.suite.api.SelectClasses;
 import org.junit.platform.suite.api.Suite;
 
-/** The tests of {@code LockstepArchive.withHandlers()}. */
+/** The tests of {@code LockstepArchive.withHandlers()}, and two others that replace the deployment. So it is restored only once. */
 @Suite
-@SelectClasses({HandlerStepIT.class, HandlerTransactionsIT.class, HandlerWorkQueuesIT.class, KilledConnectionsIT.class,
+@SelectClasses(names = {"dev.lockstep.pop.UndeployIT", "dev.lockstep.platform.security.UndeclaredRouteIT"}, value = {
+    HandlerStepIT.class, HandlerTransactionsIT.class, HandlerWorkQueuesIT.class, KilledConnectionsIT.class,
     LeaseRenewalIT.class, RegularModeIT.class, TransactionalOutcomesIT.class})
 public class AllScriptedIT {
 }

@@ -1,0 +1,17 @@
+package dev.lockstep;
+
+import org.junit.platform.suite.api.SelectClasses;
+import org.junit.platform.suite.api.Suite;
+
+/** The tests of stock WildFlies and of the launcher. They come early for the reasons of {@link OwnServersIT}. */
+@Suite
+@SelectClasses(names = {
+    "dev.lockstep.jms.StockWildFlyIT",
+    "dev.lockstep.platform.configuration.OwnWildFlyIT",
+    "dev.lockstep.install.OldWildFlyIT",
+    "dev.lockstep.run.RunCommandIT",
+    "dev.lockstep.documents.DistributionIT",
+    "dev.lockstep.platform.image.ImageIT",
+})
+public class OtherInstallationsIT {
+}

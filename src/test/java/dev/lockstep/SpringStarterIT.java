@@ -1,0 +1,22 @@
+package dev.lockstep;
+
+import org.junit.platform.suite.api.SelectClasses;
+import org.junit.platform.suite.api.Suite;
+
+/** The tests of the starter. In one JVM, each version of Spring Boot is loaded once. They take long, so they begin early. */
+@Suite
+@SelectClasses(names = {
+    "dev.lockstep.spring.SpringAbortedIT",
+    "dev.lockstep.spring.SpringAdviceIT",
+    "dev.lockstep.spring.SpringConsumerIT",
+    "dev.lockstep.spring.SpringDiscoveryIT",
+    "dev.lockstep.spring.SpringLifecycleIT",
+    "dev.lockstep.spring.SpringManyIT",
+    "dev.lockstep.spring.SpringSchedulesIT",
+    "dev.lockstep.spring.SpringTestContextsIT",
+    "dev.lockstep.spring.SpringTestServerIT",
+    "dev.lockstep.spring.SpringTransactionsIT",
+    "dev.lockstep.spring.SpringWatchedIT",
+})
+public class SpringStarterIT {
+}
