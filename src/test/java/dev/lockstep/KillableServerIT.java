@@ -9,7 +9,6 @@ import org.junit.platform.suite.api.Suite;
 @Suite
 @SelectClasses(names = {
     "dev.lockstep.bundle.BundleCrashIT",
-    "dev.lockstep.documents.SpringShopIT",
     "dev.lockstep.operations.OperationsIT",
     "dev.lockstep.operations.RetentionPromisesIT",
     "dev.lockstep.platform.wake.TwoNodesIT",
@@ -18,6 +17,8 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.transaction.CrashIT",
     "dev.lockstep.worker.KilledServerIT",
     "dev.lockstep.worker.TwoNodesOfWorkersIT",
+    // last, because it leaves the server with tokens
+    "dev.lockstep.documents.SpringShopIT",
 })
 public class KillableServerIT {
     /** Its frequent cleanups cost a tenth of a core. */

@@ -10,6 +10,7 @@ import dev.lockstep.testing.Http;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.ShortRun;
 import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.Tokens;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -20,6 +21,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,10 +34,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Builds docs/spring-shop, which runs its own tests. Then it kills PostgreSQL, Lockstep and the shop, while customers go on ordering. */
+/**
+ * Builds docs/spring-shop, which runs its own tests. Then it kills PostgreSQL, Lockstep and the shop, while customers go on ordering. The
+ * shop has only {@code consume} and {@code write-only} on its queues: in the database, and in its token, which counts from the restart on.
+ */
 @FullTier(Cost.STARTS)
 class SpringShopIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
+    private static final String LEAST_RIGHTS = """
+        create role shop login password 'secret'; grant create on schema public to shop; grant usage on schema lockstep to shop;
+        grant execute on function lockstep.push, lockstep.ack to shop;
+        select lockstep.grant_queue(name, 'spring-*', 'shop'), lockstep.revoke_queue(name, '*', 'public')
+        from unnest(array['consume', 'write-only']) name""";
 
     private static Path built;
 
@@ -64,12 +74,14 @@ class SpringShopIT {
         if (shop != null) {
             shop.destroyForcibly().onExit().join();
         }
+        ServerProcess.closeShared();
     }
 
     @Test
     void eachOrderIsPaidOnceAndGetsOneReceipt() throws Exception {
         lockstep = ServerProcess.shared();
         database = lockstep.database();
+        database.execute(LEAST_RIGHTS);
         startShop();
         await(() -> health().equals("UP"));
         for (int i = 0; i < 2; i++) {
@@ -92,7 +104,9 @@ class SpringShopIT {
             held.rollback();
         }
         startShop();
-        lockstep.start();
+        lockstep.with("LOCKSTEP_JWT_ENABLED", "true").with("LOCKSTEP_JWT_SECRET", Tokens.SECRET).with("LOCKSTEP_JWT_QUEUE_ROLES", "true")
+            .start();
+        assertEquals(401, lockstep.http().get("/api/v1/dlq").status());
         awaitMoreReceipts();
 
         customers.shutdown();
@@ -104,7 +118,7 @@ class SpringShopIT {
         assertEquals(database.texts("select id from shop_order order by 1"),
             database.texts("select order_id from shop_receipt order by 1"));
         for (String queue : List.of("spring-payments", "spring-receipts")) {
-            assertEquals("[]", lockstep.http().get("/api/v1/dlq?queue=" + queue).json().get("messages").toString());
+            assertEquals("[]", reader().get("/api/v1/dlq?queue=" + queue).json().get("messages").toString());
         }
         await(() -> health().equals("UP"));
     }
@@ -115,7 +129,8 @@ class SpringShopIT {
         command.addAll(List.of("-jar", built.resolve("spring-shop.jar").toString(), "--server.port=" + port, "--server.address=localhost",
             "--spring.profiles.active=server",
             "--lockstep.url=http://localhost:" + lockstep.httpPort(), "--lockstep.listener.lease-seconds=3",
-            "--spring.datasource.url=" + database.url(), "--spring.datasource.password=" + database.password()));
+            "--spring.datasource.url=" + database.url(), "--spring.datasource.username=shop", "--spring.datasource.password=secret",
+            "--lockstep.token=" + token("consume:spring-*", "write-only:spring-*")));
         shop = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(Redirect.appendTo(log().toFile())).start();
     }
 
@@ -156,7 +171,15 @@ class SpringShopIT {
     }
 
     private long pending(String queue) {
-        return lockstep.http().get("/api/v1/resources/queues/" + queue + "/depth?group=shop").json().get("pending").asLong();
+        return reader().get("/api/v1/resources/queues/" + queue + "/depth?group=shop").json().get("pending").asLong();
+    }
+
+    private Http reader() {
+        return lockstep.http().withToken(token("read-only"));
+    }
+
+    private static String token(String... roles) {
+        return Tokens.secret("HS256", Tokens.SECRET).of(Map.of("roles", List.of(roles)));
     }
 
     private String health() {

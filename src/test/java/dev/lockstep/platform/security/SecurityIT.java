@@ -10,7 +10,8 @@ import org.junit.jupiter.api.BeforeAll;
 
 /** A server with tokens and tenants. It starts once for all tests. */
 class SecurityIT implements RoleMatrix, TenantSeparation, TenantLists, ProducerNames, KeyRotation, QueueLimits,
-    ConsoleOfReaders, BehindProxy, ConfiguredInputLimits, MessagingTokens, RightsOnAllRoutes, RightsOnQueues, RandomRights {
+    ConsoleOfReaders, BehindProxy, ConfiguredInputLimits, MessagingTokens, RightsOnAllRoutes, RightsOnQueues, RandomRights,
+    LibrariesWithLeastRights {
     private static JwksServer provider;
     private static CountingProxy wire;
     private static ServerProcess server;
