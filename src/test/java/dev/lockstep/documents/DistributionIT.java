@@ -67,6 +67,7 @@ class DistributionIT {
         // the repeated step gets the id of the first one
         assertTrue(output.matches("(?s).*(\"transactionId\":\"[-0-9a-f]{36}\",\"success\":true).*receipt-order.*\\1.*"), output);
         Programs.assertSucceeds("env", "LOCKSTEP_PORT=" + port, home.resolve("bin/healthcheck"));
+        Programs.assertSucceeds(home.resolve("bin/move-database"), "--help");
 
         launcher.destroy();
         await().until(() -> http.get("/health").status() == 503);

@@ -8,10 +8,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A new cluster of a PostgreSQL that is installed on the machine. It trusts every login on the loopback address. */
 public record InstalledPostgres(Path programs, Path folder, int port) implements AutoCloseable {
+    private static final Path INSTALLED = Path.of("/usr/lib/postgresql");
+
+    /** The folder of the newest version that has a server and {@code pg_dump}. */
+    public static Optional<Path> newestPrograms() throws IOException {
+        if (!Files.isDirectory(INSTALLED)) {
+            return Optional.empty();
+        }
+        try (Stream<Path> versions = Files.list(INSTALLED)) {
+            return versions.map(version -> version.resolve("bin")).filter(bin -> Files.isExecutable(bin.resolve("initdb")))
+                .filter(bin -> Files.isExecutable(bin.resolve("pg_dump"))).max(Comparator.naturalOrder());
+        }
+    }
+
     /**
      * Creates and starts it.
      *

@@ -10,7 +10,6 @@ import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.InstalledPostgres;
 import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -18,12 +17,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -35,7 +32,6 @@ import org.postgresql.ds.PGSimpleDataSource;
  */
 @FullTier(Cost.STARTS)
 class BackupIT {
-    private static final Path INSTALLED = Path.of("/usr/lib/postgresql");
     private static final String ROWS = """
         insert into lockstep.queue (tenant, name, namespace, task) select gen_random_uuid(), 'q' || i, '', '' from generate_series(1, 3) i;
         insert into lockstep.partition (queue_id, name) select id, 'p' || i from lockstep.queue, generate_series(1, 40) i;
@@ -54,13 +50,7 @@ class BackupIT {
 
     @BeforeAll
     static void start() throws IOException, SQLException {
-        Optional<Path> newest = Optional.empty();
-        if (Files.isDirectory(INSTALLED)) {
-            try (Stream<Path> versions = Files.list(INSTALLED)) {
-                newest = versions.map(version -> version.resolve("bin")).filter(bin -> Files.isExecutable(bin.resolve("initdb")))
-                    .filter(bin -> Files.isExecutable(bin.resolve("pg_dump"))).max(Comparator.naturalOrder());
-            }
-        }
+        Optional<Path> newest = InstalledPostgres.newestPrograms();
         assumeTrue(newest.isPresent(), "no PostgreSQL with pg_dump is installed");
         postgres = InstalledPostgres.start(newest.get(), "backup", PORT, "-c fsync=off");
         migrate("original");
