@@ -90,21 +90,6 @@ begin
     return c;
 end $$;
 
--- what a handler does: a message read and passed, a row of the user's own, a message pushed on
-create table lim.passed_rows (part bigint not null, dedup text not null);
-create function lim.handle(g int, p int, d text) returns bigint language plpgsql as $$
-declare
-    c bigint;
-    m text;
-begin
-    select pos into c from lim.cursors where grp = g and part = p for update;
-    select payload into m from lim.src where part = p and seq = c % 1000;
-    insert into lim.passed_rows (part, dedup) values (p, d);
-    update lim.cursors set pos = c + 1 where grp = g and part = p;
-    insert into lim.messages (part, dedup, payload) values (p, d, m) on conflict do nothing;
-    return c;
-end $$;
-
 -- a message and the word that it is there
 create function lim.announce(p bigint, s bigint, body text) returns void language plpgsql as $$
 begin

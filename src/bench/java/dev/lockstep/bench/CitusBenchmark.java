@@ -70,7 +70,7 @@ class CitusBenchmark {
         measureCalls("step-full");
         WorkerScenario.rest(coordinator, true);
         WorkerScenario.rest(plain, true);
-        measure("worker", "messages", new WorkerScenario(false)::handlers, new WorkerScenario(false)::handlers);
+        measure("worker", "messages", new WorkerScenario()::handlers, new WorkerScenario()::handlers);
     }
 
     private void measureCalls(String name) throws Exception {

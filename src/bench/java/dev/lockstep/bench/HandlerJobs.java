@@ -43,20 +43,6 @@ class HandlerJobs implements Jobs {
         return this;
     }
 
-    /** Adds a backlog, whose first messages have failed and wait for a day. */
-    HandlerJobs behind(int waiting, int failed) throws SQLException {
-        add(waiting + failed);
-        bench.execute("""
-            with p as (select p.id from lockstep.partition p join lockstep.queue q on q.id = p.queue_id where q.name = '%1$s'),
-            c as (insert into lockstep.cursor (partition_id, consumer_group, committed, scanned, ahead, attempt_offset, next_due)
-                  select id, '__QUEUE_MODE__', %2$d, %2$d, 0, -1, now() from p)
-            insert into lockstep.open_message (partition_id, consumer_group, message_offset, priority, due_at, attempts, failures, alone)
-            select id, '__QUEUE_MODE__', n, 4, now() + '1 day', 1, 1, true from p, generate_series(0, %2$d) n"""
-            .formatted(queue, failed - 1));
-        bench.execute("vacuum analyze lockstep.message, lockstep.open_message");
-        return this;
-    }
-
     @Override
     public String table() {
         return queue;

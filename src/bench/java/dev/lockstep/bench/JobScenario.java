@@ -4,8 +4,6 @@ import dev.lockstep.bench.jobs.JobHandlers;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.ServerProcess;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,7 +15,6 @@ import java.util.Set;
 record JobScenario(String name, Side product, String against, Side other) implements Scenario {
     private static final String SCHEDULER = "db-scheduler";
     private static final String ARTEMIS = "Artemis with XA";
-    private static final String NO_SNAPSHOT = "no snapshot";
     /** The systems whose code the JVM has compiled. */
     private static final Set<List<Object>> WARM = new HashSet<>();
     /** By the folder of their build. */
@@ -47,11 +44,8 @@ record JobScenario(String name, Side product, String against, Side other) implem
             new JobScenario("jobs-spring-ordered", bench -> new SpringJobs(bench, "jobs_spring_ordered", 100, 1), "work queue", spring),
             new JobScenario("jobs-partitions", bench -> new HandlerJobs(bench, "jobs_scattered", Long.MAX_VALUE), "100 partitions",
                 ordered),
-            new JobScenario("jobs-backlog", bench -> new HandlerJobs(bench, "jobs_backlog", 0).behind(1_000_000, 100_000), "small queue",
-                single),
             new JobScenario("jobs-members", bench -> new HandlerJobs(bench, "jobs_members", 0).inBundle(), "no members", single),
-            new JobScenario("jobs-outside", OutsideJobs::new, "handler", single),
-            new JobScenario("jobs-snapshot", single, NO_SNAPSHOT, single));
+            new JobScenario("jobs-outside", OutsideJobs::new, "handler", single));
     }
 
     /** Only the profile {@code bench} has the peers' libraries, and compiles these classes. */
@@ -70,8 +64,7 @@ record JobScenario(String name, Side product, String against, Side other) implem
         Bench bench = serverOf(Path.of(System.getProperty("test.war")).getParent(), ofHttp.options());
         Jobs jobs = product.open(bench);
         try {
-            JobTurns own = warm(bench, jobs);
-            return against.equals(NO_SNAPSHOT) ? underSnapshot(bench, own) : byTurns(own, bench, other.open(bench), against);
+            return byTurns(warm(bench, jobs), bench, other.open(bench), against);
         } finally {
             jobs.close();
         }
@@ -109,19 +102,6 @@ record JobScenario(String name, Side product, String against, Side other) implem
             return Result.of(name, "jobs", peersName, Jobs.AT_ONCE, products, peers);
         } finally {
             peer.close();
-        }
-    }
-
-    /** A snapshot concerns the whole database, so this measures before and after. */
-    private Result underSnapshot(Bench bench, JobTurns own) throws Exception {
-        Duration length = bench.options().slice().multipliedBy(bench.options().slices());
-        Totals before = own.turn(length);
-        try (Connection old = bench.database(); Statement statement = old.createStatement()) {
-            statement.execute("begin isolation level repeatable read; select count(*) from lockstep.queue");
-            own.warmUp(bench.options().snapshot());
-            Totals after = own.turn(length);
-            own.check();
-            return Result.of(name, "jobs", against, Jobs.AT_ONCE, after, before);
         }
     }
 

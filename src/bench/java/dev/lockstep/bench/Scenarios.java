@@ -32,14 +32,11 @@ final class Scenarios {
         all.add(new ClosedLoop("step-ack-push-10", true, FEW, new StepComparison("step-ack-push-10", 10, false, false, 3)));
         all.add(new ClosedLoop("step-pop", true, FEW, new StepPopComparison()));
         all.add(new ClosedLoop("step-key", false, FEW, new StepKeyComparison("step-key")));
-        all.add(new ClosedLoop("step-key-1", false, 1, new StepKeyComparison("step-key-1")));
         all.add(new ClosedLoop("step-50", true, 8, 50, new StepComparison("step-50", 1, true, false, 4)));
         all.add(new ClosedLoop("step-50-pop", false, 8, 50, new StepComparison("step-50-pop", 1, true, true, 6)));
         all.add(new WakeScenario());
         all.add(new TimersScenario());
         all.add(new ClosedLoop("fan-out", true, 2 * GROUPS, new PopAckComparison("fan-out", GROUPS, 10)));
-        all.add(new WorkerScenario(false));
-        all.add(new WorkerScenario(true));
         all.addAll(JobScenario.all());
         all.add(new MdbScenario("mdb"));
         all.add(new SqlPushScenario());
@@ -52,20 +49,12 @@ final class Scenarios {
         all.add(new BundleScenario("bundle-idle", true));
         all.add(new BundleScenario("bundle-end", false));
         all.add(new ClosedLoop("many-partitions", false, 8, new ManyPartitionsComparison(8)));
-        all.add(options("limits", "{\"maxLeased\":100,\"rateLimit\":1000000}"));
-        all.add(options("limits-field", "{\"maxLeased\":100,\"rateLimit\":1000000,\"limitKey\":\"/pad\"}"));
-        all.add(options("delivery-cap", "{\"maxDeliveries\":5}"));
         all.add(new GrowthScenario("old-snapshot", "no snapshot", Growths::snapshot));
         all.add(new GrowthScenario("stored", "few stored", Growths::stored));
         // last, because their trigger stays
         all.add(new ClosedLoop("lanes-push", false, CLIENTS_OF_LANES, new LanesComparison(new PushComparison("lanes-push", 1, CLIENTS_OF_LANES))));
         all.add(new ClosedLoop("lanes-step", false, CLIENTS_OF_LANES, new LanesComparison(new StepComparison("lanes-step", 1, false, false, 7))));
         return all;
-    }
-
-    /** With limits that are never reached. */
-    private static Scenario options(String name, String options) {
-        return new ClosedLoop(name, false, FEW, new OptionsComparison(name, options, FEW));
     }
 
     private static Scenario push(int perCall, int connections) {

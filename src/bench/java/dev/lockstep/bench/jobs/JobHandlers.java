@@ -85,12 +85,6 @@ public final class JobHandlers {
         }
     }
 
-    /** For a work queue with a large backlog. */
-    @ApplicationScoped
-    @QueueHandler(queue = "jobs_backlog", concurrency = 16)
-    public static class Behind extends Single {
-    }
-
     /** For a work queue whose jobs are members of a bundle. */
     @ApplicationScoped
     @QueueHandler(queue = "jobs_members", concurrency = 16)
