@@ -115,6 +115,9 @@ create function ${schema}.grant_queue(permission text, pattern text, grantee tex
 language plpgsql as $$
 begin
     perform ${schema}.set_right(permission, pattern, grantee, true);
+    if strpos(left(pattern, -1), '*') > 0 then
+        raise warning 'a * is special only at the end of a pattern; elsewhere in % it matches only a *', quote_literal(pattern);
+    end if;
 end $$;
 
 create function ${schema}.revoke_queue(permission text, pattern text, grantee text) returns void

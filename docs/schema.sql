@@ -1251,6 +1251,9 @@ CREATE OR REPLACE FUNCTION lockstep.grant_queue(permission text, pattern text, g
 AS $function$
 begin
     perform "lockstep".set_right(permission, pattern, grantee, true);
+    if strpos(left(pattern, -1), '*') > 0 then
+        raise warning 'a * is special only at the end of a pattern; elsewhere in % it matches only a *', quote_literal(pattern);
+    end if;
 end $function$;
 
 CREATE OR REPLACE FUNCTION lockstep.is_held_by(holder xid)

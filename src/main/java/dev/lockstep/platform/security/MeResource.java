@@ -54,8 +54,9 @@ public class MeResource {
         // the order of the roles is that of what they allow
         String role = rights.plain().stream().min(Role::compareTo).map(Role::text).orElse(null);
         boolean isOperator = caller.get().isOperator();
+        boolean onlyWrites = rights.texts().stream().allMatch(text -> text.startsWith(Role.WRITE_ONLY.text()));
         return new Me(caller.get().producerSub(), caller.get().tenant(), role,
-            caller.mayReadPayloads(), rights.may(AccessLevel.READ_WRITE), rights.may(AccessLevel.ADMIN),
+            caller.mayReadPayloads() && !onlyWrites, rights.may(AccessLevel.READ_WRITE), rights.may(AccessLevel.ADMIN),
             rights.may(AccessLevel.ADMIN) && isOperator, access.requiresTokens(), BuildVersion.application(),
             BuildVersion.commit(), BuildVersion.DATA_FORMAT,
             cipher.isActive(),

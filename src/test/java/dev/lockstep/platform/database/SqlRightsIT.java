@@ -185,6 +185,16 @@ class SqlRightsIT {
     }
 
     @Test
+    void aStarBeforeTheEndWarns() throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("select lockstep.grant_queue('consume', '*.orders', 'rights_shop')");
+            assertTrue(statement.getWarnings().getMessage().startsWith("a * is special only at the end"));
+            statement.execute("select lockstep.grant_queue('consume', 'orders.*', 'rights_shop')");
+            assertNull(statement.getWarnings());
+        }
+    }
+
+    @Test
     void aRevocationThatTakesNothingWarns() throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("select lockstep.revoke_queue('consume', 'invoices', 'public')");

@@ -88,6 +88,7 @@ interface RoleMatrix {
     @Test
     default void showsPayloadsToReaders() {
         assertTrue(TestCaller.with(server().http(), Map.of("role", "read-only")).get("/api/v1/me").json().get("mayReadPayloads").asBoolean());
+        assertEquals("false", TestCaller.with(server().http(), Map.of("role", "write-only")).get("/api/v1/me").json().get("mayReadPayloads").asText());
     }
 
     @Test
