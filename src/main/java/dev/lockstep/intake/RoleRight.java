@@ -1,5 +1,6 @@
 package dev.lockstep.intake;
 
+import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.IdClass;
@@ -8,14 +9,14 @@ import java.io.Serializable;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The right of a database role on some queues. Only the functions of the database write it, and read the id of the role. */
+/** The right of a database role on some queues. Only the functions of the database write it. */
 @NullMarked
 @Entity
 @IdClass(RoleRight.Key.class)
 @SuppressWarnings("UnusedVariable") // SQL reads the columns
 @Table(name = "role_right", schema = "lockstep")
 public class RoleRight {
-    /** All that a right has. */
+    /** The key of a right. */
     public record Key(String permission, String pattern, String roleName) implements Serializable {
     }
 
@@ -25,6 +26,8 @@ public class RoleRight {
     private @Nullable String pattern;
     @Id
     private @Nullable String roleName;
+    @Column(columnDefinition = "oid", insertable = false, updatable = false)
+    private @Nullable Long roleId;
 
     protected RoleRight() {
     }
