@@ -3,7 +3,10 @@ package dev.lockstep;
 import org.junit.platform.suite.api.SelectClasses;
 import org.junit.platform.suite.api.Suite;
 
-/** The tests of stock WildFlies and of the launcher. They come early for the reasons of {@link OwnServersIT}. */
+/**
+ * The tests of stock WildFlies and of the launcher. They take long, and in this package they come first. So their JVM has no server of
+ * Arquillian yet that would idle beside them, and the run ends with short classes.
+ */
 @Suite
 @SelectClasses(names = {
     "dev.lockstep.jms.StockWildFlyIT",

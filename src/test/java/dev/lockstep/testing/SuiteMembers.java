@@ -2,7 +2,6 @@ package dev.lockstep.testing;
 
 import dev.lockstep.KillableServerIT;
 import dev.lockstep.OtherInstallationsIT;
-import dev.lockstep.OwnServersIT;
 import dev.lockstep.SpringStarterIT;
 import dev.lockstep.platform.TokensAndCellsIT;
 import dev.lockstep.worker.AllScriptedIT;
@@ -22,7 +21,7 @@ import org.junit.platform.suite.api.SelectClasses;
  */
 public final class SuiteMembers implements PostDiscoveryFilter {
     static final List<Class<?>> SUITES = List.of(KillableServerIT.class, TokensAndCellsIT.class, AllScriptedIT.class,
-        SpringStarterIT.class, OwnServersIT.class, OtherInstallationsIT.class);
+        SpringStarterIT.class, OtherInstallationsIT.class);
 
     private final Set<String> members;
 
