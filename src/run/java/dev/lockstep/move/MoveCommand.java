@@ -132,7 +132,7 @@ public final class MoveCommand {
             }
             copy.catchUp();
             if (arguments.mode() == Mode.COPY) {
-                out.accept("Add " + to + " to the URLs of nodes and applications. Then repeat this without --copy.");
+                out.accept("Put " + to + " first in the URLs of nodes and applications. Then repeat this without --copy.");
                 return;
             }
             // the copy may have taken hours

@@ -55,7 +55,8 @@ class MoveIT {
     void keepsEveryMessageOnceWhileClientsAndHandlersWork() {
         Pair pair = servers.create("shop");
         pair.from.execute(MoveLoad.TABLES);
-        String url = "jdbc:postgresql://localhost:%d,localhost:%d/shop".formatted(pair.from.port(), pair.to.port());
+        pair.from.execute("create table by_libpq (id serial primary key)");
+        String url = "jdbc:postgresql://localhost:%d,localhost:%d/shop".formatted(pair.to.port(), pair.from.port());
         // the node knows both hosts from its start, which saves the restart after --copy
         servers.newServer().execute("alter database shop set default_transaction_read_only = on");
         try (ServerProcess server = ServerProcess.named("move").running(LockstepArchive.fileWith("dev.lockstep.worker.scripted"))
@@ -67,7 +68,10 @@ class MoveIT {
             try (MoveLoad orders = new MoveLoad(broker, url, pair.to.password())) {
                 orders.awaitHandled();
                 pair.move(0, "--copy");
+                pair.executeByLibpq("insert into by_libpq default values");
                 String output = switchUnderSteps(pair, broker);
+                pair.executeByLibpq("insert into by_libpq default values");
+                assertEquals(2, pair.to.number("select count(*) from by_libpq"));
                 orders.awaitHandled();
                 orders.verify(pair.to);
                 long pause = Long.parseLong(output.replaceFirst("(?s).*a pause of (\\d+) ms.*", "$1"));

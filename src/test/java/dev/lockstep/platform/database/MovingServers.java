@@ -40,6 +40,12 @@ final class MovingServers implements AutoCloseable {
             return new Pair(to, from);
         }
 
+        /** Runs a statement by libpq, with the hosts in the order that the manual gives. */
+        void executeByLibpq(String sql) {
+            old.run("psql", "-c", sql, "postgresql://postgres:%s@localhost:%d,localhost:%d/%s?target_session_attrs=read-write"
+                .formatted(URLEncoder.encode(PASSWORD, StandardCharsets.UTF_8).replace("+", "%20"), to.port(), from.port(), from.name()));
+        }
+
         /** Returns the output. */
         String move(int status, String... options) {
             return move(status, line -> { }, options);
