@@ -21,9 +21,7 @@ public final class HaProxy implements AutoCloseable {
     /** @param nodes the port of each node that the configuration names */
     public HaProxy(Path folder, Map<String, Integer> nodes) throws IOException {
         assumeTrue(Files.isExecutable(PROGRAM), "HAProxy is not installed");
-        // the limit of open files may be low
-        String text = Files.readString(SHIPPED.resolve("haproxy.cfg")).replaceFirst("bind .*", "bind 127.0.0.1:" + port)
-            .replaceFirst("maxconn \\d+", "maxconn 100");
+        String text = Files.readString(SHIPPED.resolve("haproxy.cfg")).replaceFirst("bind .*", "bind 127.0.0.1:" + port);
         for (Map.Entry<String, Integer> node : nodes.entrySet()) {
             text = text.replace(node.getKey() + ".example:6632", "127.0.0.1:" + node.getValue());
         }
