@@ -71,8 +71,10 @@ public class AccessFilter implements ContainerRequestFilter, ContainerResponseFi
         List<String> queues = source == QueueFrom.Source.PATH
             ? uri.getPathParameters(false).get(RouteLevels.QUEUE).stream().map(Names::ofSegment).toList()
             : source == QueueFrom.Source.QUERY ? uri.getQueryParameters().getOrDefault(RouteLevels.QUEUE, List.of()) : List.of();
-        if (queues.isEmpty()) {
+        if (source == QueueFrom.Source.NOWHERE) {
             rights.requirePlainRole();
+        } else if (queues.isEmpty()) {
+            rights.requireFilter(Right.of(level), null);
         }
         queues.forEach(queue -> rights.requireFilter(Right.of(level), queue));
     }

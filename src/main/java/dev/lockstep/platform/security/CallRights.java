@@ -58,8 +58,12 @@ public final class CallRights {
 
     /** For a call that names no queue. */
     public void requirePlainRole() {
+        requirePlainRole("this call may concern any queue, so it needs");
+    }
+
+    private void requirePlainRole(String why) {
         if (!hasPlainRole()) {
-            throw refusal("this call names no queue, so it needs the role " + roleNames.apply(Right.of(level)) + " without a pattern");
+            throw refusal(why + " the role " + roleNames.apply(Right.of(level)) + " without a pattern");
         }
     }
 
@@ -80,7 +84,7 @@ public final class CallRights {
     /** For a filter, where no name means all queues. */
     public void requireFilter(Right right, @Nullable String queue) {
         if (queue == null || queue.isEmpty()) {
-            requirePlainRole();
+            requirePlainRole("name a queue, or use");
         } else {
             require(right, queue);
         }
