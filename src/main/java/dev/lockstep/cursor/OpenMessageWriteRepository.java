@@ -95,7 +95,7 @@ public final class OpenMessageWriteRepository {
         with leased as materialized (
             select o.partition_id, o.consumer_group, o.message_offset, o.due_at,
                 greatest(o.due_at, statement_timestamp() + make_interval(secs => ?)) as until
-            from (select ?::uuid as token, unnest(?) as partition_id offset 0) k
+            from (select ?::uuid as token, unnest(?::bigint[]) as partition_id offset 0) k
             cross join lateral (select * from lockstep.open_message o
                                 where uuid_hash(o.lease_id) = uuid_hash(k.token) and o.lease_id = k.token offset 0) o
             where o.partition_id = k.partition_id and o.due_at > statement_timestamp() and exists (
@@ -137,10 +137,13 @@ public final class OpenMessageWriteRepository {
 
     private static final String REDATE = """
         update lockstep.open_message o
-        set due_at = m.created_at + make_interval(secs => least(?::bigint, 3155760000))
-        from (select ?::bigint as partition_id, ?::text as consumer_group) a, lockstep.message m
-        where o.partition_id = a.partition_id and o.consumer_group = a.consumer_group and o.attempts = 0 and o.lease_id is null
-          and m.partition_id = o.partition_id and m.message_offset = o.message_offset""";
+        set due_at = a.due_at
+        from (select w.partition_id, w.consumer_group, w.message_offset,
+                  m.created_at + make_interval(secs => least(?::bigint, 3155760000)) as due_at
+              from lockstep.open_message w
+              join lockstep.message m on m.partition_id = w.partition_id and m.message_offset = w.message_offset
+              where w.partition_id = ? and w.consumer_group = ? offset 0) a
+        where %s and o.attempts = 0 and o.lease_id is null""".formatted(SAME);
 
     private static final String DROP = """
         delete from lockstep.open_message o using unnest(?, ?) as a (partition_id, consumer_group)

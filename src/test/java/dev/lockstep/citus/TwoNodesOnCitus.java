@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.citus.MoveRaces.Pair;
 import dev.lockstep.http.HttpCases;
+import dev.lockstep.platform.database.OldCell;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.CitusCluster;
 import dev.lockstep.testing.Http.Response;
@@ -66,7 +67,7 @@ class TwoNodesOnCitus {
 
     @BeforeAll
     void start(@TempDir Path folder) {
-        cluster.createCell();
+        cluster.createCell(OldCell::create);
         Path bank = folder.resolve("bank.war");
         Bank.archive(cluster.database(), SharedCacheMode.NONE).as(ZipExporter.class).exportTo(bank.toFile());
         nodes.forEach(node -> node.deploying(bank).with("LOCKSTEP_METRICS_INTERVAL_S", "1").launch());
@@ -77,6 +78,7 @@ class TwoNodesOnCitus {
             .until(() -> Files.readString(node.log()).contains("Citus distributes the schema")));
         Awaitility.await().until(() -> cluster.database().text(
             "select relpersistence from pg_class where oid = 'lockstep.disk_reserve'::regclass").equals("p"));
+        Awaitility.await("the functions on the worker").atMost(Duration.ofMinutes(1)).until(cluster::workerHasFunctions);
     }
 
     @AfterAll
@@ -150,9 +152,28 @@ class TwoNodesOnCitus {
     }
 
     @Test
+    void aNewDelayHoldsForTheOpenMessagesOfAWorkQueue() {
+        String queue = Broker.unique("delayed");
+        configure(queue, Map.of("ordered", false));
+        first.push(List.of(1, 2).stream().map(n -> Map.<String, Object>of("queue", queue, "payload", n, "priority", 9)).toList());
+        assertEquals(1, Broker.messages(first.pop(queue, "batch=1")).size());
+
+        configure(queue, Map.of("ordered", false, "delayedProcessing", 3600));
+        assertEquals(204, first.pop(queue, "batch=1").status());
+
+        configure(queue, Map.of("ordered", false, "delayedProcessing", 0));
+        assertEquals(1, Broker.messages(first.pop(queue, "batch=1&wait=true")).size());
+    }
+
+    private void configure(String queue, Map<String, Object> options) {
+        Response configured = first.http().post("/api/v1/configure", Map.of("queue", queue, "options", options));
+        assertEquals(200, configured.status(), configured.text());
+    }
+
+    @Test
     void history() {
         AtomicReference<CompletableFuture<Void>> running = new AtomicReference<>(CompletableFuture.completedFuture(null));
-        new BankHistory(nodes.stream().map(ServerProcess::httpPort).toList(), cluster.database()).run(group -> {
+        new BankHistory(nodes.stream().map(ServerProcess::httpPort).toList(), cluster.database()).withoutSql().run(group -> {
             if (group % 3 == 0) {
                 running.get().join();
                 running.set(CompletableFuture.runAsync(group % 9 == 6 ? cluster::crashWorker : cluster::move, threads));

@@ -4,11 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
@@ -18,6 +24,8 @@ public final class CitusCluster {
     private static final String PLACE = """
         select p.groupid from pg_dist_shard s join pg_dist_placement p using (shardid) where s.logicalrelid = 'lockstep.queue'::regclass""";
     private static final String WORKERS = "from pg_dist_node where groupid <> 0 and isactive and noderole = 'primary'";
+    private static final String FUNCTIONS = "select count(*) from pg_proc where pronamespace = 'lockstep'::regnamespace";
+    private static final Pattern RECIPE = Pattern.compile("```sql\nbegin;\n([^`]*citus_schema_distribute[^`]*)```");
     private static final ConditionFactory SOON = Awaitility.await().atMost(Duration.ofMinutes(5));
 
     private final TestDatabase database;
@@ -44,17 +52,19 @@ public final class CitusCluster {
         createCell(local -> local.execute("set citus.enable_ddl_propagation = on; create schema lockstep"));
     }
 
-    /** The same with code that creates the schema. */
+    /** The same with code that creates the schema. The workers learn nothing of it, as if it were older than the cluster. */
     public void createCell(Consumer<TestDatabase> creation) {
         database.texts("select obj_description(oid, 'pg_namespace') from pg_namespace where nspname = 'lockstep'")
             .forEach(comment -> assertEquals(MARK, comment, "the cluster has a schema lockstep that is not of these tests"));
         database.execute("drop schema if exists lockstep cascade");
-        creation.accept(TestDatabase.at(database.url() + "&options=-c%20citus.enable_schema_based_sharding=off"));
+        creation.accept(TestDatabase.at(database.url() + "&options=-c%20citus.enable_schema_based_sharding=off"
+            + "%20-c%20citus.enable_ddl_propagation=off"));
         database.execute("comment on schema lockstep is '" + MARK + "'");
     }
 
-    /** Gives the cell to a worker. Locks all tables first, or it would lose many deadlocks against running nodes. */
+    /** Gives the cell to a worker, as the manual says. Locks all tables first, or it would lose many deadlocks against running nodes. */
     public void distribute() {
+        String recipe = recipe();
         SOON.untilAsserted(() -> database.execute("""
             begin;
             do $$ declare name text; begin
@@ -62,9 +72,22 @@ public final class CitusCluster {
                     execute format('lock table lockstep.%I nowait', name);
                 end loop;
             end $$;
-            set local session_replication_role = replica;
-            select citus_schema_distribute('lockstep');
-            commit"""));
+            """ + recipe));
+    }
+
+    private static String recipe() {
+        try {
+            Matcher recipe = RECIPE.matcher(Files.readString(Path.of(System.getProperty("test.project.directory"), "docs", "citus.md")));
+            assertTrue(recipe.find());
+            return recipe.group(1);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Whether the cell's worker has all functions of the cell. */
+    public boolean workerHasFunctions() {
+        return database.text(FUNCTIONS).equals(askWorker(FUNCTIONS));
     }
 
     /** Moves the cell to another worker. */

@@ -57,6 +57,7 @@ public final class BankHistory {
     private final TestDatabase database;
     private final Disturbances disturbances;
     private final LockstepClient client;
+    private boolean usesSql = true;
 
     /** Prepares a history on nodes that have the {@link Bank}. */
     public BankHistory(List<Integer> ports, TestDatabase database) {
@@ -66,6 +67,12 @@ public final class BankHistory {
         broker = brokers.get(0);
         disturbances = new Disturbances(broker.http(), database, random, QUEUES);
         client = new LockstepClient(URI.create("http://localhost:" + ports.get(ports.size() - 1)));
+    }
+
+    /** For a cell that Citus distributes, which refuses pushes and acks in SQL. */
+    public BankHistory withoutSql() {
+        usesSql = false;
+        return this;
     }
 
     /** Plays and checks the history. Before each five transfers it calls the code with their number in the round, from 0 to 23. */
@@ -137,7 +144,7 @@ public final class BankHistory {
         Callable<Boolean> way = pick(List.of(
             () -> !Disturbances.succeed(() -> node.push("transfers", debit.account(), debit.id(), debit)).isEmpty(),
             () -> Set.of("ORDERED", "DUPLICATE").contains(bank.call("order", debit).text()),
-            () -> orderByClient(debit), () -> orderInSql(debit)));
+            () -> orderByClient(debit), () -> usesSql ? orderInSql(debit) : orderByClient(debit)));
         ScriptedMessages.await().pollDelay(Duration.ZERO).until(way);
     }
 
@@ -166,7 +173,7 @@ public final class BankHistory {
     /** One pop of the HTTP worker, and its step. Returns whether there were messages. */
     private boolean audit(String ledger) {
         JsonNode messages = Disturbances.succeed(() -> broker.pop("audits", "batch=7&leaseSeconds=60")).path("messages");
-        if (!messages.isEmpty() && random.nextBoolean()) {
+        if (!messages.isEmpty() && usesSql && random.nextBoolean()) {
             auditInSql(ledger, messages);
             return true;
         }

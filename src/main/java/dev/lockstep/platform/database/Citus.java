@@ -13,7 +13,7 @@ public class Citus {
     private static final System.Logger LOG = System.getLogger(Citus.class.getName());
     private static final String INSTALLED = "select from pg_extension where extname = 'citus'";
     /** Citus gives each table that it manages this trigger. Its own catalog cannot be named where it is missing. */
-    private static final String DISTRIBUTED = """
+    static final String DISTRIBUTED = """
         select from pg_trigger where tgrelid = 'lockstep.queue'::regclass and tgfoid::regproc::text like '%citus_truncate_trigger'""";
     /** Returns the name of a {@link Stage}. */
     public static final String STAGE = """

@@ -96,6 +96,7 @@ final class SchemaMigration {
 
     private String migrate(Consumer<Flyway> preparation) {
         try {
+            CitusFunctions.send(database, schema);
             preparation.accept(flyway);
             MigrateResult result = flyway.migrate();
             if (result.migrationsExecuted > 0) {

@@ -1,6 +1,7 @@
 package dev.lockstep.platform.job;
 
 import dev.lockstep.platform.database.Citus;
+import dev.lockstep.platform.database.CitusFunctions;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -13,10 +14,17 @@ import org.jspecify.annotations.NullMarked;
 public class CitusPoll implements Polled {
     @Inject
     private Citus citus;
+    @Inject
+    private CitusFunctions functions;
 
     @Override
     public Runnable read(Pipeline pipeline) {
         Rows<String> stage = pipeline.query(Citus.STAGE, Citus::stageIn);
-        return () -> citus.found(stage.list().get(0));
+        return () -> {
+            citus.found(stage.list().get(0));
+            if (citus.isDistributed()) {
+                functions.sendOnce();
+            }
+        };
     }
 }

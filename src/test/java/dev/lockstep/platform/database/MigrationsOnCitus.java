@@ -2,6 +2,7 @@ package dev.lockstep.platform.database;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.CitusCluster;
 import dev.lockstep.testing.TestDatabase;
@@ -35,6 +36,37 @@ class MigrationsOnCitus {
         assertEquals(messages, database.texts(MESSAGES));
         assertEquals(database.texts("select id from lockstep.partition order by id"),
             database.texts("select id from lockstep.partition_number order by id"));
+    }
+
+    @Test
+    void aStartGivesTheWorkerTheFunctionsOfAnOldCell() {
+        cluster.createCell(OldCell::create);
+        cluster.distribute();
+        String rights = "select proacl from pg_proc where pronamespace = 'lockstep'::regnamespace order by oid";
+        List<String> before = database.texts(rights);
+        assertFalse(cluster.workerHasFunctions());
+
+        migrate();
+
+        assertTrue(cluster.workerHasFunctions());
+        assertEquals(before, database.texts(rights));
+    }
+
+    @Test
+    void theRecipeLeavesNoRowsOnTheCoordinator() {
+        cluster.createCell(local -> {
+            ReleasedData.load(4, local);
+            // the table of the dump's application
+            local.execute("drop table public.receipt");
+        });
+        List<String> messages = database.texts(MESSAGES);
+
+        cluster.distribute();
+
+        assertEquals(List.of(), database.texts(
+            "select relname from pg_class where relnamespace = 'lockstep'::regnamespace and relkind = 'r' and pg_relation_size(oid) > 0"));
+        migrate();
+        assertEquals(messages, database.texts(MESSAGES));
     }
 
     private void migrate() {
