@@ -140,10 +140,14 @@ public class MemberRepository extends PipelineRepository {
         left join (select * from (%s) s union all select * from outside limit 1) h on true"""
         .formatted(MAX_COUNTED, IS_OPEN, READERS, IN_PARTITION, MAX_COUNTED + 1, OPEN_STORED);
 
-    /** An id may mean another row after a failover. That keeps a timer waiting only if the row is open and of the same bundle. */
+    /**
+     * An id may mean another row after a failover. That keeps a timer waiting only if the row is open and of the same bundle. The first
+     * {@code offset 0} hides a single row's kind from the planner: Citus fails on a branch that the planner has dropped.
+     */
     private static final String STILL_HOLDING = """
         select a.timer
-        from unnest(?, ?, ?, ?, ?, ?, ?, ?, ?) as a (timer, tenant, bundle, consumer_group, kind, queue, owner, number, name)
+        from (select * from unnest(?, ?, ?, ?, ?, ?, ?, ?, ?)
+              as i (timer, tenant, bundle, consumer_group, kind, queue, owner, number, name) offset 0) a
         where not exists (select from lockstep.purged_bundle b where b.message_id = a.timer offset 0) and case a.kind
             when 'partition' then exists (
                 select from (select a.owner as partition_id) k

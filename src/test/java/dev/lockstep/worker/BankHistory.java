@@ -84,7 +84,7 @@ public final class BankHistory {
             return new Step().key(KeyOperation.increment("stated", debit.account(), debit.amount(), Expiry.NEVER))
                 .push(Push.to("audits", debit).partition(debit.account()));
         });
-        try (statements; Bookkeepers books = new Bookkeepers(client, database)) {
+        try (statements; Bookkeepers books = usesSql ? new Bookkeepers(client, database) : null) {
             for (int round = 0; round < Integer.getInteger("history.rounds", 1); round++) {
                 play(round == 0, meanwhile, books);
             }
@@ -218,7 +218,9 @@ public final class BankHistory {
         long sum = done.stream().mapToLong(Debit::amount).sum();
         assertEquals(ids, database.texts("select debit from bank_entry where account = ? order by id", account), "entries");
         assertEquals(ids.stream().sorted().toList(), database.texts("select debit from bank_fee where account = ? order by 1", account));
-        books.check(account, ids);
+        if (usesSql) {
+            books.check(account, ids);
+        }
         banks.forEach(bank -> bank.assertBalance(BALANCE - sum, account));
         for (String total : List.of("debited", "credited", "stated", "charged")) {
             assertEquals(sum, broker.key(total, account).path("value").asLong(), total);
