@@ -31,7 +31,6 @@ record JobScenario(String name, Side product, String against, Side other) implem
         Side spring = bench -> new SpringJobs(bench, "jobs_spring", 0, 1);
         return List.of(
             new JobScenario("jobs-1", single, SCHEDULER, peer("SchedulerJobs", 0)),
-            new JobScenario("jobs-step", bench -> new HandlerJobs(bench, "jobs_step", 100), "one push", ordered),
             new JobScenario("jobs-16", bench -> new HandlerJobs(bench, "jobs_shared", 0), SCHEDULER, peer("SchedulerJobs", 0)),
             new JobScenario("jobs-20ms", bench -> new HandlerJobs(bench, "jobs_slow", 0), SCHEDULER, peer("SchedulerJobs", 20)),
             new JobScenario("jobs-20ms-regular", bench -> new HandlerJobs(bench, "jobs_regular", 0), SCHEDULER, peer("SchedulerJobs", 20)),

@@ -30,10 +30,8 @@ final class Scenarios {
         all.add(new ClosedLoop("step-full-pop", false, FEW, new StepComparison("step-full-pop", 1, true, true, 5)));
         all.add(new ClosedLoop("step-ack-push", true, FEW, new StepComparison("step-ack-push", 1, false, false, 2)));
         all.add(new ClosedLoop("step-ack-push-10", true, FEW, new StepComparison("step-ack-push-10", 10, false, false, 3)));
-        all.add(new ClosedLoop("step-pop", true, FEW, new StepPopComparison()));
         all.add(new ClosedLoop("step-key", false, FEW, new StepKeyComparison("step-key")));
         all.add(new ClosedLoop("step-50", true, 8, 50, new StepComparison("step-50", 1, true, false, 4)));
-        all.add(new ClosedLoop("step-50-pop", false, 8, 50, new StepComparison("step-50-pop", 1, true, true, 6)));
         all.add(new WakeScenario());
         all.add(new TimersScenario());
         all.add(new ClosedLoop("fan-out", true, 2 * GROUPS, new PopAckComparison("fan-out", GROUPS, 10)));

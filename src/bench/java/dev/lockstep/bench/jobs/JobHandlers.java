@@ -2,7 +2,6 @@ package dev.lockstep.bench.jobs;
 
 import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
-import dev.lockstep.step.Timer;
 import dev.lockstep.worker.spi.HandlerContext;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Message;
@@ -49,18 +48,6 @@ public final class JobHandlers {
     @ApplicationScoped
     @QueueHandler(queue = "jobs_ordered", concurrency = 16)
     public static class Ordered extends Job {
-    }
-
-    /** For 100 partitions. It also puts a key and sets a timer, so its step takes the general way. */
-    @ApplicationScoped
-    @QueueHandler(queue = "jobs_step", concurrency = 16)
-    public static class WholeStep extends Job {
-        @Override
-        public HandlerResult onMessage(Message message, HandlerContext context) {
-            context.put("jobs", message.partition(), message.offset());
-            context.timer(Timer.schedule("jobs_timeouts", message.partition(), Duration.ofDays(1), message.transactionId(), 0));
-            return super.onMessage(message, context);
-        }
     }
 
     /** For a partition of each message. Each follow-up creates a partition too. */
