@@ -142,8 +142,8 @@ final class Ledger implements AutoCloseable {
         await().until(() -> server.http().get("/health").status() == 200);
         open();
         awaitBooked(8);
-        int lines = logged().size() - before;
-        assertTrue(lines < 400, lines + " lines");
+        List<String> lines = logged().stream().skip(before).filter(line -> !line.startsWith("\tat ")).toList();
+        assertTrue(lines.size() < 150, () -> String.join("\n", lines));
         await().until(() -> logged().stream().anyMatch(line -> line.contains("entries about lost connections were left out")));
         assertTrue(metric("lockstep_outage_log_entries_total", "") > 100);
         assertEquals(1, logged().stream().filter(line -> line.contains("The database does not answer")).count());

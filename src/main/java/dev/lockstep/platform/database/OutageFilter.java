@@ -17,10 +17,13 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class OutageFilter implements Filter {
+    /** WildFly's pool has discarded a connection, because another one broke, just as it was handed out. */
+    private static final String DISCARDED = "IJ000457.*state=DESTROYED";
+    private static final Pattern WAS_DISCARDED = Pattern.compile(DISCARDED);
     /** Entries without an exception: of Hibernate, the driver, the transaction manager and Lockstep. */
     private static final Pattern LOST = Pattern.compile("SQLState: (null|08|57P)|IJ000453|An I/O error occurred while sending"
         + "|connection has been closed|FATAL: terminating connection|ARJUNA012091|" + DatabaseFailure.DISCONNECTED.message()
-        + "|in the database: " + DatabaseFailure.DISCONNECTED);
+        + "|in the database: " + DatabaseFailure.DISCONNECTED + "|" + DISCARDED);
     /** The causes of an application's exception may form a circle. */
     private static final int MAX_CAUSES = 50;
 
@@ -43,7 +46,8 @@ final class OutageFilter implements Filter {
     }
 
     private static boolean isLostConnection(Throwable cause) {
-        return cause instanceof SQLException failure && String.valueOf(failure.getSQLState()).matches("08...|57P..");
+        return cause instanceof SQLException failure && (String.valueOf(failure.getSQLState()).matches("08...|57P..")
+            || WAS_DISCARDED.matcher(String.valueOf(failure.getMessage())).find());
     }
 
     /** A person may have to find out whether that commit has happened. */

@@ -32,6 +32,15 @@ class OutageFilterTest {
     }
 
     @Test
+    void leavesOutAConnectionThatThePoolDiscardedAsItWasHandedOut() {
+        String failure = "IJ000457: Unchecked throwable in managedConnectionReconnected() cl=TxConnectionListener@7122d659[state=%s]";
+        logs("IJ000604", refused);
+        assertFalse(logs(failure.formatted("DESTROYED"), null));
+        assertFalse(logs("WFLYEJB0034", new IllegalStateException(new SQLException(failure.formatted("DESTROYED")))));
+        assertTrue(logs("WFLYEJB0034", new IllegalStateException(new SQLException(failure.formatted("NORMAL")))));
+    }
+
+    @Test
     void keepsOtherFailuresAndCommitsInDoubt() {
         logs("IJ000604", refused);
         assertTrue(logs("WFLYEJB0034", new IllegalStateException(new SQLException("duplicate key", "23505"))));
