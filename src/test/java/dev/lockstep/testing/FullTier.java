@@ -22,7 +22,8 @@ public @interface FullTier {
         STARTS("starts or restarts a server of its own"),
         DEPLOYMENTS("deploys or builds applications"),
         BROWSER("drives a browser through many pages"),
-        VOLUME("takes much data");
+        VOLUME("takes much data"),
+        WAITS("waits for real seconds to pass");
 
         private final String reason;
 
