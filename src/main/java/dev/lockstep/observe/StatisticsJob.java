@@ -1,5 +1,6 @@
 package dev.lockstep.observe;
 
+import dev.lockstep.observe.ReadingBudget.Part;
 import dev.lockstep.observe.StatisticsRepository.Activity;
 import dev.lockstep.observe.StatisticsRepository.Backlogs;
 import dev.lockstep.observe.StatisticsRepository.DeadLetterRow;
@@ -15,6 +16,7 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Reads the figures that metrics and the console show, each part only if its tables have changed. */
 @ApplicationScoped
@@ -33,6 +35,7 @@ public class StatisticsJob implements PeriodicJob {
     @Inject
     private ScheduleRepository schedules;
 
+    private final ReadingBudget budget = new ReadingBudget(System::nanoTime);
     private Activity seen;
     private Backlogs backlogs;
     private Throughput throughput;
@@ -40,7 +43,6 @@ public class StatisticsJob implements PeriodicJob {
     private List<DeadLetterRow> deadLetters;
     private List<StalledSchedule> stalled = List.of();
     private long readAt;
-    private long pauseNanos;
     private volatile Latest latest;
 
     /**
@@ -85,11 +87,11 @@ public class StatisticsJob implements PeriodicJob {
         boolean isOld = latest == null || start - readAt > MAX_AGE_NANOS;
         if (!isOld && !hasChanged(activity)) {
             figures = figures.at(activity.now());
-        } else if (isOld || start - readAt > pauseNanos) {
+        } else if (isOld || budget.allowsRound(settings.number(Setting.METRICS_MAX_LOAD_PERCENT))) {
+            budget.beginRound();
             figures = read(activity, isOld);
             metrics.show(figures, (int) settings.number(Setting.METRICS_MAX_BACKLOGS));
             readAt = start;
-            pauseNanos = (System.nanoTime() - start) * 100 / settings.number(Setting.METRICS_MAX_LOAD_PERCENT);
         }
         latest = new Latest(figures, stalled, activity.oldestSnapshotSeconds(), System.nanoTime());
     }
@@ -106,22 +108,26 @@ public class StatisticsJob implements PeriodicJob {
 
     private Figures read(Activity now, boolean all) {
         if (all || now.backlogs() != seen.backlogs()) {
-            Backlogs read = transactions.call(repository::backlogs);
+            Backlogs read = read(Part.BACKLOGS, repository::backlogs);
             // also null if an earlier run failed behind this place
             throughput = latest == null ? Throughput.of(read, transactions.call(repository::lastHour))
                 : throughput.next(read, latest.figures().capturedAt(), now.now());
             backlogs = read;
         }
         if (all || haveTimersChanged(now)) {
-            timers = transactions.call(() -> repository.timers(Attention.OVERDUE.toSeconds()));
+            timers = read(Part.TIMERS, () -> repository.timers(Attention.OVERDUE.toSeconds()));
         }
         if (all || now.deadLetters() != seen.deadLetters()) {
-            deadLetters = transactions.call(repository::deadLetters);
+            deadLetters = read(Part.DEAD_LETTERS, repository::deadLetters);
         }
         if (all || now.schedules() != seen.schedules() || !stalled.isEmpty()) {
-            stalled = transactions.call(schedules::stalled);
+            stalled = read(Part.SCHEDULES, schedules::stalled);
         }
         seen = now;
         return Figures.of(now.now(), backlogs, throughput, timers, deadLetters);
+    }
+
+    private <T> T read(Part part, Supplier<T> statements) {
+        return budget.read(part, () -> transactions.call(statements));
     }
 }
