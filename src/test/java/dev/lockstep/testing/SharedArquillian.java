@@ -20,6 +20,8 @@ public final class SharedArquillian implements AfterAllCallback {
 
     static {
         Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
+        // or each answer of a proxy or a mock in the tests waits 40 ms
+        System.setProperty("sun.net.httpserver.nodelay", "true");
     }
 
     @Override
