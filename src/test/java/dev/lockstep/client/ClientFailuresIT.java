@@ -16,6 +16,7 @@ import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -159,14 +160,21 @@ class ClientFailuresIT {
         assertEquals(1, Broker.messages(broker.pop(queue, "consumerGroup=g")).size());
     }
 
-    /** The pauses between the calls are longer than the lease, all together. */
+    /** It lasts until the lease has been renewed. */
     @Test
     void anOverloadCostsNoAttempt() throws IOException {
-        try (Gateway gateway = new Gateway(step -> step < 5 ? OVERLOADED : null)) {
-            handle(gateway.client(Duration.ZERO), subscription.leaseSeconds(2), 1, (message, delivery) -> count);
+        try (Gateway gateway = new Gateway(step -> step < 5 || !isRenewed() ? OVERLOADED : null)) {
+            handle(gateway.client(Duration.ZERO), subscription.leaseSeconds(9), 1, (message, delivery) -> count);
         }
         assertEquals(List.of(), dead());
         assertEquals(1, counted());
+    }
+
+    private boolean isRenewed() {
+        return TestDatabase.ofTestServer().number("""
+            select count(*) from lockstep.cursor c join lockstep.partition p on p.id = c.partition_id
+            join lockstep.queue q on q.id = p.queue_id
+            where q.name = ? and c.lease_until > c.lease_acquired_at + interval '10 s'""", queue) == 1;
     }
 
     @Test

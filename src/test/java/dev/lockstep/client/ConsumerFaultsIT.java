@@ -164,13 +164,16 @@ class ConsumerFaultsIT extends ConsumerFixture {
                 attempts.add(message.attempt());
             }
         });
+        // the first lease may end before the handler begins
+        List<Integer> failed = new CopyOnWriteArrayList<>();
         consume((message, transaction) -> {
+            failed.add(transaction.attempt());
             execute(transaction, "select pg_sleep(1.2)");
             throw new IOException("too slow");
         });
         await().until(() -> !attempts.isEmpty());
-        // another consumer would know nothing of a failure that waits for the second delivery
-        assertEquals(List.of(1), attempts);
+        // another consumer would know nothing of a failure that waits for the next delivery
+        assertEquals(failed, attempts);
     }
 
     @Test

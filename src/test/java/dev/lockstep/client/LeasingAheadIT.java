@@ -16,12 +16,17 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -31,11 +36,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Several messages in a pop, and in a transaction. */
+/**
+ * Several messages in a pop, and in a transaction. A consumer that is held up gives back what it has not begun and pops it again, so the
+ * number of pops and the length of lists may vary.
+ */
 @ArquillianTest
 @RunAsClient
 class LeasingAheadIT extends ConsumerFixture {
     private final List<Integer> popped = new CopyOnWriteArrayList<>();
+    private final List<List<String>> lists = new CopyOnWriteArrayList<>();
 
     @Deployment(testable = false)
     static WebArchive war() {
@@ -63,20 +72,21 @@ class LeasingAheadIT extends ConsumerFixture {
         awaitRows(IntStream.range(0, 300).filter(i -> i != 150).mapToObj(Integer::toString).sorted().toArray(String[]::new));
         assertDead("another attempt");
         assertEquals(List.of(), wronglyRepeated);
-        long largest = database.number("select max(n) from (select count(*) as n from " + table + " group by writer) t");
-        assertTrue(largest <= perTransaction && (largest > 1 || perTransaction == 1), "messages in a transaction: " + largest);
         assertTrue(partitions == 0 || database.number("select count(*) from (select payload::int < lag(payload::int) over (partition by"
             + " payload::int % " + partitions + " order by place) as overtaken from " + table + ") t where overtaken") == 0);
+        String largest = "select max(n) from (select count(*) as n from " + table + " group by writer) t";
+        queue.feedUntil(() -> perTransaction == 1 || database.number(largest) > 1, () -> push(30, partitions));
+        assertTrue(database.number(largest) <= perTransaction, () -> "messages in a transaction: " + database.number(largest));
     }
 
     @ParameterizedTest
     @CsvSource({"leaseTime,true,true", "leaseTime,false,false", "maxDeliveries,true,false", "maxLeased,true,false"})
     void leasesAheadUnlessItMustNot(String option, boolean isOn, boolean expected) throws IOException {
         queue.configure(option, 100);
-        push(60, 0);
+        push(30, 0);
         try (Gateway gateway = new Gateway(step -> null, this::count)) {
             consumers.add(gateway.client(Duration.ZERO).consume(subscription.leaseAhead(isOn), pool, (message, transaction) -> DONE));
-            awaitRows();
+            queue.feedUntil(() -> !expected || Collections.max(popped) > 1, () -> push(30, 0));
             consumers.get(0).close();
         }
         assertEquals(expected, popped.stream().anyMatch(size -> size > 1), popped::toString);
@@ -104,7 +114,7 @@ class LeasingAheadIT extends ConsumerFixture {
                 mayReturn.complete(null);
                 consumers.get(0).close();
             }
-            assertEquals(List.of(3), popped);
+            assertEquals(Set.of(3), Set.copyOf(popped));
             assertEquals(List.of(1, 1), rest.stream().map(ReceivedMessage::attempt).toList());
         }
         assertEquals(2, queue.depth("g"));
@@ -115,14 +125,14 @@ class LeasingAheadIT extends ConsumerFixture {
     void aListThatFailsIsRepeatedOneByOneAndCostsTheOthersNoAttempt(int partitions) {
         queue.configure("retryLimit", 0);
         push(4, partitions);
-        List<String> lists = new CopyOnWriteArrayList<>();
+        Set<Integer> attempts = ConcurrentHashMap.newKeySet();
         consumeLists(Transactor.of(pool), (messages, transaction) -> {
-            List<String> payloads = messages.stream().map(Message::payload).toList();
-            lists.add(payloads + "@" + transaction.attempt());
-            return payloads.contains("2") ? HandlerResult.retry(Duration.ZERO) : DONE;
+            attempts.add(transaction.attempt());
+            return messages.stream().anyMatch(message -> message.payload().equals("2")) ? HandlerResult.retry(Duration.ZERO) : DONE;
         });
         awaitRows("0", "1", "3");
-        assertEquals(List.of("[0, 1, 2, 3]@1", "[0]@1", "[1]@1", "[2]@1", "[3]@1"), lists);
+        assertRepeatedOneByOne(list -> list.contains("2"));
+        assertEquals(Set.of(1), attempts);
         assertDead("another attempt");
     }
 
@@ -143,11 +153,27 @@ class LeasingAheadIT extends ConsumerFixture {
         await().until(() -> isLost.get() && rows().size() >= 4);
         consumers.get(0).close();
         assertEquals(List.of("0", "1", "2", "3"), rows());
-        assertEquals(arrives ? 1 : 5, calls.get());
+        if (arrives) {
+            assertEquals(List.of("0", "1", "2", "3"), handled());
+        } else {
+            assertRepeatedOneByOne(list -> list.size() > 1);
+        }
+    }
+
+    /** The first such list was followed by each of its messages alone, and no other message came twice. */
+    private void assertRepeatedOneByOne(Predicate<List<String>> fails) {
+        List<String> failed = lists.stream().filter(fails).findFirst().orElseThrow();
+        assertTrue(failed.size() > 1, lists::toString);
+        assertEquals(failed.stream().map(List::of).toList(), lists.stream().skip(lists.indexOf(failed) + 1L).limit(failed.size()).toList());
+        assertEquals(Stream.concat(Stream.of("0", "1", "2", "3"), failed.stream()).sorted().toList(), handled());
+    }
+
+    private List<String> handled() {
+        return lists.stream().flatMap(List::stream).sorted().toList();
     }
 
     private void loseOnce(boolean here, AtomicBoolean isLost) throws SQLException {
-        if (here && calls.get() == 1 && !isLost.getAndSet(true)) {
+        if (here && lists.stream().anyMatch(list -> list.size() > 1) && !isLost.getAndSet(true)) {
             throw new SQLException("An I/O error occurred while sending to the backend.", "08006");
         }
     }
@@ -199,7 +225,8 @@ class LeasingAheadIT extends ConsumerFixture {
             awaitRows("0@1", "1@1", "2@1", "3@1", "4@1", "5@1");
             consumers.get(0).close();
         }
-        assertEquals(List.of(4, 1, 1, 1, 1, 1, 1), popped);
+        assertEquals(4, popped.get(0));
+        assertEquals(Set.of(1), Set.copyOf(popped.subList(1, popped.size())));
     }
 
     @Test
@@ -237,7 +264,7 @@ class LeasingAheadIT extends ConsumerFixture {
 
     private void consumeLists(Transactor transactions, TransactionalListHandler handler) {
         consumers.add(client.consumeLists(subscription.messagesPerTransaction(4), transactions, (messages, transaction) -> {
-            calls.incrementAndGet();
+            lists.add(messages.stream().map(Message::payload).toList());
             for (Message message : messages) {
                 execute(transaction, "insert into " + table + " values ('" + message.payload() + "')");
             }

@@ -200,15 +200,15 @@ class LockstepClientIT {
         push(2, 1);
         CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch gate = new CountDownLatch(1);
-        Consumer consumer = client.consume(Subscription.to(queue, "g").leaseSeconds(1), (message, delivery) -> {
+        Consumer consumer = client.consume(Subscription.to(queue, "g").leaseSeconds(6), (message, delivery) -> {
             begun.countDown();
             gate.await();
             return new Step().push(queue + "-out", delivery.attempt());
         });
         assertTrue(begun.await(30, TimeUnit.SECONDS));
-        await("a renewal", () -> TestDatabase.ofTestServer().number("""
+        await("the second renewal", () -> TestDatabase.ofTestServer().number("""
             select count(*) from lockstep.cursor c join lockstep.partition p on p.id = c.partition_id join lockstep.queue q on q.id = p.queue_id
-            where q.name = ? and c.lease_until > c.lease_acquired_at + interval '2 seconds'""", queue) == 1);
+            where q.name = ? and c.lease_until > c.lease_acquired_at + interval '9 seconds'""", queue) == 1);
 
         Thread closing = new Thread(consumer::close);
         closing.start();

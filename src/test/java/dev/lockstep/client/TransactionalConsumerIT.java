@@ -216,20 +216,19 @@ class TransactionalConsumerIT extends ConsumerFixture {
             execute(transaction, "select pg_sleep(1.4)");
             return message.payload().equals("1") ? DONE : HandlerResult.retry(Duration.ZERO);
         });
-        await().atMost(Duration.ofSeconds(30)).until(() -> queue.deadLetters().size() == 1);
+        await().until(() -> queue.deadLetters().size() == 1);
         awaitRows("1");
     }
 
     @Test
     void renewsTheLeaseWhileItWaitsForAConnection() throws SQLException {
         pool.setMaximumPoolSize(1);
-        subscription = subscription.leaseSeconds(2);
+        subscription = subscription.leaseSeconds(6);
         consume((message, transaction) -> transaction.attempt() == 1 ? DONE : HandlerResult.deadLetter("delivered again"));
         try (Connection only = pool.getConnection()) {
             queue.push(1);
             await().until(() -> pool.getHikariPoolMXBean().getThreadsAwaitingConnection() == 1);
-            String now = database.text("select clock_timestamp()::text");
-            await().until(() -> cursorHas("lease_until > '" + now + "'::timestamptz + interval '3 s'"));
+            await().until(() -> cursorHas("lease_until > c.lease_acquired_at + interval '9 s'"));
             assertFalse(only.isClosed());
         }
         awaitRows("1");

@@ -46,7 +46,7 @@ class SpringAbortedIT extends OnSharedServer {
         @Autowired(required = false)
         private EntityManagerFactory entities;
 
-        @LockstepListener(queue = "${queue}", group = "g", retryDelay = "0s", leaseSeconds = "2")
+        @LockstepListener(queue = "${queue}", group = "g", retryDelay = "0s")
         void handle(String name) {
             calls.add(name);
             switch (name) {

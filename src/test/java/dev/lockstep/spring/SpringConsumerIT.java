@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import java.sql.SQLException;
@@ -41,6 +43,7 @@ class SpringConsumerIT extends OnSharedServer {
     }
 
     @SpringTest
+    @FullTier(Cost.VOLUME)
     void aStopUnderTrafficLeavesNoLeaseAndCostsNoAttempt() {
         TestQueue queue = new TestQueue("retryLimit", 0);
         try (ConfigurableApplicationContext context = listeningTo(queue).with("lockstep.listener.concurrency", 4).start(Reports.class)) {

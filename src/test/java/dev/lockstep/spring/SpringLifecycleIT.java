@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.client.Consumer;
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.step.Json;
 import dev.lockstep.testing.Broker;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -102,7 +104,7 @@ class SpringLifecycleIT extends OnSharedServer {
             assertEquals("false 5 partition", options.get("ordered") + " " + options.at("/retryBackoff/initialMs") + " "
                 + options.get("limitKey").asText());
             assertTrue(client.options(name).isPresent());
-            assertEquals("UP", health(context, "getStatus").toString());
+            await().until(() -> health(context, "getStatus").toString(), "UP"::equals);
         }
     }
 
@@ -150,11 +152,17 @@ class SpringLifecycleIT extends OnSharedServer {
             bean.began.await();
             Thread closing = new Thread(context::close);
             closing.start();
-            await().until(() -> !listeners.isRunning());
+            await().until(() -> !listeners.isRunning() && aConsumerWaitsForItsListener());
             bean.mayReturn.countDown();
             closing.join();
             assertEquals(1, queue.depth("g"));
         }
+    }
+
+    /** A stop closes each consumer in a thread of its own, which may begin late. */
+    private static boolean aConsumerWaitsForItsListener() {
+        return Thread.getAllStackTraces().values().stream().map(Arrays::toString)
+            .anyMatch(stack -> stack.contains(".awaitTermination(") && stack.contains(Consumer.class.getName() + ".close("));
     }
 
     @SpringTest

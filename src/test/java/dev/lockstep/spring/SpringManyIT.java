@@ -1,6 +1,5 @@
 package dev.lockstep.spring;
 
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,12 +7,14 @@ import dev.lockstep.client.TransactionalHandler.Transaction;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.worker.spi.Message;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -21,8 +22,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Several messages in a transaction, and leasing ahead. */
 class SpringManyIT extends OnSharedServer {
-    private static final List<String> NAMES = IntStream.range(100, 300).mapToObj(Integer::toString).toList();
-    private static final String FAILING = "250";
+    private static final String FAILING = "00075";
 
     /** Stores each message with the id of its transaction and its attempt. */
     static class Store {
@@ -77,50 +77,70 @@ class SpringManyIT extends OnSharedServer {
 
     @SpringTest
     void eachMessageHasItsOwnTransactionByDefault() {
-        assertEquals(1, mostInATransaction(new TestQueue(), OneByOne.class));
+        assertMostInATransaction(1, new TestQueue(), OneByOne.class);
     }
 
     @SpringTest
     void messagesShareTransactionsAndAFailureCostsTheOthersNothing() {
         application.with("lockstep.listener.messages-per-transaction", 3);
-        assertEquals(3, mostInATransaction(new TestQueue(), OneByOne.class));
+        assertMostInATransaction(3, new TestQueue(), OneByOne.class);
         application.withJpa();
-        assertEquals(3, mostInATransaction(new TestQueue("ordered", false), OneByOne.class));
+        assertMostInATransaction(3, new TestQueue("ordered", false), OneByOne.class);
     }
 
     @SpringTest
     void aListenerMayTakeThemAsAList() {
-        assertEquals(4, mostInATransaction(new TestQueue(), Lists.class));
+        assertMostInATransaction(4, new TestQueue(), Lists.class);
     }
 
-    private long mostInATransaction(TestQueue queue, Class<?> listener) {
+    private void assertMostInATransaction(int most, TestQueue queue, Class<?> listener) {
         Row.createTable();
-        queue.pushAll(NAMES);
+        List<String> names = new ArrayList<>();
+        Runnable pushMore = () -> {
+            List<String> more = names(names.size(), 100);
+            names.addAll(more);
+            queue.pushAll(more);
+        };
+        pushMore.run();
         try (ConfigurableApplicationContext context = application.with("queue", queue.name()).start(listener)) {
-            await().until(() -> queue.deadLetters().size() == 1 && Row.names().size() >= NAMES.size() - 1);
-            context.getBeanProvider(Lists.class).ifAvailable(lists -> assertEquals(4, Collections.max(lists.sizes)));
+            queue.feedUntil(() -> mostInATransaction() >= most, pushMore);
+            context.getBeanProvider(Lists.class).ifAvailable(lists -> assertEquals(most, Collections.max(lists.sizes)));
         }
-        List<String[]> rows = Row.names().stream().map(row -> row.split(" ")).toList();
-        assertEquals(NAMES.stream().filter(name -> !name.equals(FAILING)).map(name -> name + " in attempt 1").toList(),
-            rows.stream().map(row -> row[0] + " in attempt " + row[2]).toList());
-        return Collections.max(rows.stream().collect(Collectors.groupingBy(row -> row[1], Collectors.counting())).values());
+        assertEquals(1, queue.deadLetters().size());
+        assertEquals(names.stream().filter(name -> !name.equals(FAILING)).map(name -> name + " in attempt 1").toList(),
+            rows().map(row -> row[0] + " in attempt " + row[2]).toList());
+        assertEquals(most, mostInATransaction());
+    }
+
+    private static List<String> names(int first, int count) {
+        return IntStream.range(first, first + count).mapToObj("%05d"::formatted).toList();
+    }
+
+    private static Stream<String[]> rows() {
+        return Row.names().stream().map(row -> row.split(" "));
+    }
+
+    private static long mostInATransaction() {
+        return Collections.max(rows().collect(Collectors.groupingBy(row -> row[1], Collectors.counting())).values());
     }
 
     @SpringTest
     void leasingAheadCanBeSwitchedOff() {
-        assertTrue(mostLeased() > 1);
+        assertLeasesAhead(true);
         application.with("lockstep.listener.lease-ahead", false);
-        assertEquals(1, mostLeased());
+        assertLeasesAhead(false);
         application.with("ahead", true);
-        assertTrue(mostLeased() > 1);
+        assertLeasesAhead(true);
     }
 
-    private int mostLeased() {
+    private void assertLeasesAhead(boolean expected) {
         TestQueue queue = new TestQueue();
-        queue.pushAll(NAMES.subList(0, 60));
+        Runnable pushMore = () -> queue.pushAll(names(0, 30));
+        pushMore.run();
         try (ConfigurableApplicationContext context = application.with("queue", queue.name()).start(Leases.class)) {
-            await().until(() -> queue.depth("g") == 0);
-            return context.getBean(Leases.class).most.get();
+            AtomicInteger most = context.getBean(Leases.class).most;
+            queue.feedUntil(() -> !expected || most.get() > 1, pushMore);
+            assertTrue(expected ? most.get() > 1 : most.get() == 1, most + " leased");
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 
 /** A new queue on the shared server, with the group {@code g} on its partition {@code Default}. Time passes in the database. */
@@ -121,6 +122,20 @@ public final class TestQueue {
     /** How many messages the queue says that it stores. */
     public long total() {
         return broker.http().get("/api/v1/resources/queues/" + name).json().at("/totals/total").asLong();
+    }
+
+    /** For what a consumer does only while it is quick: pushes more whenever the group has settled all, until it has been done. */
+    public void feedUntil(Callable<Boolean> isDone, Runnable pushMore) {
+        Awaitility.await().until(() -> {
+            if (depth("g") > 0) {
+                return false;
+            }
+            if (isDone.call()) {
+                return true;
+            }
+            pushMore.run();
+            return false;
+        });
     }
 
     /** Lets time pass for messages, leases and retries. */
