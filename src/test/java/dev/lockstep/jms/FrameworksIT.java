@@ -14,9 +14,9 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageListener;
 import jakarta.jms.Session;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -185,8 +185,7 @@ class FrameworksIT extends MessagingCase {
             awaitMore();
             container.shutdown();
         }
-        await().until(() -> leased() == 0);
-        assertEquals(sent, Stream.concat(handled.stream(), browse(null).stream()).sorted(Comparator.comparing(Integer::valueOf)).toList());
+        awaitEachOnce(sent, handled);
     }
 
     @Test
@@ -230,7 +229,8 @@ class FrameworksIT extends MessagingCase {
         assertThrows(JMSException.class, () -> health(pool));
 
         relay.set(Relay.Mode.FORWARD);
-        assertEquals("Lockstep", health(pool));
+        // a check has only three seconds
+        assertEquals("Lockstep", await().ignoreException(JMSException.class).until(() -> health(pool), Objects::nonNull));
         // a pool that could not read the version would take the provider for one of JMS 1.1, and refuse this
         started(pool).createSession().createSharedConsumer(topic, name).close();
     }

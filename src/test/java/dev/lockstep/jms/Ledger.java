@@ -113,6 +113,7 @@ final class Ledger implements AutoCloseable {
         assertEquals(2, metric("cannot_start"));
         List<JsonNode> items = awaitUrgent("cannot_start", LedgerBean.class.getName(), LedgerBean.class.getName());
         assertTrue(items.get(0).get("message").asText().contains("LOCKSTEP_POOL_MAX"));
+        assertEquals(1, loggedRefusals());
 
         List<String> waiting = items.stream().map(item -> item.get("queue").asText()).toList();
         IntStream.range(0, 9).mapToObj(i -> "ledger_" + i).filter(bean -> !waiting.contains(bean)).limit(2).forEach(bean ->
@@ -120,7 +121,12 @@ final class Ledger implements AutoCloseable {
         await().until(() -> metric("cannot_start") == 0);
         waiting.forEach(queue -> push(queue, queue, 1));
         awaitBooked(2);
-        assertEquals(1, logged().stream().filter(line -> line.contains("Handlers do not start")).count());
+        // the second bean may try again when there is room only for the first, and a refusal after a start is logged anew
+        assertTrue(loggedRefusals() <= 2);
+    }
+
+    private long loggedRefusals() throws IOException {
+        return logged().stream().filter(line -> line.contains("Handlers do not start")).count();
     }
 
     void logsAnOutageOnce() throws IOException {

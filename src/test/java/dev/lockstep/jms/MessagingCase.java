@@ -21,6 +21,7 @@ import jakarta.jms.Queue;
 import jakarta.jms.Topic;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +39,8 @@ import org.junit.jupiter.api.AfterEach;
 /** A queue and a topic of its own for each test, a context to send with, and a relay that can take the server away. */
 abstract class MessagingCase {
     static final long PATIENCE = 60_000;
+    /** Shorter than a lease, a lifetime and the client's patience, so that the end of none of these can pass for the work of a close. */
+    static final Duration SOON = Duration.ofSeconds(20);
 
     final LockstepClient client = new LockstepClient(Relay.SERVER);
     final LockstepConnectionFactory factory = new LockstepConnectionFactory(client);
@@ -132,6 +135,15 @@ abstract class MessagingCase {
     List<String> browse(String selector) throws JMSException {
         return Collections.list((Enumeration<?>) jms.createBrowser(queue, selector).getEnumeration()).stream()
             .map(message -> text((Message) message)).toList();
+    }
+
+    /** Each of these numbers was handled or waits. A close leaves a slow pop behind, which may still lease one and give it back. */
+    void awaitEachOnce(List<String> sent, List<String> handled) {
+        await().atMost(SOON).untilAsserted(() -> {
+            assertEquals(0, leased());
+            assertEquals(sent, Stream.concat(handled.stream(), browse(null).stream())
+                .sorted(Comparator.comparing(Integer::valueOf)).toList());
+        });
     }
 
     /** How many messages of the queue are leased. */

@@ -154,7 +154,7 @@ class MessagingIT extends MessagingCase {
             assertGets(two);
             assertGets(noLocal);
         }
-        assertEquals(1, groups());
+        await().atMost(SOON).until(() -> groups() == 1);
         try (JMSConsumer durable = jms.createSharedDurableConsumer(topic, name, "Kind = 'a'")) {
             assertThrows(JMSRuntimeException.class, () -> jms.createSharedDurableConsumer(topic, name));
             assertThrows(IllegalStateRuntimeException.class, () -> jms.unsubscribe(name));

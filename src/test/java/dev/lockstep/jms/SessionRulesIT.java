@@ -30,7 +30,6 @@ import jakarta.jms.Session;
 import jakarta.jms.TopicSession;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -253,7 +252,7 @@ class SessionRulesIT extends MessagingCase {
             await().until(() -> heard.size() >= 3);
         }
         assertEquals(List.of("a:1", "a:2", "b:1"), heard);
-        await().atMost(Duration.ofSeconds(20)).until(() -> leased() == 0);
+        await().atMost(SOON).until(() -> leased() == 0);
         assertEquals(List.of(), browse(null));
     }
 

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.jms.message.Failures;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
@@ -18,7 +20,6 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageFormatRuntimeException;
 import jakarta.jms.Session;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +33,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.junit.jupiter.api.Test;
@@ -44,9 +44,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ArquillianTest
 @RunAsClient
 class StoppingConsumersIT extends MessagingCase {
-    /** Far below the client's patience of 30 seconds, which a call to an absent server would take. */
-    private static final long SOON_SECONDS = 10;
-
     @ParameterizedTest
     @ValueSource(strings = {"stop", "close the consumer", "close the session", "close the connection"})
     void givesBackWhatAPopBringsAfterTheEnd(String end) throws Exception {
@@ -99,7 +96,7 @@ class StoppingConsumersIT extends MessagingCase {
         MessageConsumer consumer = started(relay.factory()).createSession().createConsumer(queue);
         send(queue, "a");
         relay.hold("/transaction");
-        assertEquals("a", text(aside(consumer::receive).get(SOON_SECONDS, TimeUnit.SECONDS)));
+        assertEquals("a", text(aside(consumer::receive).get(SOON.toSeconds(), TimeUnit.SECONDS)));
         relay.awaitHeld();
         relay.letGo();
         assertEquals(0, leased());
@@ -114,7 +111,7 @@ class StoppingConsumersIT extends MessagingCase {
             .setMessageListener(message -> relay.set(Relay.Mode.REFUSE));
         await().until(() -> relay.calls("/transaction") > 1);
         relay.set(Relay.Mode.FORWARD);
-        await().atMost(Duration.ofSeconds(SOON_SECONDS)).until(() -> leased() == 0);
+        await().atMost(SOON).until(() -> leased() == 0);
         assertEquals(List.of(), browse(null));
     }
 
@@ -139,8 +136,7 @@ class StoppingConsumersIT extends MessagingCase {
             thread.shutdownNow();
             assertTrue(thread.awaitTermination(PATIENCE, TimeUnit.MILLISECONDS));
         }
-        await().atMost(Duration.ofSeconds(SOON_SECONDS)).until(() -> leased() == 0);
-        assertEquals(sent, Stream.concat(got.stream(), browse(null).stream()).sorted(Comparator.comparing(Integer::valueOf)).toList());
+        awaitEachOnce(sent, got);
     }
 
     @ParameterizedTest
@@ -201,11 +197,12 @@ class StoppingConsumersIT extends MessagingCase {
             next.setClientID(name);
             next.createSession().unsubscribe(name);
         }
-        assertEquals(List.of(0L, 0L, false), List.of(groups(), leased(), client.queues().exists(temporary)));
+        await().atMost(SOON).until(() -> List.of(groups(), leased(), client.queues().exists(temporary)), List.of(0L, 0L, false)::equals);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"REFUSE", "FREEZE"})
+    @FullTier(Cost.WAITS)
     void neitherWaitsForAnAbsentServerNorForgetsWhatItHolds(Relay.Mode away) throws Exception {
         Relay relay = kept(new Relay());
         Connection connection = kept(relay.factory().createConnection());
@@ -226,10 +223,10 @@ class StoppingConsumersIT extends MessagingCase {
             assertNull(consumer.receiveNoWait());
             connection.close();
             return true;
-        }).get(SOON_SECONDS, TimeUnit.SECONDS);
+        }).get(SOON.toSeconds(), TimeUnit.SECONDS);
 
         relay.set(Relay.Mode.FORWARD);
-        await().atMost(Duration.ofSeconds(20)).until(() -> groups() == 0 && leased() == 0 && client.key("jms.clients", name).isEmpty());
+        await().atMost(SOON).until(() -> groups() == 0 && leased() == 0 && client.key("jms.clients", name).isEmpty());
     }
 
     @Test

@@ -32,8 +32,7 @@ class TemporariesIT extends MessagingCase {
     /** Waits until it has a lifetime, and lets that end. */
     private void outlive(String stored, String group) {
         String same = " where name = ? and queue_id = (select id from lockstep.queue where name = ?)";
-        await().atMost(Duration.ofSeconds(20))
-            .until(() -> database.number("select count(*) from lockstep.lifetime" + same, group, stored) == 1);
+        await().until(() -> database.number("select count(*) from lockstep.lifetime" + same, group, stored) == 1);
         database.execute("update lockstep.lifetime set seconds = 1, ends_at = now()" + same, group, stored);
     }
 
