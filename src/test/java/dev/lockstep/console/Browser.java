@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -71,9 +72,14 @@ public final class Browser implements AutoCloseable {
 
     /** Opens a page, such as {@code #/queues}, and waits for its data. */
     public void open(String page) {
-        driver.get("about:blank");
+        leave();
         driver.get(address + page);
         awaitPage();
+    }
+
+    /** Before a test deletes what the page shows: the browser would complain about its next refresh. */
+    void leave() {
+        driver.get("about:blank");
     }
 
     void awaitPage() {
@@ -82,8 +88,8 @@ public final class Browser implements AutoCloseable {
 
     /** Waits for an element while the page refreshes its figures. */
     public WebElement await(String selector) {
-        Awaitility.await(selector).atMost(LIMIT).pollInterval(Duration.ofMillis(100)).until(() -> !all(selector).isEmpty());
-        return all(selector).get(0);
+        return Awaitility.await(selector).atMost(LIMIT).pollInterval(Duration.ofMillis(100))
+            .until(() -> all(selector), found -> !found.isEmpty()).get(0);
     }
 
     /** Waits until an element contains a text. */
@@ -106,6 +112,19 @@ public final class Browser implements AutoCloseable {
     /** Types into whatever has the focus. */
     void type(CharSequence keys) {
         driver.switchTo().activeElement().sendKeys(keys);
+    }
+
+    /** Types into the search, and chooses the first result once it has this text. Asks again if the search has run out of time. */
+    void search(String text, String expected) {
+        type("/");
+        await("dialog[open] input");
+        type(text);
+        Awaitility.await(expected).atMost(LIMIT).pollInterval(Duration.ofMillis(100)).until(() -> (Boolean) run("""
+            const dialog = document.querySelector('dialog[open]')
+            if (dialog.querySelector('#found [aria-selected=true]')?.textContent.includes(arguments[0])) return true
+            if (dialog.textContent.includes('ran out of time')) dialog.querySelector('input').dispatchEvent(new Event('input'))
+            return false""", expected));
+        type(Keys.ENTER);
     }
 
     /** Sets the input with this id. */
@@ -162,7 +181,9 @@ public final class Browser implements AutoCloseable {
     }
 
     private List<?> axe(String options) {
-        run("if (!window.axe) { " + AXE + " }");
+        if ((Boolean) run("return !window.axe")) {
+            run(AXE);
+        }
         return (List<?>) driver.executeAsyncScript("const done = arguments[arguments.length - 1];"
             + "axe.run(" + options + ").then(r => done(r.violations.map(v => v.id + ': ' + v.nodes[0].html + ' ' + v.nodes[0].failureSummary)))");
     }

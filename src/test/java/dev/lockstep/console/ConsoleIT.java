@@ -36,6 +36,8 @@ import org.openqa.selenium.Keys;
 @FullTier(Cost.BROWSER)
 class ConsoleIT implements QueueJobs, QueueStates, WaitingTimers {
     private static final String ODD = "a \"b\"/c&d='e' <script>alert(1)</script> \uD83D\uDED2";
+    /** No name of another test has it. */
+    private static final String SOUGHT = Broker.unique("sought");
 
     private static Browser browser;
     private static String queue;
@@ -53,7 +55,7 @@ class ConsoleIT implements QueueJobs, QueueStates, WaitingTimers {
         queue = Broker.unique("console");
         broker.http().post("/api/v1/configure", Map.of("queue", queue, "options", Map.of("retryLimit", 5)));
         for (int i = 0; i < 5; i++) {
-            broker.push(queue, ODD, "order-" + i, Map.of("total", 120.5));
+            broker.push(queue, ODD, i == 3 ? SOUGHT : "order-" + i, Map.of("total", 120.5));
         }
         JsonNode first = Broker.messages(broker.pop(queue, "consumerGroup=billing&subscriptionMode=all&batch=1")).get(0);
         partition = first.get("partitionId").textValue();
@@ -137,12 +139,8 @@ class ConsoleIT implements QueueJobs, QueueStates, WaitingTimers {
         browser.type("?");
         browser.awaitText("dialog[open]", "Next and previous row");
         browser.type(Keys.ESCAPE);
-        browser.type("/");
-        browser.await("dialog[open] input");
-        browser.type("order-3");
-        browser.awaitText("#found [aria-selected=true]", "message in " + queue);
-        browser.type(Keys.ENTER);
-        browser.awaitText("h1 .code", "order-3");
+        browser.search(SOUGHT, "message in " + queue);
+        browser.awaitText("h1 .code", SOUGHT);
     }
 
     @Test
@@ -261,7 +259,7 @@ class ConsoleIT implements QueueJobs, QueueStates, WaitingTimers {
         // commands find the queues that have figures
         browser.await("main figure");
         // names of queues of other tests have the start of this command
-        command("a queue", "Pause a queue");
+        browser.search("a queue", "Pause a queue");
         browser.type(commanded);
         browser.awaitText("#found [aria-selected=true]", "Pause " + commanded);
         browser.picture("command");
@@ -270,22 +268,13 @@ class ConsoleIT implements QueueJobs, QueueStates, WaitingTimers {
         browser.press("Pause");
         browser.awaitText(".band", commanded + " is paused");
 
-        command("resume " + commanded, "Resume " + commanded);
+        browser.search("resume " + commanded, "Resume " + commanded);
         browser.awaitText("dialog h2", "Resume " + commanded);
         browser.press("Resume");
         browser.awaitText("#results", "Resumed");
         assertFalse(broker.http().get("/api/v1/pauses").toString().contains(commanded));
-        command("go to dead", "Dead letters");
+        browser.search("go to dead", "Dead letters");
         browser.awaitText("h1", "Dead letters");
-    }
-
-    /** Types into the search, and chooses the first result. */
-    private static void command(String text, String expected) {
-        browser.type("/");
-        browser.await("dialog[open] input");
-        browser.type(text);
-        browser.awaitText("#found [aria-selected=true]", expected);
-        browser.type(Keys.ENTER);
     }
 
     @Test

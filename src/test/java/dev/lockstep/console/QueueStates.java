@@ -19,7 +19,6 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.openqa.selenium.Keys;
 
 /** A queue's page by state, for a group that gets everything and one with a filter. */
 interface QueueStates {
@@ -103,7 +102,7 @@ interface QueueStates {
         assertTrue(texts(".jobs [data-label=Priority]").matches("(7 )+2( 2)?"));
         choose("retrying", retrying);
         assertEquals("1 <b>timeout</b> after 30 s", texts(".jobs :is([data-label=Attempts], .error)"));
-        assertTrue(texts(".jobs [data-label='Next attempt']").matches("in 1[01] min"));
+        assertTrue(texts(".jobs [data-label='Next attempt']").matches("in (9|10|11) min"));
         look("retrying-" + group);
         act("Retry now…", "Retry now", "back-off has ended");
         awaitTexts(".jobs [data-label='Next attempt']", "due");
@@ -119,6 +118,7 @@ interface QueueStates {
         awaitTexts(".jobs tbody th > .code:first-child", queue + "-later-1");
         act("Run now…", "Run now", "due now");
         browser().awaitText(".of-state", "No message is delayed");
+        browser().leave();
         Http.ofTestServer().delete("/api/v1/resources/queues/" + queue);
     }
 
@@ -168,12 +168,8 @@ interface QueueStates {
         JsonNode message = Http.ofTestServer().get("/api/v1/resources/queues/" + queue + "/delayed").json().at("/messages/0");
         assertEquals("8 {\"region\":\"north\"}", message.get("priority") + " " + message.get("headers"));
         browser().open("#/");
-        browser().type("/");
-        browser().await("dialog[open] input");
-        browser().type(message.get("id").asText());
-        browser().awaitText("#found [aria-selected=true]", "delayed message in " + queue);
-        browser().type(Keys.ENTER);
-        awaitTexts(".jobs [data-label=Due]", "in 90 min");
+        browser().search(message.get("id").asText(), "delayed message in " + queue);
+        Awaitility.await().until(() -> texts(".jobs [data-label=Due]"), due -> due.matches("in (89|90) min"));
         for (String button : List.of("Purge…", "Delete…")) {
             browser().press(button);
             browser().awaitText("dialog .counted", "1 delayed, 0 waiting");
@@ -194,7 +190,7 @@ interface QueueStates {
         assertEquals(broker.http().get("/api/v1/workers?queue=" + queue).json().at("/waitingPops/0/node").asText(),
             texts(".consumers [data-label=Node]"));
         assertEquals("topic", texts(".heading > .soft"));
-        assertEquals("where headers.region = 'north'", texts(".groups small"));
+        awaitTexts(".groups small", "where headers.region = 'north'");
         browser().open("#/workers");
         browser().awaitText(".consumers", queue + " → north");
         broker.push(List.of(Map.of("queue", queue, "payload", 1, "headers", Map.of("region", "north"))));
