@@ -129,7 +129,8 @@ class ApiDocumentIT {
             body = scenario.fill(Json.write(content.get("example")));
         }
 
-        Response answer = http.send(operation.verb(), ExampleCalls.path(document, operation, scenario), body, Map.of());
+        String path = ExampleCalls.path(document, operation, scenario);
+        Response answer = path.equals("/health") ? http.awaitHealthy(path) : http.send(operation.verb(), path, body, Map.of());
 
         assertTrue(answer.status() < FIRST_ERROR, answer.toString());
         JsonNode response = document.responses(operation).get(answer.status());

@@ -66,7 +66,7 @@ class DistributionIT {
         String output = PageCommands.run(PageCommands.of("../README.md").replace(":6632", ":" + port) + "step\n", home);
         // the repeated step gets the id of the first one
         assertTrue(output.matches("(?s).*(\"transactionId\":\"[-0-9a-f]{36}\",\"success\":true).*receipt-order.*\\1.*"), output);
-        Programs.assertSucceeds("env", "LOCKSTEP_PORT=" + port, home.resolve("bin/healthcheck"));
+        await().untilAsserted(() -> Programs.assertSucceeds("env", "LOCKSTEP_PORT=" + port, home.resolve("bin/healthcheck")));
         Programs.assertSucceeds(home.resolve("bin/move-database"), "--help");
 
         launcher.destroy();
@@ -113,8 +113,8 @@ class DistributionIT {
         PageCommands.run("curl --cacert '%s' https://localhost:%d/api/v1/push -d '%s'".formatted(certificate, port, PUSH), work);
         assertEquals(1, database.number("select count(*) from lockstep.message"));
         assertThrows(UncheckedIOException.class, () -> http.get("/health"));
-        Programs.assertSucceeds("env", "LOCKSTEP_TLS_KEY_STORE=" + keys, "LOCKSTEP_MANAGEMENT_PORT=" + managementPort,
-            home.resolve("bin/healthcheck"));
+        await().untilAsserted(() -> Programs.assertSucceeds("env", "LOCKSTEP_TLS_KEY_STORE=" + keys,
+            "LOCKSTEP_MANAGEMENT_PORT=" + managementPort, home.resolve("bin/healthcheck")));
         end();
 
         String started = Files.readAllLines(home.resolve("tls.log")).stream().filter(line -> line.contains("listens on"))

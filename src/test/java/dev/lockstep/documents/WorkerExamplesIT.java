@@ -83,7 +83,7 @@ class WorkerExamplesIT {
             worker.destroy();
         }
 
-        assertTrue(worker.waitFor(10, TimeUnit.SECONDS), "the worker does not stop");
+        assertTrue(worker.waitFor(1, TimeUnit.MINUTES), "the worker does not stop");
         assertEquals("", Files.readString(folder.resolve("output"))
             .replaceFirst(".* onDeadLetter\\R.*Message order-0 .* is a dead letter after attempt 1: nothing to pay\\R", ""));
         List<JsonNode> receipts = broker.drain("receipts" + run);

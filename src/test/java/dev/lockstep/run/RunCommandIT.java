@@ -106,7 +106,7 @@ class RunCommandIT {
     }
 
     private void awaitStatus(int status) {
-        Awaitility.await("status " + status).atMost(START_LIMIT).pollInterval(Duration.ofMillis(50))
+        Awaitility.await("status " + status).atMost(START_LIMIT).pollInterval(Duration.ofMillis(200))
             .failFast(() -> !command.isAlive()).until(() -> status() == status);
     }
 

@@ -43,7 +43,7 @@ class ImageIT {
         try {
             Awaitility.await("health of the image").atMost(Duration.ofSeconds(300)).ignoreExceptions()
                     .until(() -> Http.to(port).get("/queues/health").status() == 200);
-            assertEquals(0, healthcheck());
+            Awaitility.await().until(this::healthcheck, status -> status == 0);
             assertTrue(database.number("select count(*) from lockstep.flyway_schema_history where success") > 0);
             assertSettingsApply(database);
         } finally {

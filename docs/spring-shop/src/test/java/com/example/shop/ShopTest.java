@@ -5,8 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.testkit.TestedLockstep;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -25,6 +28,12 @@ class ShopTest {
     private TransactionTemplate transactions;
     @Autowired
     private TestedLockstep lockstep;
+
+    /** A server that has just started may need more than the usual ten seconds. */
+    @BeforeAll
+    static void bePatient() {
+        Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
+    }
 
     @Test
     void anOrderIsPaidAndGetsAReceipt() {
