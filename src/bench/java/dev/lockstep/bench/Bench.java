@@ -4,6 +4,7 @@ import dev.lockstep.testing.FreePorts;
 import dev.lockstep.testing.InstalledPostgres;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.Tokens;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,6 +15,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -30,9 +33,13 @@ record Bench(BenchOptions options, int httpPort, TestDatabase postgres, long ser
     static final String SOURCE = "source";
     static final int SOURCE_PARTITIONS = 100;
     private static final int FILL = 500;
+    private static final String TOKEN = Tokens.secret("HS256", Tokens.SECRET).of(Map.of("sub", "bench", "roles", List.of("read-write")));
 
     /** Prepares a server to be measured, with a PostgreSQL of its own. An installed one runs until this JVM ends. */
     static ServerProcess prepared(BenchOptions options, ServerProcess server) {
+        if (options.tokens()) {
+            server.with("JWT_ENABLED", "true").with("JWT_SECRET", Tokens.SECRET);
+        }
         if (options.postgres().isEmpty()) {
             return server.asInProduction().withOwnPostgres();
         }
@@ -53,7 +60,8 @@ record Bench(BenchOptions options, int httpPort, TestDatabase postgres, long ser
     /** Opens a connection to the product. */
     HttpConnection http() {
         try {
-            return new HttpConnection(httpPort);
+            HttpConnection connection = new HttpConnection(httpPort);
+            return options.tokens() ? connection.withToken(TOKEN) : connection;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -20,9 +20,10 @@ import java.util.function.UnaryOperator;
  * @param snapshot how long {@code old-snapshot} holds its snapshot
  * @param commitDelay how much longer each commit in the database takes
  * @param postgres the folder with the programs of an installed PostgreSQL; empty for the embedded one
+ * @param tokens whether the servers ask for tokens
  */
 record BenchOptions(boolean brief, List<String> scenarios, int slices, Duration slice, Duration firstWarmUp, Duration warmUp,
-        boolean roundTrips, long stored, int partitions, Duration snapshot, Duration commitDelay, String postgres) {
+        boolean roundTrips, long stored, int partitions, Duration snapshot, Duration commitDelay, String postgres, boolean tokens) {
 
     /** Reads the options from system properties such as {@code bench.mode}. */
     static BenchOptions of(UnaryOperator<String> property) {
@@ -41,7 +42,8 @@ record BenchOptions(boolean brief, List<String> scenarios, int slices, Duration 
                 (int) number(property, "bench.partitions", brief ? 10_000 : 100_000),
                 Duration.ofSeconds(number(property, "bench.snapshot-s", brief ? 20 : 3600)),
                 Duration.ofMillis(Integer.parseUnsignedInt(text(property, "bench.commit-delay-ms", "0"))),
-                text(property, "bench.postgres", ""));
+                text(property, "bench.postgres", ""),
+                Boolean.parseBoolean(text(property, "bench.tokens", "false")));
     }
 
     /** Returns the larger number in full mode. */

@@ -21,6 +21,7 @@ final class HttpConnection implements AutoCloseable {
     private OutputStream out;
     private ResponseReader responses;
     private long lastUsed;
+    private String authorization = "";
     private String keyPrefix;
     private long keys;
 
@@ -44,6 +45,11 @@ final class HttpConnection implements AutoCloseable {
         return this;
     }
 
+    HttpConnection withToken(String token) {
+        authorization = "\r\nAuthorization: Bearer " + token;
+        return this;
+    }
+
     Response get(String path) throws IOException {
         send("GET", path, new byte[0]);
         return receive();
@@ -61,7 +67,9 @@ final class HttpConnection implements AutoCloseable {
             open();
         }
         byte[] head = (method + " " + path + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: "
-                + body.length + (keyPrefix == null ? "" : "\r\nIdempotency-Key: " + keyPrefix + ++keys) + "\r\n\r\n").getBytes(StandardCharsets.ISO_8859_1);
+                + body.length + authorization
+                + (keyPrefix == null ? "" : "\r\nIdempotency-Key: " + keyPrefix + ++keys) + "\r\n\r\n")
+                .getBytes(StandardCharsets.ISO_8859_1);
         byte[] request = new byte[head.length + body.length];
         System.arraycopy(head, 0, request, 0, head.length);
         System.arraycopy(body, 0, request, head.length, body.length);

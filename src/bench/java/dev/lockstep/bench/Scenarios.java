@@ -68,8 +68,13 @@ final class Scenarios {
         if (!unknown.isEmpty()) {
             throw new IllegalArgumentException("no such scenario: " + unknown + "; there are " + all().stream().map(Scenario::name).toList());
         }
-        return all().stream().filter(scenario -> options.scenarios().isEmpty()
+        List<Scenario> chosen = all().stream().filter(scenario -> options.scenarios().isEmpty()
                 ? scenario.inShortMode() || !options.brief()
                 : options.scenarios().contains(scenario.name())).toList();
+        if (options.tokens() && !chosen.stream().allMatch(ClosedLoop.class::isInstance)) {
+            throw new IllegalArgumentException("with bench.tokens, bench.scenarios must name some of "
+                + all().stream().filter(ClosedLoop.class::isInstance).map(Scenario::name).toList());
+        }
+        return chosen;
     }
 }

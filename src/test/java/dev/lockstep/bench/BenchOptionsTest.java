@@ -59,4 +59,10 @@ class BenchOptionsTest {
         assertThrows(IllegalArgumentException.class, () -> options(Map.of("bench.slices", "0")));
         assertEquals(1, options(Map.of("bench.slices", "1")).slices());
     }
+
+    @Test
+    void refusesTokensForScenariosThatSendNone() {
+        assertEquals(List.of("pop-ack"), chosen(Map.of("bench.tokens", "true", "bench.scenarios", "pop-ack")));
+        assertThrows(IllegalArgumentException.class, () -> chosen(Map.of("bench.tokens", "true", "bench.scenarios", "pop-ack,jobs-1")));
+    }
 }

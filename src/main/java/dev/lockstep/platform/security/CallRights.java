@@ -48,7 +48,7 @@ public final class CallRights {
 
     /** Whether the call may concern any queue, so that none has to be looked up. */
     public boolean hasEverywhere(Right right) {
-        return rights.hasEverywhere(right);
+        return !isRestricted() || rights.hasEverywhere(right);
     }
 
     /** Whether a role without a pattern opens the route. */

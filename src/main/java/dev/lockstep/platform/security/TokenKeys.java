@@ -108,7 +108,7 @@ final class TokenKeys implements VerificationKeyResolver {
     @Override
     public Key resolveKey(JsonWebSignature token, List<JsonWebStructure> nesting) throws UnresolvableKeyException {
         Class<? extends Key> type = KEY_TYPES.get(token.getAlgorithmHeaderValue());
-        Key own = type == null ? null : configured.stream().filter(type::isInstance).findFirst().orElse(null);
+        Key own = type == null ? null : configuredKey(type);
         if (type == null || type == HmacKey.class || published == null || own != null && isSignedWith(own, token)) {
             return own;
         }
@@ -120,6 +120,15 @@ final class TokenKeys implements VerificationKeyResolver {
             }
             return own;
         }
+    }
+
+    private Key configuredKey(Class<? extends Key> type) {
+        for (Key key : configured) {
+            if (type.isInstance(key)) {
+                return key;
+            }
+        }
+        return null;
     }
 
     /** The configured key has no id, so only the signature tells. The token keeps the result for as long as it keeps the key. */
