@@ -14,24 +14,25 @@ import dev.lockstep.step.Ack;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Checks the caller's rights on partitions that it names by their ids. Must not be called inside a transaction.
  *
  * <p>A partition stays in its queue, so each cell remembers the queues for acks and leases. Only a restore or a failover can give an id to
- * another partition. The node then forgets all within a second, and it never refuses a call from memory.
+ * another partition, and the node learns of that a moment later. So memory refuses no call, and allows only those that name a lease: no
+ * lease of the former partition fits the new one.
  */
 @NullMarked
 @ApplicationScoped
 public class PartitionRights implements Polled {
-    private static final int MAX_KNOWN = 100_000;
     /** No partition has an id with this bit. */
     private static final long ABSENT = 1L << 62;
 
@@ -44,8 +45,7 @@ public class PartitionRights implements Polled {
     @Inject
     private Settings settings;
 
-    private volatile Map<Long, Owner> known = new ConcurrentHashMap<>();
-    private volatile String history = "";
+    private final KnownOwners known = new KnownOwners();
 
     /** The id if the caller has the right on its queue. Empty if there is no such partition, unless that makes no difference. */
     public OptionalLong require(Right right, OptionalLong partitionId) {
@@ -66,7 +66,9 @@ public class PartitionRights implements Polled {
         if (caller.rights().hasEverywhere(Right.CONSUME)) {
             return acks;
         }
-        Map<Long, Owner> owners = owners(acks.stream().map(Ack::partitionId).filter(id -> id >= 0).distinct().toList());
+        Set<Long> withoutLease = acks.stream().filter(ack -> ack.leaseId() == null).map(Ack::partitionId).collect(Collectors.toSet());
+        Map<Long, Owner> owners = owners(acks.stream().map(Ack::partitionId).filter(id -> id >= 0).distinct().toList(),
+            owner -> !withoutLease.contains(owner.partitionId()) && mayConsume(owner));
         require(Right.CONSUME, owners.values(), "partition");
         return acks.stream().map(ack -> ack.partitionId() < 0 || owners.containsKey(ack.partitionId()) ? ack : absent(ack)).toList();
     }
@@ -86,7 +88,7 @@ public class PartitionRights implements Polled {
         if (caller.rights().hasEverywhere(Right.CONSUME)) {
             return true;
         }
-        Collection<Owner> owners = owners(partitionIds).values();
+        Collection<Owner> owners = owners(partitionIds, this::mayConsume).values();
         if (!owners.stream().allMatch(this::mayConsume) && !isLive.getAsBoolean()) {
             return false;
         }
@@ -107,27 +109,8 @@ public class PartitionRights implements Polled {
         return isOfTenant(owner) && caller.rights().has(Right.CONSUME, owner.queue());
     }
 
-    private Map<Long, Owner> owners(List<Long> partitionIds) {
-        // taken before the query, so that an answer of the former database is forgotten with the rest
-        Map<Long, Owner> memory = known;
-        Map<Long, Owner> owners = new HashMap<>();
-        for (Long id : partitionIds) {
-            Owner owner = memory.get(id);
-            if (owner != null && mayConsume(owner)) {
-                owners.put(id, owner);
-            }
-        }
-        List<Long> missing = partitionIds.stream().filter(id -> !owners.containsKey(id)).toList();
-        if (!missing.isEmpty()) {
-            for (Owner owner : transactions.call(() -> repository.owners(missing))) {
-                if (memory.size() >= MAX_KNOWN) {
-                    memory.clear();
-                }
-                memory.put(owner.partitionId(), owner);
-                owners.put(owner.partitionId(), owner);
-            }
-        }
-        return owners;
+    private Map<Long, Owner> owners(List<Long> partitionIds, Predicate<Owner> isTrusted) {
+        return known.find(partitionIds, isTrusted, missing -> transactions.call(() -> repository.owners(missing)));
     }
 
     @Override
@@ -136,12 +119,6 @@ public class PartitionRights implements Polled {
             return () -> { };
         }
         Rows<String> read = repository.history(pipeline);
-        return () -> {
-            String now = read.first().orElseThrow();
-            if (!now.equals(history)) {
-                history = now;
-                known = new ConcurrentHashMap<>();
-            }
-        };
+        return () -> known.noteHistory(read.first().orElseThrow());
     }
 }

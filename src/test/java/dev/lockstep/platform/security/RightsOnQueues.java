@@ -203,6 +203,20 @@ interface RightsOnQueues {
         }
     }
 
+    /** Until the node notices a restore, only a lease tells that an id still means the partition that it remembers. */
+    @Test
+    default void allowsNoAckWithoutALeaseFromMemory() {
+        UUID tenant = UUID.randomUUID();
+        TestCaller service = as(tenant, "consume:mine");
+        Map<String, Object> ack = ack(leased(tenant, "mine"));
+        assertEquals(200, service.post("/api/v1/lease/" + ((JsonNode) ack.remove("leaseId")).asText() + "/extend", "{}").status());
+
+        server().database().execute("update lockstep.queue set name = 'theirs' where tenant = ?::uuid", tenant.toString());
+
+        assertLacks("consume on the queue of this partition", service.post("/api/v1/ack", ack));
+        assertEquals(403, service.post("/api/v1/transaction", Map.of("operations", List.of(ack))).status());
+    }
+
     private TestCaller as(UUID tenant, String... roles) {
         return TestCaller.with(server().http(), Map.of("roles", List.of(roles))).of(tenant);
     }
