@@ -200,7 +200,8 @@ paths:
       summary: Extends a lease
       description: >-
         Every live lease with this id then lasts at least this long from now; none gets shorter. The result is `success: false` if the
-        lease is unknown, has expired or belongs to another tenant.
+        lease is unknown, has expired or belongs to another tenant. What an open transaction has acked in SQL counts as renewed but keeps
+        its end, which `newExpiresAt` shows.
       requestBody: {$ref: '#/components/requestBodies/Extend'}
       responses:
         '200': {$ref: '#/components/responses/Extended'}

@@ -118,7 +118,10 @@ public interface RemoteLockstep extends Lockstep {
      */
     List<ReceivedMessage> pop(Subscription subscription, int most, Duration wait);
 
-    /** Lets the lease of a message, and of those that were popped with it, end no sooner than in so many seconds. False if it has ended. */
+    /**
+     * Lets the lease of a message, and of those that were popped with it, end no sooner than in so many seconds. False if it has ended. A
+     * message that an open transaction has acked in SQL keeps its end, and so does its ordered partition: extend again after a rollback.
+     */
     boolean extendLease(ReceivedMessage message, int seconds);
 
     /** Reads a key. */
