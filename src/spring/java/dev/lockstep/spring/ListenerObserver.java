@@ -9,8 +9,11 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
@@ -25,6 +28,9 @@ import org.springframework.util.ClassUtils;
 final class ListenerObserver implements ConsumerObserver {
     private static final Log LOG = LogFactory.getLog(LockstepListener.class);
     private static final boolean HAS_MDC = ClassUtils.isPresent("org.slf4j.MDC", ListenerObserver.class.getClassLoader());
+    /** Where Micrometer Tracing puts it, and Spring Boot's log lines look for it. */
+    private static final String TRACE_ID = "traceId";
+    private static final Pattern TRACEPARENT = Pattern.compile("[0-9a-f]{2}-([0-9a-f]{32})-.*");
     private static final ThreadLocal<@Nullable Call> LAST_CALL = new ThreadLocal<>();
 
     private final String listener;
@@ -106,12 +112,28 @@ final class ListenerObserver implements ConsumerObserver {
             + (received.attempt() == 1 ? " attempt: " : " attempts: ") + reason + (root == null ? "" : "; root cause: " + root);
         fillMdc(message);
         try {
-            LOG.error(line.replaceAll("[\\p{Cntrl}\\v]+", " "), cause);
+            logInTrace(message, line.replaceAll("[\\p{Cntrl}\\v]+", " "), cause);
             events.publishEvent(new DeadLetterEvent(listener, group, message, received.attempt(), reason, cause));
         } catch (RuntimeException e) {
             LOG.warn("A receiver of the DeadLetterEvent of message " + message.id() + " failed", e);
         } finally {
             clearMdc();
+        }
+    }
+
+    /** The span of the last call has ended before the server confirms the dead letter. */
+    private static void logInTrace(Message message, String line, @Nullable Throwable cause) {
+        Matcher trace = TRACEPARENT.matcher(Objects.toString(message.traceparent(), ""));
+        boolean addsId = HAS_MDC && trace.matches() && MDC.get(TRACE_ID) == null;
+        if (addsId) {
+            MDC.put(TRACE_ID, trace.group(1));
+        }
+        try {
+            LOG.error(line, cause);
+        } finally {
+            if (addsId) {
+                MDC.remove(TRACE_ID);
+            }
         }
     }
 

@@ -169,4 +169,17 @@ class SpringWatchedIT extends OnSharedServer {
             }
         }
     }
+
+    @SpringTest
+    void theLineOfADeadLetterHasTheTraceOfItsCalls() {
+        try (Output output = new Output(); ConfigurableApplicationContext context = startObserved()) {
+            Orders orders = context.getBean(Orders.class);
+            Observation.createNotStarted("request", context.getBean(ObservationRegistry.class))
+                .observe(() -> push(context, queue.name(), new Order("fails", 1)));
+
+            String id = await().until(() -> orders.dead, dead -> !dead.isEmpty()).get(0).message().id().toString();
+            String line = output.linesWith("gave up message " + id).get(0);
+            assertTrue(line.contains(orders.mdc.get(id).get("traceId")), line);
+        }
+    }
 }
