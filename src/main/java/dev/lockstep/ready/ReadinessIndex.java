@@ -1,9 +1,6 @@
 package dev.lockstep.ready;
 
-import dev.lockstep.claim.Candidate;
-import dev.lockstep.claim.Claim;
 import dev.lockstep.claim.ClaimDecision;
-import dev.lockstep.claim.ClaimDecision.Expired;
 import dev.lockstep.claim.Delivery;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
@@ -12,7 +9,6 @@ import dev.lockstep.limit.Uptime;
 import dev.lockstep.platform.wake.PartitionsReady;
 import dev.lockstep.platform.wake.RemotePartitionsReady;
 import dev.lockstep.ready.KnownPartitions.Paused;
-import dev.lockstep.ready.ReadinessRepository.Found;
 import dev.lockstep.ready.ReadinessRepository.Page;
 import dev.lockstep.ready.Turns.Partition;
 import java.time.Duration;
@@ -46,12 +42,11 @@ public final class ReadinessIndex {
     private final Refill refill;
     private final LimitGates gates = new LimitGates();
     private final KnownPartitions partitions;
+    private final Reports reports;
     private final WideAttempts wide = new WideAttempts();
     private final Deque<WaitingPop> waiting = new ArrayDeque<>();
     /** Pops that were woken and have not looked for partitions yet. */
     private int woken;
-    /** The partition of a pinned target, once it is known. */
-    private Long pinnedTo;
     private int held;
     /** Pops with autopilot that look for messages at the moment. */
     private int piloted;
@@ -69,6 +64,7 @@ public final class ReadinessIndex {
         this.group = group;
         this.refill = new Refill(target, group);
         this.partitions = new KnownPartitions(group, paused, maxPartitions, refill, gates);
+        this.reports = new Reports(target, group, partitions, gates, refill);
     }
 
     public UUID tenant() {
@@ -198,60 +194,17 @@ public final class ReadinessIndex {
      * @param own whether it is the group of this index
      */
     public synchronized boolean release(long queueId, List<Long> partitionIds, boolean own) {
-        gates.noteRelease(own);
-        boolean opened = false;
-        for (long id : partitionIds) {
-            List<Partition> released = gates.release(queueId, partitions.find(id), own);
-            released.forEach(partitions::add);
-            opened |= !released.isEmpty();
-        }
-        return opened;
+        return reports.release(queueId, partitionIds, own);
     }
 
     /** Adds what a commit on this node has made ready. Returns whether that concerns the pops that wait here. */
     public synchronized boolean add(PartitionsReady event) {
-        boolean concerned = (event.group() == null || event.group().equals(group)) && addOwn(event);
-        boolean opened = event.group() != null && release(event.queueId(), event.partitionIds(), event.group().equals(group));
-        return concerned || opened;
-    }
-
-    private boolean addOwn(PartitionsReady event) {
-        if (!target.isDiscovery() && refill.priority(event.queueId()) == null) {
-            // the queue has the target's name: it was created, or deleted and created again
-            refill.forgetQueues(null);
-            pinnedTo = null;
-            addAll(event.queueId(), event.partitionIds(), 0);
-            return true;
-        }
-        return addOfQueue(event.queueId(), event.partitionIds());
+        return reports.add(event);
     }
 
     /** Adds what a commit on another node has made ready. Returns whether that concerns the pops that wait here. */
     public synchronized boolean add(RemotePartitionsReady event) {
-        boolean concerned = event.concerns(group) && addOfQueue(event.queueId(), event.partitionIds());
-        boolean opened = event.groupHash() != null && release(event.queueId(), event.partitionIds(), event.concerns(group));
-        return concerned || opened;
-    }
-
-    private boolean addOfQueue(long queueId, List<Long> partitionIds) {
-        Long priority = refill.priority(queueId);
-        if (priority == null) {
-            refill.noteUnknownQueue(queueId);
-            return false;
-        }
-        addAll(queueId, partitionIds, priority);
-        return true;
-    }
-
-    private void addAll(long queueId, List<Long> partitionIds, long priority) {
-        for (long id : partitionIds) {
-            if (pinnedTo == null || pinnedTo == id) {
-                Partition partition = partitions.get(id);
-                partition.queueId = queueId;
-                partitions.prioritize(partition, priority);
-                partitions.add(partition);
-            }
-        }
+        return reports.add(event);
     }
 
     /**
@@ -259,23 +212,7 @@ public final class ReadinessIndex {
      * removed, and no known time is put off.
      */
     synchronized void add(long queueId, Page page) {
-        Long priority = refill.priority(queueId);
-        if (priority == null || target.isPinned() && !target.partition().equals(page.lastName())) {
-            return;
-        }
-        for (Found found : page.found()) {
-            Partition partition = partitions.get(found.partitionId(), KnownPartitions.NEVER);
-            partition.queueId = queueId;
-            partition.shared = found.shared() && !target.isPinned();
-            if (!partition.wasServed() && found.servedAgo() != null) {
-                partitions.serve(partition, Uptime.now() - found.servedAgo().toNanos());
-            }
-            partitions.prioritize(partition, priority);
-            partitions.addAtLatest(partition, found.readyIn());
-            if (target.isPinned()) {
-                pinnedTo = found.partitionId();
-            }
-        }
+        reports.add(queueId, page);
     }
 
     // -- what pops learn -------------------------------------------------------------------------------------
@@ -283,54 +220,10 @@ public final class ReadinessIndex {
     /** Learns from an attempt to claim. @param settled whether the delivery settled the messages, so that there is no lease */
     public synchronized void learn(Delivery delivery, boolean settled) {
         ClaimDecision decision = delivery.decision();
-        if (target.isPinned()) {
-            decision.candidates().forEach(candidate -> {
-                pinnedTo = candidate.partitionId();
-                partitions.get(candidate.partitionId()).queueId = candidate.queueId();
-            });
-        }
-        if (decision.isUnregistered()) {
-            refill.forgetRegistration();
-        }
         if (decision.isConflating() || decision.isFiltered()) {
             noteGroup(decision.isConflating(), decision.isFiltered());
         }
-        decision.candidates().forEach(this::learnSharing);
-        decision.candidates().stream().filter(candidate -> candidate.limits() != null || !gates.isEmpty()).forEach(this::learnLimit);
-        decision.expired().stream().filter(Expired::givenUp).forEach(expired -> gates.goOn(partitions.get(expired.candidate().partitionId())));
-        decision.allowances().forEach(allowance -> gates.learn(allowance, settled).forEach(partitions::add));
-        decision.untouched().forEach(this::add);
-        decision.denied().forEach(this::add);
-        decision.later().forEach(other -> addLater(other.partitionId(), other.delay()));
-        for (Claim claim : delivery.claims()) {
-            Partition partition = partitions.get(claim.partitionId());
-            gates.goOn(partition);
-            partitions.serve(partition, Uptime.now());
-            if (decision.shared() != null) {
-                continue;
-            }
-            if (!settled) {
-                addLater(claim.partitionId(), Duration.ofSeconds(claim.leaseSeconds()).plusMillis(1));
-            } else if (claim.leavesMore()) {
-                add(claim.partitionId());
-            }
-        }
-    }
-
-    private void learnSharing(Candidate candidate) {
-        Partition partition = partitions.find(candidate.partitionId());
-        if (partition != null && !target.isPinned()) {
-            partition.shared = candidate.sharing() != null;
-            if (partition.shared) {
-                partitions.takeShared(partition, candidate.sharing().askedAt());
-            }
-        }
-    }
-
-    private void learnLimit(Candidate candidate) {
-        Partition partition = partitions.get(candidate.partitionId());
-        partition.queueId = candidate.queueId();
-        gates.learn(partition, candidate.limits() == null ? null : candidate.limitKey(group)).forEach(partitions::add);
+        reports.learn(delivery, settled);
     }
 
     // -- workers ---------------------------------------------------------------------------------------------
