@@ -157,12 +157,16 @@ class DeploymentsIT {
             broker.push("beside", partition, partition + "-0", "retry");
             ScriptedMessages.await().until(() -> rows().size() == 1);
             management.suspend();
-            ScriptedMessages.await().until(() -> broker.http().get("/health").status() == 503);
-            database.execute("select pg_sleep(0.6)");
-            pushBySql();
-            database.execute("select pg_sleep(1.5)");
-            assertEquals(1, rows().size());
-            management.resume();
+            try {
+                ScriptedMessages.await().until(() -> broker.http().get("/health").status() == 503);
+                // nothing shows when the workers have noticed it
+                database.execute("select pg_sleep(4)");
+                pushBySql();
+                database.execute("select pg_sleep(1.5)");
+                assertEquals(1, rows().size());
+            } finally {
+                management.resume();
+            }
             ScriptedMessages.await().until(() -> rows().size() == 2);
         } finally {
             deployer.undeploy("beside");

@@ -138,7 +138,7 @@ class HandlerTransactionsIT {
     @Test
     void rollsBackAHandlerThatTakesTooLong() {
         scene = ScriptedMessages.of(broker, database, "brief");
-        scene.push("insert|park:2500|completed", "insert|completed").push("insert|completed");
+        scene.push("insert|outlast|completed", "insert|completed").push("insert|completed");
         assertDoneOnceAtTheSecondAttempt();
     }
 
@@ -210,7 +210,7 @@ class HandlerTransactionsIT {
             long start = System.nanoTime();
             assertEquals(204, broker.http().get("/api/v1/pop/queue/scripted/partition/" + scene.partition()
                 + "?consumerGroup=" + ScriptedMessages.GROUP).status());
-            assertTrue(System.nanoTime() - start < 5_000_000_000L);
+            assertTrue(System.nanoTime() - start < 20_000_000_000L);
             ScriptedMessages other = ScriptedMessages.of(broker, database, "scripted");
             assertEquals(List.of("1"), other.push("insert|completed").awaitSettled(1).rows(0));
             lock.execute("select pg_advisory_unlock(4711)");

@@ -42,13 +42,16 @@ class HandlerWorkQueuesIT {
     private void use(String name) {
         queue = name;
         ScriptedMessages.of(broker, database, queue);
-        broker.http().post("/api/v1/configure", Map.of("queue", queue, "options", Map.of("ordered", false)));
+        configure(Map.of("ordered", false));
+    }
+
+    private int configure(Map<String, Object> options) {
+        return broker.http().post("/api/v1/configure", Map.of("queue", queue, "options", options)).status();
     }
 
     @AfterEach
-    void restoreTheOrder() {
-        ScriptedMessages.await().until(
-            () -> broker.http().post("/api/v1/configure", Map.of("queue", queue, "options", Map.of("ordered", true))).status() == 200);
+    void restoreTheOptions() {
+        ScriptedMessages.await().until(() -> configure(Map.of("ordered", true, "leaseTime", 60)) == 200);
     }
 
     /** Pushes messages together. A semicolon separates the scripts of a message's attempts. */
@@ -98,6 +101,7 @@ class HandlerWorkQueuesIT {
     @Test
     void theLeaseIsRenewedWhileTheHandlerRuns() {
         use("quiet-sharing");
+        assertEquals(200, configure(Map.of("leaseTime", 2)));
         push(null, List.of(insert + "park:2600|throw:late;" + insert + "completed"));
         assertEquals(List.of("2"), awaitAttempts(1));
     }

@@ -31,7 +31,7 @@ class KilledServerIT {
             obstacles.put(stage, database.open());
         }
         ScriptedMessages deadly = ScriptedMessages.of(broker, database, "scripted");
-        configure(broker, 1, 2, 0);
+        configure(broker, 1, 10, 0);
         // before any message is pushed: it waits for handlers that write to the same table
         WorkerPhase.prepare(database);
         // outside the database: a session that waits for a lock there would not notice that the server is dead
@@ -62,7 +62,7 @@ class KilledServerIT {
         // the first crash has left no trace of this message, the second one counts
         awaitAttempts(deadly, 2);
         // the handler that dies with it has the only place, until its lease has expired
-        configure(broker, 1, 2, 1);
+        configure(broker, 1, 10, 1);
         ScriptedMessages next = ScriptedMessages.of(broker, database, "scripted").push("insert|completed");
         String leaseEnd = database.text("select max(c.lease_until) from lockstep.cursor c join lockstep.partition p on p.id = c.partition_id"
             + " where p.name = ?", deadly.partition());

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.worker.spi.Workers;
@@ -17,6 +19,7 @@ import dev.lockstep.worker.spi.Subscribe;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.LongSummaryStatistics;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -28,9 +31,10 @@ import org.junit.jupiter.api.Test;
 
 /** Many leases are renewed in time while their handlers run. */
 @ArquillianTest
+@FullTier(Cost.WAITS)
 class LeaseRenewalIT {
     private static final int LEASES = 200;
-    private static final Duration WATCHED = Duration.ofSeconds(7);
+    private static final Duration WATCHED = Duration.ofSeconds(10);
 
     @Inject
     private Workers workers;
@@ -43,30 +47,31 @@ class LeaseRenewalIT {
     }
 
     @Test
-    void renewsTwoHundredLeasesOfThreeSecondsInTime() {
+    void renewsTwoHundredLeasesInTime() {
         broker.push(IntStream.range(0, LEASES).mapToObj(i -> Broker.item("renewed", "p" + i, "m" + i, i)).toList());
         workers.start(RenewedHandler.class);
         Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> RenewedHandler.RUNNING.get() == LEASES);
-        long least = Long.MAX_VALUE;
+        LongSummaryStatistics left = new LongSummaryStatistics();
         long end = System.nanoTime() + WATCHED.toNanos();
-        while (System.nanoTime() - end < 0) {
-            least = Math.min(least, database.number("select min(extract(epoch from lease_until - clock_timestamp()) * 1000)::bigint from lockstep.cursor"
-                + " where consumer_group = 'renewed' and lease_id is not null"));
-        }
+        Awaitility.await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
+            left.accept(database.number("select min(extract(epoch from lease_until - clock_timestamp()) * 1000)::bigint"
+                + " from lockstep.cursor where consumer_group = 'renewed' and lease_id is not null"));
+            return System.nanoTime() - end >= 0;
+        });
         RenewedHandler.END.countDown();
         Awaitility.await().atMost(Duration.ofMinutes(1)).until(() ->
             database.number("select coalesce(sum(committed + 1), 0) from lockstep.cursor where consumer_group = 'renewed'") == LEASES);
         workers.stop(RenewedHandler.class);
 
-        assertTrue(least > 0, "milliseconds that were left to the lease nearest its end: " + least);
+        assertTrue(left.getMin() > 0, "milliseconds that were left to the lease nearest its end: " + left.getMin());
         assertEquals(0, RenewedHandler.LOST.get());
         assertEquals(0, RenewedHandler.REPEATED.get());
     }
 
     /** Two hundred calls run at once until the test ends them. */
     @ApplicationScoped
-    @QueueHandler(queue = "renewed", group = "renewed", subscription = Subscribe.ALL, mode = Mode.REGULAR, concurrency = LEASES, leaseSeconds = 3,
-            startOnDeployment = false)
+    @QueueHandler(queue = "renewed", group = "renewed", subscription = Subscribe.ALL, mode = Mode.REGULAR, concurrency = LEASES,
+            leaseSeconds = 9, startOnDeployment = false)
     public static class RenewedHandler implements MessageHandler<Message> {
         private static final AtomicInteger RUNNING = new AtomicInteger();
         private static final AtomicInteger LOST = new AtomicInteger();

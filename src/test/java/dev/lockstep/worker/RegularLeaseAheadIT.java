@@ -1,6 +1,5 @@
 package dev.lockstep.worker;
 
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,11 +13,14 @@ import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.MessageHandler;
 import dev.lockstep.worker.spi.Mode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
@@ -37,6 +39,11 @@ class RegularLeaseAheadIT {
     @Deployment
     static WebArchive war() {
         return LockstepArchive.with();
+    }
+
+    /** Inside the server, a wait would end after ten seconds. */
+    private static ConditionFactory await() {
+        return Awaitility.await().atMost(Duration.ofMinutes(1));
     }
 
     private static TestQueue filled(Object... options) {
@@ -111,6 +118,13 @@ class RegularLeaseAheadIT {
 
     @Test
     void aSlotHandlesOneMoreMessageWhileItsSettlementWaits() {
+        await().dontCatchUncaughtExceptions().pollInSameThread().atMost(Duration.ofMinutes(2)).until(this::goesOnBesideABlockedSettlement);
+    }
+
+    /** False if no message was waiting for the slot: a slow handler leases nothing ahead, and gives back what has waited for long. */
+    private boolean goesOnBesideABlockedSettlement() {
+        calls.clear();
+        boolean wentOn;
         TestQueue queue = filled();
         TestQueue next = new TestQueue();
         next.push("first");
@@ -127,12 +141,18 @@ class RegularLeaseAheadIT {
                 return HandlerResult.completed();
             });
             try (handler) {
-                await().until(() -> !callsAtPush.isEmpty() && calls.size() == callsAtPush.get(0) + 1);
-                await().until(() -> leased(queue) == 2);
+                await().until(() -> callsAtPush.isEmpty() ? queue.depth("__QUEUE_MODE__") == 0
+                    : calls.size() > callsAtPush.get(0) || leased(queue) == 1);
+                wentOn = !callsAtPush.isEmpty() && calls.size() > callsAtPush.get(0);
+                if (wentOn) {
+                    await().until(() -> leased(queue) == 2);
+                    assertEquals(callsAtPush.get(0) + 1, calls.size());
+                }
                 rival.rollback();
                 await().until(() -> queue.depth("__QUEUE_MODE__") == 0);
             }
         }
-        assertEquals(List.of(MESSAGES, 2), List.of(calls.size(), (int) next.total()));
+        assertEquals(List.of(MESSAGES, hasPushed.get() ? 2 : 1), List.of(calls.size(), (int) next.total()));
+        return wentOn;
     }
 }

@@ -7,10 +7,12 @@ import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
 import java.util.List;
+import java.util.Map;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +32,15 @@ class RegularModeIT {
     @BeforeEach
     void set() {
         messages = ScriptedMessages.of(broker, database, "regular");
+    }
+
+    @AfterEach
+    void restoreTheLease() {
+        setLeaseTime(60);
+    }
+
+    private void setLeaseTime(int seconds) {
+        assertEquals(200, broker.http().post("/api/v1/configure", Map.of("queue", "regular", "leaseTime", seconds)).status());
     }
 
     private void assertEvents(int offset, String... events) {
@@ -63,20 +74,24 @@ class RegularModeIT {
         ScriptedMessages.await().until(() -> messages.events(0).size() >= 4);
         assertTrue(System.nanoTime() - start >= 600_000_000L);
         assertEquals(List.of("abandoned1"), messages.events(0).stream().distinct().toList());
+        messages.discard();
     }
 
     @Test
     void renewsTheLeaseOfASlowHandler() {
-        messages.push("park:4000|completed").awaitSettled(1);
+        setLeaseTime(6);
+        messages.push("park:7000|completed").awaitSettled(1);
         assertEvents(0, "succeeded1");
     }
 
     @Test
     void tellsAHandlerThatItsLeaseIsLostAndSettlesNothing() {
+        setLeaseTime(6);
         messages.push("park:25000|completed", "completed");
         ScriptedMessages.await().until(() -> leases() == 1);
-        database.execute("update lockstep.cursor set lease_id = gen_random_uuid(), lease_until = clock_timestamp() + interval '1 second'"
-            + " where partition_id = (select id from lockstep.partition where name = ?)", messages.partition());
+        changeCursor("lease_id = gen_random_uuid(), lease_until = clock_timestamp() + interval '1 hour'");
+        assertEvents(0, "abandoned1");
+        changeCursor("lease_until = clock_timestamp()");
         assertEvents(0, "abandoned1", "succeeded2");
         messages.awaitSettled(1);
     }
@@ -104,6 +119,11 @@ class RegularModeIT {
         assertEquals(0, database.number("select count(*) from (select split_part(place, '/', 3)::int as at,"
             + " lag(split_part(place, '/', 3)::int) over (order by id) as before from handled where place like ?) s where at < before",
             "regular/" + messages.partition() + "/%"));
+    }
+
+    private void changeCursor(String change) {
+        database.execute("update lockstep.cursor set " + change
+            + " where partition_id = (select id from lockstep.partition where name = ?)", messages.partition());
     }
 
     private long leases() {

@@ -2,6 +2,7 @@ package dev.lockstep.worker;
 
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Json;
+import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
 import java.time.Duration;
 import java.util.Arrays;
@@ -55,6 +56,11 @@ final class ScriptedMessages {
     ScriptedMessages awaitSettled(int messages) {
         await().until(() -> Long.valueOf(messages).equals(broker.position(GROUP, queue, partition)));
         return this;
+    }
+
+    /** Moves the group past its messages. One that is always abandoned would keep the server busy. */
+    void discard() {
+        broker.commit(new StepRequest().position(queue, GROUP, partition, pushed));
     }
 
     static ConditionFactory await() {

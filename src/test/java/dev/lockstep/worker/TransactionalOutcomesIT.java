@@ -199,6 +199,7 @@ class TransactionalOutcomesIT {
         assertEquals(List.of(), messages.rows(0));
         assertEquals("free 0", messages.cursor());
         assertEquals(Long.valueOf(0), broker.position(ScriptedMessages.GROUP, "scripted", messages.partition()));
+        messages.discard();
     }
 
     @Test

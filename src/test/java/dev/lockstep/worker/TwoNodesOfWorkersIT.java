@@ -48,7 +48,8 @@ class TwoNodesOfWorkersIT {
             ScriptedMessages.of(new Broker(here.http()), database, QUEUE);
             Broker broker = new Broker(here.http());
             broker.http().post("/api/v1/configure", Map.of("queue", QUEUE, "options", Map.of("retryLimit", 1000, "maxDeliveries", 3, "leaseTime", 5)));
-            broker.http().post("/api/v1/configure", Map.of("queue", WORK, "options", Map.of("retryLimit", 1000, "ordered", false)));
+            broker.http().post("/api/v1/configure", Map.of("queue", WORK, "options",
+                Map.of("retryLimit", 1000, "ordered", false, "leaseTime", 2)));
             long start = System.nanoTime();
             push(broker);
             interfere(database, there);

@@ -10,9 +10,9 @@ import dev.lockstep.worker.spi.Subscribe;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
-/** Runs scripts in transactional mode with a timeout of one second. */
+/** Runs scripts in transactional mode with a timeout of four seconds. */
 @ApplicationScoped
-@QueueHandler(queue = "brief", group = "workers", subscription = Subscribe.ALL, timeoutSeconds = 1, retry = @Retry(delayMillis = 40))
+@QueueHandler(queue = "brief", group = "workers", subscription = Subscribe.ALL, timeoutSeconds = 4, retry = @Retry(delayMillis = 40))
 public class BriefHandler implements MessageHandler<Message> {
     @Inject
     private Script script;

@@ -14,7 +14,7 @@ import jakarta.inject.Inject;
 /** Runs scripts in regular mode, with three messages in a lease. */
 @ApplicationScoped
 @QueueHandler(queue = "regular", group = "workers", subscription = Subscribe.ALL, mode = Mode.REGULAR, concurrency = 2, maxInFlight = 6,
-        leaseSeconds = 1, retry = @Retry(delayMillis = 40, multiplier = 1))
+        retry = @Retry(delayMillis = 40, multiplier = 1))
 public class RegularHandler implements MessageHandler<Message> {
     @Inject
     private Script script;

@@ -19,6 +19,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
+import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 import java.sql.Connection;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
+import org.awaitility.Awaitility;
 
 /** Runs the script of a message. */
 @ApplicationScoped
@@ -93,6 +95,7 @@ public class Script {
             case "swallow" -> swallow(argument, context);
             case "gate" -> context.query("select pg_advisory_xact_lock_shared(?)", Long.valueOf(argument));
             case "park" -> Delay.pass(argument, context);
+            case "outlast" -> outlastTheTransaction();
             case "keep" -> KEPT.set(context);
             case "useKept" -> KEPT.get().attempt();
             case "rollbackOnly" -> registry.setRollbackOnly();
@@ -104,6 +107,11 @@ public class Script {
             case "close" -> close();
             default -> throw new IllegalArgumentException(word);
         }
+    }
+
+    private void outlastTheTransaction() {
+        Awaitility.await().dontCatchUncaughtExceptions().pollInSameThread().atMost(Duration.ofMinutes(1))
+            .until(() -> registry.getTransactionStatus() != Status.STATUS_ACTIVE);
     }
 
     private void crossBoundary() {

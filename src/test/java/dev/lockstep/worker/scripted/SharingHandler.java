@@ -12,7 +12,7 @@ import jakarta.inject.Inject;
 
 /** Runs scripts, several in a transaction. */
 @ApplicationScoped
-@QueueHandler(queue = "quiet-sharing", group = "workers", subscription = Subscribe.ALL, messagesPerTransaction = 4, leaseSeconds = 2,
+@QueueHandler(queue = "quiet-sharing", group = "workers", subscription = Subscribe.ALL, messagesPerTransaction = 4,
     retry = @Retry(delayMillis = 40, multiplier = 1))
 public class SharingHandler implements MessageHandler<Message> {
     @Inject
