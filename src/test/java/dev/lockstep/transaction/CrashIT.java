@@ -65,6 +65,8 @@ class CrashIT {
             CompletableFuture<Response> lost;
             configure(database, "set synchronous_standby_names = 'none'");
             try {
+                // the checkpointer tells the sessions to wait, and it reads the change before it begins a checkpoint
+                database.execute("checkpoint");
                 lost = server.http().sendAsync("POST", STEP, step, key);
                 Awaitility.await("the commit").atMost(60, TimeUnit.SECONDS).until(() -> database.number(HANGING_COMMITS) == 1);
                 if (killed.equals("server")) {

@@ -36,6 +36,8 @@ final class StepStream {
     private final TestDatabase database;
     private final Set<String> committed = ConcurrentHashMap.newKeySet();
     private final Set<String> notBegun = ConcurrentHashMap.newKeySet();
+    /** For each worker, the offset behind its last step that is known to be committed. */
+    private final long[] next = new long[WORKERS];
 
     StepStream(Broker broker, TestDatabase database) {
         this.broker = broker;
@@ -70,8 +72,7 @@ final class StepStream {
         String pop = "/api/v1/pop/queue/in/partition/p" + worker + "?wait=true&timeout=20000&consumerGroup=g&subscriptionMode=all&batch=4"
                 + "&leaseSeconds=" + LEASE;
         boolean answered = true;
-        long next = 0;
-        while (answered && next < EACH) {
+        while (answered && next[worker] < EACH) {
             List<JsonNode> batch = List.of();
             try {
                 Response response = broker.http().get(pop);
@@ -82,7 +83,6 @@ final class StepStream {
             }
             for (JsonNode message : batch) {
                 answered = answered && step(worker, message);
-                next = message.get("offset").longValue() + 1;
             }
         }
         return answered;
@@ -96,6 +96,7 @@ final class StepStream {
                     .increment("crash", "count-" + worker % 2).gate("markers", id).timer("later", id, A_DAY_MILLIS));
             if (response.status() == 200 && response.json().get("success").booleanValue()) {
                 assertTrue(committed.add(id), "two steps of " + id + " committed");
+                next[worker] = message.get("offset").longValue() + 1;
             } else if (response.status() == 503 && response.json().get("code").textValue().equals("retry")) {
                 notBegun.add(id);
             } else {
