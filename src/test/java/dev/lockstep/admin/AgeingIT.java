@@ -109,8 +109,9 @@ class AgeingIT {
 
     @Test
     void takesASampleWhenACounterHasChangedAndDeletesItAfterNinetyDays() throws SQLException {
-        execute("insert into lockstep.queue (tenant, name, namespace, task) values (" + TENANT + ", 'sampled', '', '')");
-        execute("insert into lockstep.partition (queue_id, name, next_offset, log_start) select id, 'p', 5, 2 from lockstep.queue where tenant = " + TENANT);
+        execute("insert into lockstep.queue (tenant, name, namespace, task) values (" + TENANT + ", 'sampled', '', '');"
+            + " insert into lockstep.partition (queue_id, name, next_offset, log_start)"
+            + " select id, 'p', 5, 2 from lockstep.queue where tenant = " + TENANT);
         execute("insert into lockstep.queue_sample select id, clock_timestamp() - interval '91 days', 1, 1, 1 from lockstep.queue where tenant = " + TENANT);
         execute("insert into lockstep.queue_sample select id, clock_timestamp() - interval '89 days', 2, 0, 1 from lockstep.queue where tenant = " + TENANT);
 

@@ -9,7 +9,6 @@ import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -164,7 +163,7 @@ class WorkQueueViewsIT {
     }
 
     private void awaitAttention(String expected) {
-        Awaitility.await().atMost(Duration.ofSeconds(45)).untilAsserted(
+        Awaitility.await().untilAsserted(
             () -> assertEquals(expected, at(get("attention?queue=" + queue).at("/items/0"), "kind", "severity", "error")));
     }
 }

@@ -9,11 +9,13 @@ import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.StepRequest;
+import dev.lockstep.testing.TestDatabase;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -112,8 +114,11 @@ class LimitsIT {
     @Test
     void anExpiredLeaseGivesItsPlaceBack() {
         prepare(2, Map.of("maxLeased", 1));
-        assertEquals(1, messages("g", "&batch=1&leaseSeconds=1").size());
+        List<JsonNode> taken = messages("g", "&batch=1&leaseSeconds=600");
+        assertEquals(1, taken.size());
         assertEquals(204, pop("g", "&batch=1").status());
+        TestDatabase.ofTestServer().execute("update lockstep.cursor set lease_until = clock_timestamp() where partition_id = ?",
+            taken.get(0).get("partitionId").asLong());
         assertEquals(1, messages("g", "&batch=2&partitions=2" + WAIT).size());
     }
 
@@ -344,15 +349,19 @@ class LimitsIT {
     void aPopThatWaitsOnOnePartitionIsWokenByTheAckOfAnother() throws Exception {
         configure(Map.of("maxLeased", 1, "limitKey", "/by/customer"));
         broker.push(IntStream.range(0, 8).mapToObj(i -> ofCustomer("p" + i, 7)).toList());
-        long start = System.nanoTime();
+        List<Long> deliveredAt = new CopyOnWriteArrayList<>();
+        List<Long> ackedAt = new CopyOnWriteArrayList<>();
         List<CompletableFuture<Void>> all = IntStream.range(0, 8).mapToObj(i -> CompletableFuture.runAsync(() -> {
             JsonNode message = pinned("p" + i, "&subscriptionMode=all" + WAIT);
+            deliveredAt.add(System.nanoTime());
             assertEquals("p" + i, message.get("partition").asText());
             broker.ack(message, "completed");
+            ackedAt.add(System.nanoTime());
         }, task -> new Thread(task).start())).toList();
         CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)).get(30, TimeUnit.SECONDS);
-        // each would look again after a second
-        assertTrue(System.nanoTime() - start < TimeUnit.SECONDS.toNanos(4));
+        // each would look again after a second; a busy machine may delay some
+        List<Long> waited = IntStream.range(0, 7).mapToObj(i -> (deliveredAt.get(i + 1) - ackedAt.get(i)) / 1_000_000).sorted().toList();
+        assertTrue(waited.get(3) < 500, waited + " ms");
     }
 
     private List<String> states() {

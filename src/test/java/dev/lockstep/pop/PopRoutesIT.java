@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ArquillianTest
 @RunAsClient
 class PopRoutesIT {
-    private static final long WAIT_MILLIS = 1_000;
+    private static final long WAIT_MILLIS = 400;
 
     private final Http http = Http.ofTestServer();
     private final String queue = "/api/v1/pop/queue/routes-" + UUID.randomUUID();

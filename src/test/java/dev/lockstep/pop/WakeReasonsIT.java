@@ -3,6 +3,7 @@ package dev.lockstep.pop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.platform.security.Caller;
@@ -114,11 +115,12 @@ class WakeReasonsIT {
     @Test
     void theEndOfAPause() throws Exception {
         CompletableFuture<Response> pop = waitingPop();
+        long start = System.nanoTime();
         pause(Map.of("queue", queue, "until", database.text("""
-                select to_char(clock_timestamp() at time zone 'UTC' + interval '2 seconds', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"')""")));
+                select to_char(clock_timestamp() at time zone 'UTC' + interval '4 seconds', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"')""")));
         broker.push(queue, "p", "m", "paused");
-        assertNotYet(pop);
         assertWokenWith("paused", 1, pop);
+        assertHasTaken(4, start);
     }
 
     @Test
@@ -139,18 +141,20 @@ class WakeReasonsIT {
     void theEndOfDelayedProcessing() throws Exception {
         configure("delayedProcessing");
         CompletableFuture<Response> pop = waitingPop();
+        long start = System.nanoTime();
         broker.push(queue, "p", "m", "ripe");
-        assertNotYet(pop);
         assertWokenWith("ripe", 1, pop);
+        assertHasTaken(1, start);
     }
 
     @Test
     void theQuietAfterTheWindowBuffer() throws Exception {
         configure("windowBuffer");
         CompletableFuture<Response> pop = waitingPop();
+        long start = System.nanoTime();
         broker.push(queue, "p", "m", "quiet");
-        assertNotYet(pop);
         assertWokenWith("quiet", 1, pop);
+        assertHasTaken(1, start);
     }
 
     @Test
@@ -204,6 +208,10 @@ class WakeReasonsIT {
     private static void assertNotYet(CompletableFuture<Response> pop) {
         assertFalse(pop.isDone());
         assertThrows(TimeoutException.class, () -> pop.get(300, TimeUnit.MILLISECONDS));
+    }
+
+    private static void assertHasTaken(int seconds, long start) {
+        assertTrue(System.nanoTime() - start >= TimeUnit.SECONDS.toNanos(seconds), "the message came early");
     }
 
     private static void assertWokenWith(String payload, int attempt, CompletableFuture<Response> pop) throws Exception {

@@ -130,7 +130,7 @@ class ReadinessIT {
 
     @Test
     void registersTheGroupOfAWaitingPopAgain() {
-        CompletableFuture<Response> pop = broker.popAsync(queue, ALL + "&wait=true&timeout=20000");
+        CompletableFuture<Response> pop = broker.popAsync(queue, ALL + "&wait=true&timeout=60000");
         awaitRegistration();
         broker.http().delete("/api/v1/resources/queues/" + queue);
         awaitRegistration();

@@ -301,9 +301,9 @@ class ReadinessIndexTest {
     @Test
     void makesAPartitionReadyWhenItsTimeHasCome() {
         index.addLater(1, LONG);
-        index.addLater(2, SOON);
         index.addLater(3, Duration.ofSeconds(-1));
-        assertEquals(List.of(3L), index.take(1));
+        assertEquals(List.of(3L), takeAll());
+        index.addLater(2, SOON);
         await().until(() -> takeAll().equals(List.of(2L)));
         assertEquals(List.of(), takeAll());
     }

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 class RefillTest {
     private static final Queue A = new Queue(1, "a", 3, true, NOW, false, false);
     private static final Queue B = new Queue(2, "b", 0, true, NOW, false, false);
+    private static final long SECOND = Duration.ofSeconds(1).toNanos();
     private static final long HOUR = Duration.ofHours(1).toNanos();
 
     private Refill refill = new Refill(PopTarget.queue("a"), G);
@@ -90,9 +91,12 @@ class RefillTest {
     @Test
     void beginsAPassWithinASecondThoughNoPopNeedsIt() {
         list(A);
+        long before = System.nanoTime();
         pass(0);
-        assertFalse(refill.isDue(true));
-        await().atMost(Duration.ofSeconds(1)).until(() -> refill.isDue(false));
+        long after = System.nanoTime();
+        assertFalse(refill.isDue(true) && System.nanoTime() - before < SECOND / 2);
+        await().pollInterval(Duration.ofMillis(10)).until(() -> System.nanoTime() - after >= SECOND);
+        assertTrue(refill.isDue(false));
     }
 
     @Test

@@ -109,10 +109,12 @@ class WorkQueuesIT {
     @Test
     void anAckSettlesItsMessageAloneAndALostLeaseNothing() {
         push(0, 1, 2);
-        List<JsonNode> late = pop("leaseSeconds=2");
+        List<JsonNode> late = pop("leaseSeconds=600");
         assertTrue(ack(late.get(2), "completed"));
         assertTrue(ack(late.get(2), "completed"), "a repetition");
         assertEquals(2, depth());
+        database.execute("update lockstep.open_message set due_at = clock_timestamp() where partition_id = ?",
+            late.get(0).get("partitionId").asLong());
         List<JsonNode> again = pop("wait=true");
         assertEquals(List.of(0, 1), data(again));
         assertEquals(2, again.get(0).get("deliveryAttempt").asInt());
