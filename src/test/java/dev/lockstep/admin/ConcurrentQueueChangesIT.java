@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Race;
@@ -66,6 +68,7 @@ class ConcurrentQueueChangesIT {
     }
 
     @Test
+    @FullTier(Cost.VOLUME)
     void deletesAQueueCompletelyWhileOthersUseIt() {
         String queue = Broker.unique("gone");
         Race.of(14, caller -> {
@@ -97,6 +100,8 @@ class ConcurrentQueueChangesIT {
         String other = Broker.unique("other");
         broker.push(List.of(Broker.item(queue, "p0", "m", 1), Broker.item(queue, "p1", "m", 1), Broker.item(other, "p0", "m", 1)));
         broker.commit(new StepRequest().position(queue, "g", "p0", 0));
+        // of what other tests have deleted, because the step below waits only for a limited time
+        awaitCleanup();
         try (Connection holder = database.open()) {
             holder.setAutoCommit(false);
             takeOffset(holder, other, 1);

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestQueue;
 import java.time.Duration;
@@ -30,6 +32,7 @@ class GoneMessagesIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @FullTier(Cost.WAITS)
     void theNextMessageDoesNotInheritFromOneThatRetentionRemoved(boolean isLast) {
         TestQueue queue = new TestQueue("retryLimit", 1, "maxWaitTimeSeconds", 600);
         queue.push("old");

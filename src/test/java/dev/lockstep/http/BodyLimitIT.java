@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Race;
@@ -67,6 +69,7 @@ class BodyLimitIT {
     }
 
     @Test
+    @FullTier(Cost.VOLUME)
     void returnsAPayloadThatFillsTheBody() {
         byte[] body = new byte[LIMIT];
         Arrays.fill(body, (byte) 'x');

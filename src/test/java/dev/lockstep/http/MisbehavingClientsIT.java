@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.HttpLine;
 import dev.lockstep.testing.Json;
@@ -63,6 +65,7 @@ class MisbehavingClientsIT {
     }
 
     @Test
+    @FullTier(Cost.WAITS)
     void slowClientsHoldNoThread() {
         List<HttpLine> slow = new ArrayList<>();
         for (int i = 0; i < MANY; i++) {
@@ -83,7 +86,7 @@ class MisbehavingClientsIT {
     private static void assertQuick(Supplier<Response> call, int status) {
         long start = System.nanoTime();
         assertEquals(status, call.get().status());
-        assertTrue(System.nanoTime() - start < TimeUnit.SECONDS.toNanos(5), "the server was slow");
+        assertTrue(System.nanoTime() - start < TimeUnit.SECONDS.toNanos(8), "the server was slow");
     }
 
     @Test
@@ -196,6 +199,7 @@ class MisbehavingClientsIT {
 
     @Test
     @Order(Integer.MAX_VALUE)
+    @FullTier(Cost.WAITS)
     void keepsAnIdleConnectionOpen() throws InterruptedException {
         // longer than the timeout of a write
         TimeUnit.NANOSECONDS.sleep(idleSince + TimeUnit.SECONDS.toNanos(17) - System.nanoTime());

@@ -21,6 +21,7 @@ final class Histories {
     private static final Long SEED = Long.getLong("model.seed");
     private static final int STEPS = Integer.getInteger("model.steps", LONG ? 200 : 80);
     private static final boolean SHRINKS = Boolean.getBoolean("model.shrink");
+    private static final int SEEDS_OF_POPS = "default".equals(System.getProperty("test.tier")) ? 12 : 24;
     private static final int AT_ONCE = 6;
 
     private Histories() {}
@@ -28,7 +29,7 @@ final class Histories {
     /** @param withFunctions whether handlers use the database's functions */
     static List<String> failures(Consumers consumers, boolean withFunctions) throws InterruptedException, ExecutionException {
         long first = SEED == null ? 1 : SEED;
-        int seeds = Integer.getInteger("model.seeds", SEED != null ? 1 : LONG ? 200 : consumers == Consumers.POPS ? 24 : 6);
+        int seeds = Integer.getInteger("model.seeds", SEED != null ? 1 : LONG ? 200 : consumers == Consumers.POPS ? SEEDS_OF_POPS : 6);
         List<Callable<Optional<String>>> runs = LongStream.range(first, first + seeds)
             .<Callable<Optional<String>>>mapToObj(seed -> () -> failure(seed, consumers)).toList();
         ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);

@@ -3,6 +3,8 @@ package dev.lockstep.model;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.model.History.Consumers;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +35,7 @@ class ModelIT {
     }
 
     @Test
+    @FullTier(Cost.VOLUME)
     void transactionalHandlersWithoutFunctions() throws Exception {
         compare(Consumers.TRANSACTIONAL, false);
     }
@@ -43,6 +46,7 @@ class ModelIT {
     }
 
     @Test
+    @FullTier(Cost.VOLUME)
     void regularHandlersWithoutFunctions() throws Exception {
         compare(Consumers.REGULAR, false);
     }
@@ -53,6 +57,7 @@ class ModelIT {
     }
 
     @Test
+    @FullTier(Cost.VOLUME)
     void theClientWithSeveralMessagesInATransaction() throws Exception {
         compare(Consumers.CLIENT_SHARING_TRANSACTIONS, true);
     }
