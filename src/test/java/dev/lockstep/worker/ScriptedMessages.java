@@ -31,9 +31,9 @@ final class ScriptedMessages {
 
     static ScriptedMessages of(Broker broker, TestDatabase database, String queue) {
         database.execute("create table if not exists handled (id bigserial, place text, word text, attempt int,"
-                + " at timestamptz default clock_timestamp())");
-        database.execute("create table if not exists handled_row (place text primary key, attempt int)");
-        database.execute("create table if not exists worker_event (id serial, kind text, place text, attempt int, detail text)");
+                + " at timestamptz default clock_timestamp());"
+            + " create table if not exists handled_row (place text primary key, attempt int);"
+            + " create table if not exists worker_event (id serial, kind text, place text, attempt int, detail text)");
         return new ScriptedMessages(broker, database, queue);
     }
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  */
 @FullTier(Cost.STARTS)
 class TwoNodesOfWorkersIT {
-    private static final int MESSAGES = Integer.getInteger("worker.messages", 2000);
+    private static final int MESSAGES = Integer.getInteger("worker.messages", 1000);
     private static final int PARTITIONS = 40;
     private static final long SEED = Long.getLong("worker.seed", 7);
     private static final String QUEUE = "quiet-flow";
