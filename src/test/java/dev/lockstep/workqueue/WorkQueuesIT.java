@@ -113,8 +113,9 @@ class WorkQueuesIT {
         assertTrue(ack(late.get(2), "completed"));
         assertTrue(ack(late.get(2), "completed"), "a repetition");
         assertEquals(2, depth());
-        database.execute("update lockstep.open_message set due_at = clock_timestamp() where partition_id = ?",
-            late.get(0).get("partitionId").asLong());
+        long partition = late.get(0).get("partitionId").asLong();
+        database.execute("update lockstep.cursor set next_due = now() where partition_id = ?;"
+            + " update lockstep.open_message set due_at = now() where partition_id = ?", partition, partition);
         List<JsonNode> again = pop("wait=true");
         assertEquals(List.of(0, 1), data(again));
         assertEquals(2, again.get(0).get("deliveryAttempt").asInt());
