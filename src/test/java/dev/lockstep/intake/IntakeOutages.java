@@ -4,9 +4,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
-import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.PostgresCluster;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.SqlSession;
@@ -16,61 +13,50 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** A node that freezes, and a failover that loses commits, while rows of the intake are on their way. */
-@FullTier(Cost.STARTS)
-class IntakeOutagesIT {
-    private static final String STORED = """
+public interface IntakeOutages {
+    String STORED = """
         select count(*) from lockstep.message m join lockstep.partition p on p.id = m.partition_id
         join lockstep.queue q on q.id = p.queue_id where q.name = ? and m.payload like ?""";
 
-    private static PostgresCluster cluster;
-    private static ServerProcess server;
-    private static Broker broker;
+    /** It has a standby before and after each test. */
+    PostgresCluster cluster();
 
-    @BeforeAll
-    static void start() {
-        cluster = PostgresCluster.start("intake-database");
-        server = ServerProcess.named("intake").running(LockstepArchive.fileWith("dev.lockstep.worker.scripted")).on(cluster.primary())
-            .with("LOCKSTEP_PG_URL", cluster.url());
-        broker = new Broker(server.start().http());
+    /** It has the scripted handlers. */
+    ServerProcess server();
+
+    private void configure(String queue, Map<String, Object> options) {
+        assertEquals(200, server().http().post("/api/v1/configure", Map.of("queue", queue, "options", options)).status());
     }
 
-    @AfterAll
-    static void stop() {
-        try (PostgresCluster databases = cluster; ServerProcess process = server) {
-            // resources close from right to left
-        }
-    }
-
-    private static void configure(String queue) {
-        assertEquals(200, broker.http().post("/api/v1/configure", Map.of("queue", queue, "options", Map.of("ordered", false))).status());
-    }
-
-    private static void whileFrozen(Runnable meanwhile) throws Exception {
-        new ProcessBuilder("sh", "-c", "kill -STOP " + server.pid()).start().waitFor();
+    private void whileFrozen(Runnable meanwhile) throws Exception {
+        new ProcessBuilder("sh", "-c", "kill -STOP " + server().pid()).start().waitFor();
         try {
             meanwhile.run();
         } finally {
-            new ProcessBuilder("sh", "-c", "kill -CONT " + server.pid()).start().waitFor();
+            new ProcessBuilder("sh", "-c", "kill -CONT " + server().pid()).start().waitFor();
         }
     }
 
     @Test
-    void aNodeThatFreezesInAMoveLosesItsTurn() throws Exception {
-        TestDatabase database = cluster.primary();
-        configure("frozen");
-        try (SqlSession sql = SqlSession.open(database)) {
+    default void aNodeThatFreezesInAMoveLosesItsTurn() throws Exception {
+        TestDatabase database = cluster().primary();
+        configure("frozen", Map.of("ordered", false));
+        try (SqlSession sql = SqlSession.open(database); SqlSession gate = SqlSession.open(database)) {
             database.execute("""
-                create function slow() returns trigger language plpgsql as 'begin perform pg_sleep(2); return null; end';
+                create function slow() returns trigger language plpgsql set lock_timeout = 0
+                    as 'begin perform pg_advisory_xact_lock(8); return null; end';
                 create trigger slow after insert on lockstep.message for each row when (new.payload = '"slow"') execute function slow()""");
+            gate.run("select pg_advisory_xact_lock(8)");
             sql.push("frozen", "slow").commit();
-            await().until(() -> database.number("select count(*) from pg_stat_activity where wait_event = 'PgSleep'") == 1);
+            database.awaitWaiting(gate.connection(), "");
 
-            whileFrozen(() -> sql.run("set lock_timeout = '60s'").stopMovers().rollback());
+            whileFrozen(() -> {
+                gate.rollback();
+                sql.run("set lock_timeout = '60s'").stopMovers().rollback();
+            });
         }
 
         SqlSession.awaitMoved(database, "frozen");
@@ -78,14 +64,16 @@ class IntakeOutagesIT {
     }
 
     @Test
-    void theIdsOfLostDetoursDoNotMeanTheRowsOfTheNewPrimary() throws Exception {
+    default void theIdsOfLostDetoursDoNotMeanTheRowsOfTheNewPrimary() throws Exception {
+        PostgresCluster cluster = cluster();
         int jobs = 8;
-        configure("results");
+        configure("results", Map.of("ordered", false));
+        // a wait that outlasts the deadline of its statement costs an attempt
+        configure("quiet-flow", Map.of("retryLimit", 1000));
         sendJobs("warm", 1);
         await().until(() -> cluster.primary().number(STORED, "results", "%") == 1);
         SqlSession gate = SqlSession.open(cluster.primary()).run("select pg_advisory_xact_lock(7)");
         sendJobs("job", jobs);
-        cluster.addStandby();
         cluster.cutStandbyOff();
         // beyond the numbers that the standby knows to be taken
         cluster.primary().execute("select nextval('lockstep.intake_id_seq') from generate_series(1, 40)");
@@ -110,9 +98,11 @@ class IntakeOutagesIT {
         SqlSession.awaitMoved(cluster.primary(), "results");
         assertEquals(List.of(100L, (long) jobs),
             List.of(cluster.primary().number(STORED, "results", "10__"), cluster.primary().number(STORED, "results", "%job%")));
+        cluster.addStandby();
     }
 
-    private static void sendJobs(String name, int count) {
+    private void sendJobs(String name, int count) {
+        Broker broker = new Broker(server().http());
         IntStream.range(0, count).forEach(n ->
             broker.push("quiet-flow", name + n, null, Map.of("attempts", List.of(List.of("gate:7", "send:results", "completed")))));
     }
