@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.TestDatabase;
@@ -22,8 +24,6 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server starts on the data of each release, and clients go on where they were. */
 class ReleasedDataIT {
@@ -41,6 +41,7 @@ class ReleasedDataIT {
     }
 
     @Test
+    @FullTier(Cost.STARTS)
     void opensFormat1() throws IOException {
         ReleasedData.load(1, database);
         server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();
@@ -51,6 +52,7 @@ class ReleasedDataIT {
     }
 
     @Test
+    @FullTier(Cost.STARTS)
     void opensFormat2WithANewKeyAndTellsOfFormat1BesideIt() throws IOException {
         ReleasedData.load(1, database);
         ReleasedData.load(2, database);
@@ -69,12 +71,27 @@ class ReleasedDataIT {
         assertEquals(503, createWorkQueue());
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {3, 4})
-    void opensFormat(int format) throws JMSException {
-        ReleasedData.load(format, database);
+    @Test
+    @FullTier(Cost.STARTS)
+    void opensFormat3() throws JMSException {
+        ReleasedData.load(3, database);
         server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();
 
+        laterClientsGoOn(3);
+    }
+
+    @Test
+    void opensMuchDataOfFormat4WhileOthersWrite() throws JMSException {
+        ReleasedData.load(4, database);
+        LargeUpgrade.start(server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY));
+        // the writers might have been older nodes, and the server would listen for those for a minute
+        database.execute("update lockstep.system_switch set is_on = false where name = 'format_4_nodes'");
+        SOON.until(() -> !attention(Map.of()).containsKey("older_nodes"));
+
+        laterClientsGoOn(4);
+    }
+
+    private void laterClientsGoOn(int format) throws JMSException {
         StoredKeys.assertAllAreCounted(http, database);
         clientsGoOn();
         new Format3Clients(http, database).goOn();

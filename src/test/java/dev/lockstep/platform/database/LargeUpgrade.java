@@ -3,8 +3,6 @@ package dev.lockstep.platform.database;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
@@ -12,32 +10,33 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Test;
 
 /** An upgrade from 1.0.0 with many stored messages and a long transaction, while others go on writing. */
-@FullTier(Cost.VOLUME)
-class LargeUpgradeIT {
+final class LargeUpgrade {
     private static final String PROGRESS = "/api/v1/bundles/old?queue=orders&consumerGroup=none";
     private static final String APPEND = """
         insert into lockstep.message (partition_id, message_offset, created_at, message_id, transaction_id, payload, encrypted)
-        select -1, n, now(), gen_random_uuid(), n, '1', false from generate_series(?::int, ?::int) n""";
+        select -2, n, now(), gen_random_uuid(), n, '1', false from generate_series(?::int, ?::int) n""";
 
-    private final TestDatabase database = TestDatabase.create("large-upgrade");
+    private LargeUpgrade() {
+    }
 
-    @Test
-    void writesGoOnWhileAMigrationWaitsForItsLock() {
-        ReleasedData.load(4, database);
+    /** Starts the server on data of format 4, and checks that writes go on while a migration waits for its lock. */
+    static void start(ServerProcess server) {
+        TestDatabase database = server.database();
+        database.execute("""
+            insert into lockstep.queue (tenant, name, namespace, task)
+            values ('00000000-0000-0000-0000-000000000001', 'beside', '', '')""");
         int stored = Integer.getInteger("upgrade.messages", 100_000);
         database.execute(APPEND, 1, stored);
         AtomicBoolean isOver = new AtomicBoolean();
         AtomicInteger written = new AtomicInteger();
-        try (ServerProcess server = ServerProcess.named("large-upgrade").on(database).with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY);
-                SqlSession slow = SqlSession.open(database).push("orders", "slow"); SqlSession writer = SqlSession.open(database)) {
+        try (SqlSession slow = SqlSession.open(database).push("beside", "slow"); SqlSession writer = SqlSession.open(database)) {
             // a second holds only on a quiet machine, as for a run with many messages
             writer.run("set lock_timeout = " + (Integer.getInteger("upgrade.messages") == null ? "'20s'" : "'1s'")).commit();
             CompletableFuture<?> writes = CompletableFuture.runAsync(() -> {
                 for (int n = stored + 1; !isOver.get(); n++) {
-                    writer.push("orders", "beside").run(APPEND, n, n).commit().run("select pg_sleep(0.02)").commit();
+                    writer.push("beside", "quick").run(APPEND, n, n).commit().run("select pg_sleep(0.02)").commit();
                     written.incrementAndGet();
                 }
             }, task -> new Thread(task).start());
@@ -58,5 +57,6 @@ class LargeUpgradeIT {
             }
             writes.join();
         }
+        database.execute("delete from lockstep.message where partition_id = -2");
     }
 }
