@@ -15,6 +15,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -247,11 +248,13 @@ class RowsReadIT implements WhatLiesAround {
         return database.number("select sum(idx_tup_read) from pg_stat_user_indexes where relname = ?", table);
     }
 
-    /** PostgreSQL adds a session's counts when the session ends. */
+    /** PostgreSQL adds a session's counts when the session ends. Then the first failure makes the pool drop its connections. */
     private static void endSessions() {
-        database.number("""
-            select count(pg_terminate_backend(pid, 10000)) from pg_stat_activity
+        List<String> ending = database.texts("""
+            select pid, pg_terminate_backend(pid) from pg_stat_activity
             where datname = current_database() and application_name = 'lockstep'""");
+        SOON.pollDelay(Duration.ZERO).until(() -> Collections.disjoint(ending, database.texts("select pid from pg_stat_activity")));
+        SOON.pollDelay(Duration.ZERO).until(() -> broker.http().get("/api/v1/pauses").status() == 200);
     }
 
     private static void assertFew(long least, long most, String table, long before) {

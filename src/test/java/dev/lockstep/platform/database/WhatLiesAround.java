@@ -198,7 +198,6 @@ interface WhatLiesAround {
 
     private long count(String table, String measure) {
         flushCounts();
-        SOON.until(() -> broker().http().get("/api/v1/pauses").status() == 200);
         return database().number("select " + measure + " from pg_stat_user_tables t where relname = ?", table);
     }
 }
