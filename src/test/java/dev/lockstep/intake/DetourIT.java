@@ -48,6 +48,9 @@ class DetourIT extends AbstractDetourIT {
     private ConnectionPool connections;
     @Inject
     private OlderNodes olderNodes;
+
+    @Inject
+    private DetourMover mover;
     @Resource(lookup = "java:comp/env/jdbc/lockstep")
     private DataSource pool;
 
@@ -82,6 +85,7 @@ class DetourIT extends AbstractDetourIT {
             sender.get();
         }
         assertEquals(List.of("0", "1", "2", "3", "4", "5"), waiting(queue).stream().sorted().toList());
+        await().until(() -> !mover.isBusy(queue.name()));
         assertFalse(send(Push.to(queue.name(), "alone")));
     }
 

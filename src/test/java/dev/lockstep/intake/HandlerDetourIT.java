@@ -37,7 +37,7 @@ class HandlerDetourIT extends AbstractDetourIT {
             return HandlerResult.completed();
         });
         try (handler) {
-            await().until(() -> source.depth("__QUEUE_MODE__") == 0);
+            await().until(() -> source.depth("__QUEUE_MODE__") == 0 && inIntake(queue) == 0);
         }
 
         assertEquals(4, detours() - before);

@@ -137,9 +137,7 @@ class OpenAckIT extends SqlCase {
     void aHeldMessageIsAtWorkAfterItsLeaseHasEnded(boolean ordered) {
         TestQueue queue = new TestQueue("ordered", ordered, "maxLeased", 1);
         queue.pushAll(List.of("a", "b"));
-        sql.run("savepoint s").ack(queue.one("leaseSeconds", 2)).run("release s");
-        String end = database.text("select (clock_timestamp() + interval '2 s')::text");
-        await().until(() -> database.text("select clock_timestamp() > ?::timestamptz", end).equals("t"));
+        ackAndOutlastLease("savepoint s; select lockstep.ack(?); release s", queue.one());
 
         assertEquals(List.of(), queue.pop());
         assertEquals("1 0", runningAndRetrying(queue));

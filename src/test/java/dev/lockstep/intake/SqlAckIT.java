@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -84,11 +83,7 @@ class SqlAckIT extends SqlCase {
     @ValueSource(booleans = {true, false})
     void theLockKeepsTheMessageAfterItsLeaseHasEnded(boolean ordered) {
         TestQueue queue = queueOf(ordered, "a");
-        JsonNode message = queue.one("leaseSeconds", 2);
-        String end = database.text("select (clock_timestamp() + interval '2 s')::text");
-        sql.ack(message);
-        Awaitility.await().until(() -> database.text("select clock_timestamp() > ?::timestamptz", end).equals("t"));
-
+        ackAndOutlastLease("select lockstep.ack(?)", queue.one());
         queue.push("b");
         assertEquals(ordered ? List.of() : List.of("b"), queue.drain("g"));
         sql.commit();

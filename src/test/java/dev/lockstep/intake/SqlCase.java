@@ -1,5 +1,8 @@
 package dev.lockstep.intake;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
@@ -20,5 +23,27 @@ abstract class SqlCase {
     TestQueue moved(TestQueue queue) {
         SqlSession.awaitMoved(database, queue.name());
         return queue;
+    }
+
+    /**
+     * Acks a message in the open transaction, and waits until its lease has ended. Nobody can shorten the lease once the ack has locked it,
+     * so that happens before. If it ends too early for the ack, the next one is longer.
+     *
+     * @param ack has the receipt as its parameter
+     */
+    void ackAndOutlastLease(String ack, JsonNode message) {
+        String state = "LK002";
+        String end = "";
+        for (int millis = 250; state.equals("LK002") && millis < 30_000; millis *= 2) {
+            end = database.text("""
+                with t as (select ?::bigint as id, clock_timestamp() + ? * interval '1 millisecond' as at),
+                c as (update lockstep.cursor set lease_until = case when lease_until is not null then t.at end,
+                    next_due = case when next_due is not null then t.at end from t where partition_id = t.id),
+                o as (update lockstep.open_message set due_at = t.at from t where partition_id = t.id and lease_id is not null)
+                select at::text from t""", message.get("partitionId").asText(), millis);
+            state = sql.attempt(ack, message.get("receipt").asText());
+        }
+        assertEquals(SqlSession.OK, state);
+        database.text("select pg_sleep_until(?::timestamptz + interval '1 millisecond')", end);
     }
 }

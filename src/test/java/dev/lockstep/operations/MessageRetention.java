@@ -37,11 +37,11 @@ interface MessageRetention extends OperatedServer {
     @Test
     default void deletesMessagesAfterTheRetentionTime() {
         String queue = queue(AN_HOUR, 1, 2);
-        age(queue, "3590 seconds");
+        age(queue, "58 minutes");
         push(queue, "p", 3);
         awaitSweep();
         awaitLeft(queue, 1, 2, 3);
-        age(queue, "10 seconds");
+        age(queue, "2 minutes");
         awaitLeft(queue, 3);
         assertEquals(2, database().number("select log_start from lockstep.partition where id = ?", partitionId(queue, "p")));
         age(queue, "1 hour");
@@ -116,7 +116,7 @@ interface MessageRetention extends OperatedServer {
     @Test
     default void keepsMessagesOfALiveLeaseOnly() {
         String queue = queue(AN_HOUR, 1, 2, 3);
-        age(queue, "3590 seconds");
+        age(queue, "58 minutes");
         List<JsonNode> leased = Broker.messages(broker().pop(queue, "batch=2&leaseSeconds=600"));
         age(queue, "1 hour");
         awaitSweep();

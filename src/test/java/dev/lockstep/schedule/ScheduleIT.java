@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.ServerProcess;
@@ -30,6 +32,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Schedules over HTTP: what their runs push, and when they push nothing. */
 class ScheduleIT {
     private static final Map<String, Object> YEARLY = Map.of("cron", "0 0 1 1 *");
+    /** By default, a server that is a second late drops a run of a schedule that runs every second. */
+    private static final int ALL_MISSED = 1000;
 
     private final ServerProcess server = ServerProcess.shared();
     private final TestDatabase database = server.database();
@@ -43,6 +47,7 @@ class ScheduleIT {
     }
 
     @Test
+    @FullTier(Cost.WAITS)
     void aScheduleThatWaitsForAGroupThatNeverComesNeedsAttention() {
         http.put(path, Map.of("everySeconds", 1, "queue", name, "payload", 1, "overlap", false, "consumerGroup", "misspelt"));
         await().until(() -> http.get(path).json().hasNonNull("leftOutSince"));
@@ -90,7 +95,7 @@ class ScheduleIT {
 
     @Test
     void pushesAMessageForEachRunOnTime() {
-        JsonNode created = put(Map.of("everySeconds", 1), Map.of("partition", "p"));
+        JsonNode created = put(Map.of("everySeconds", 1), Map.of("partition", "p", "missed", ALL_MISSED));
         assertEquals(10, created.get("nextRuns").size());
         Instant first = Instant.parse(created.at("/nextRuns/0").asText());
         await().until(() -> pushed().size() >= 3);
@@ -138,7 +143,7 @@ class ScheduleIT {
 
     @Test
     void leavesOutRunsUntilTheGroupHasSettledTheLastMessage() {
-        put(Map.of("everySeconds", 1), Map.of("overlap", false, "consumerGroup", "workers"));
+        put(Map.of("everySeconds", 1), Map.of("overlap", false, "consumerGroup", "workers", "missed", ALL_MISSED));
         await().until(() -> pushed().size() == 1);
         String first = pushed().get(0);
         JsonNode planned = http.get(path).json();
