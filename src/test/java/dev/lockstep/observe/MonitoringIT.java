@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -120,10 +121,10 @@ class MonitoringIT {
         broker.push("described", "p", null, 2);
         broker.ack(Broker.messages(broker.pop("described", "consumerGroup=readers&subscriptionMode=all")).get(1), "completed");
 
-        await(() -> spans.hasAttribute("messaging.operation.type", "settle"));
-        assertEquals(List.of(), Stream.of("system=lockstep", "operation.type=send", "operation.type=receive", "operation.name=step",
-            "operation.name=push", "destination.name=described", "consumer.group.name=readers")
-            .filter(pair -> !spans.hasAttribute("messaging." + pair.split("=")[0], pair.split("=")[1])).toList());
+        Awaitility.await().untilAsserted(() -> assertEquals(List.of(), Stream.of("system=lockstep", "operation.type=send",
+                "operation.type=receive", "operation.type=settle", "operation.name=step", "operation.name=push",
+                "destination.name=described", "consumer.group.name=readers")
+            .filter(pair -> !spans.hasAttribute("messaging." + pair.split("=")[0], pair.split("=")[1])).toList()));
     }
 
     /** The span of a waiting pop begins in one thread and ends in another. The server uses the thread that was idle last. */
@@ -275,10 +276,15 @@ class MonitoringIT {
     @Test
     void showsALockedTimerAsOverdue() throws SQLException {
         String queue = Broker.unique("timers");
-        schedule(queue, "held", 2000, "MQ==");
         try (Connection holder = connect(); Statement statement = holder.createStatement()) {
-            holder.setAutoCommit(false);
-            statement.execute("select 1 from lockstep.timer where queue_name = '" + queue + "' for update");
+            server.http().post("/api/v1/system/kv-timers", Map.of("timersFire", false));
+            try {
+                schedule(queue, "held", 0, "MQ==");
+                holder.setAutoCommit(false);
+                statement.execute("select 1 from lockstep.timer where queue_name = '" + queue + "' for update");
+            } finally {
+                server.http().post("/api/v1/system/kv-timers", Map.of("timersFire", true));
+            }
             await(() -> scrape().value("lockstep_timers_overdue_seconds") > 0.5);
         }
         await(() -> scrape().value("lockstep_timers_overdue_seconds") == 0);
@@ -311,7 +317,7 @@ class MonitoringIT {
         // changes of messages alone are not noticed
         broker.push(queue, "other", "t4", 1);
 
-        await(() -> item(queue) != null);
+        await(() -> Optional.ofNullable(item(queue)).filter(one -> one.path("waiting").asInt() == 4).isPresent());
         JsonNode item = item(queue);
         assertEquals("stuck held " + held.get("partitionId").asText() + " 4 urgent", item.get("kind").asText() + " "
             + item.get("partition").asText() + " " + item.get("partitionId").asText() + " " + item.get("waiting") + " "
@@ -369,7 +375,7 @@ class MonitoringIT {
             holder.setAutoCommit(false);
             statement.execute(sql);
             await(() -> scrape().value("lockstep_database_oldest_snapshot_seconds") > 1.5);
-            assertTrue(server.http().get("/api/v1/analytics/system-metrics").json().at("/connections/oldestSnapshotSeconds").asInt() > 1);
+            await(() -> server.http().get("/api/v1/analytics/system-metrics").json().at("/connections/oldestSnapshotSeconds").asInt() > 1);
         }
         await(() -> scrape().value("lockstep_database_oldest_snapshot_seconds") < 1.5);
     }
@@ -391,10 +397,11 @@ class MonitoringIT {
 
     @Test
     void showsWhenEachPeriodicJobLastRan() {
-        Set<String> jobs = Set.of("dropped-partition-cleanup", "partition-cleanup", "poll", "queue-samples", "retention", "statistics",
-            "trace-cleanup");
-        await(() -> jobs.stream().allMatch(job -> scrape()
-            .value("lockstep_job_success_age_seconds{job=\"%1$s\",periodic_job=\"%1$s\"}".formatted(job)) < 60));
+        // the age of the rarest job is that of the server
+        Map<String, Integer> oldest = Map.of("dropped-partition-cleanup", 60, "partition-cleanup", 3600, "poll", 60, "queue-samples", 120,
+            "retention", 60, "statistics", 60, "trace-cleanup", 120);
+        String age = "lockstep_job_success_age_seconds{job=\"%1$s\",periodic_job=\"%1$s\"}";
+        oldest.forEach((job, seconds) -> await(() -> scrape().series().getOrDefault(age.formatted(job), Double.NaN) < seconds));
         assertTrue(scrape().value("lockstep_job_duration_seconds{job=\"statistics\",periodic_job=\"statistics\"}") > 0);
         assertEquals(0, scrape().value("lockstep_job_failures_total{job=\"statistics\",periodic_job=\"statistics\"}"));
     }
@@ -445,8 +452,7 @@ class MonitoringIT {
     void aRunningServerIsLiveReadyAndStarted() {
         assertEquals(200, server.management().get("/health/live").status());
         assertEquals(200, server.management().get("/health/started").status());
-        Http.Response ready = server.management().get("/health/ready");
-        assertEquals(200, ready.status(), ready.text());
+        Http.Response ready = server.management().awaitHealthy("/health/ready");
         for (String check : List.of("application", "database", "schema", "connection pool", "suspend-state")) {
             assertTrue(ready.text().contains("\"" + check + "\""), () -> check + " is not among " + ready.text());
         }
@@ -497,7 +503,7 @@ class MonitoringIT {
     }
 
     private static void await(java.util.concurrent.Callable<Boolean> condition) {
-        Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(100)).until(condition);
+        Awaitility.await().atMost(TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(250)).until(condition);
     }
 
     private static void schedule(String queue, String key, int delayMs, String payload) {

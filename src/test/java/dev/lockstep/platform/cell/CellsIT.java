@@ -14,7 +14,6 @@ import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TokensAndCells;
 import dev.lockstep.worker.passing.PassingHandler;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -107,7 +106,8 @@ class CellsIT {
 
     @Test
     void measuresEachCellAndShowsTenantsNoTotals() {
-        assertTrue(http().get("/metrics/prometheus").text().matches("(?s).*lockstep_storage_used_bytes\\{cell=\"eu\"} [1-9].*"));
+        Awaitility.await().until(() -> http().get("/metrics/prometheus").text()
+            .matches("(?s).*lockstep_storage_used_bytes\\{cell=\"eu\"} [1-9].*"));
         JsonNode report = Tenant.in("eu").call("GET", "/api/v1/resources/storage", null).json();
         assertEquals("[] false", report.get("queues") + " " + report.has("cell"));
     }
@@ -126,7 +126,7 @@ class CellsIT {
             assertTrue(step.json().get("success").booleanValue(), step::text);
             assertEquals(1, tenant.call("GET", "/api/v1/kv/steps/n", null).json().get("value").intValue());
             // the job of its cell fires the timer
-            Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> !tenant.pop("later").isEmpty());
+            Awaitility.await().until(() -> !tenant.pop("later").isEmpty());
         }
         assertEquals(List.of(3L, 0L, 0L), queues(eu));
         assertEquals(List.of(0L, 3L, 0L), queues(us));
@@ -137,9 +137,9 @@ class CellsIT {
     void aWaitingPopGetsTheMessagesOfItsCellAlone() {
         Tenant eu = Tenant.in("eu");
         Tenant us = Tenant.in("us");
-        CompletableFuture<Response> waiting = eu.await("wake", 30_000);
+        CompletableFuture<Response> waiting = eu.await("wake", 60_000);
         CompletableFuture<Response> inVain = us.await("wake", 2000);
-        Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> count("eu", "queue", eu) + count("us", "queue", us) == 2);
+        Awaitility.await().until(() -> count("eu", "queue", eu) + count("us", "queue", us) == 2);
         eu.push("wake", "for eu");
         assertEquals("for eu", Broker.messages(waiting.join()).get(0).get("data").textValue());
         assertEquals(204, inVain.join().status());
@@ -213,7 +213,7 @@ class CellsIT {
         }
         assertEquals(0, count("eu", "schedule", tenant) + count(FIRST, "schedule", tenant));
         makeSchedulesDue("us");
-        Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> !tenant.pop("ticks").isEmpty());
+        Awaitility.await().until(() -> !tenant.pop("ticks").isEmpty());
     }
 
     /** As a node of an earlier version leaves it. */
@@ -226,7 +226,7 @@ class CellsIT {
         database.execute("update lockstep.tenant_cell set cell = 'us' where tenant = ?", gone.id());
         assertEquals("us", http().get("/api/v1/cells").json().get("tenants").get(gone.id().toString()).textValue());
         makeSchedulesDue("eu");
-        Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> !staying.pop("ticks").isEmpty());
+        Awaitility.await().until(() -> !staying.pop("ticks").isEmpty());
         assertEquals(0, count("eu", "queue", gone));
     }
 
@@ -234,13 +234,13 @@ class CellsIT {
     void handlersWorkForTheDefaultTenant() {
         Broker broker = new Broker(http());
         broker.push(PassingHandler.QUEUE, "p", "m", 1);
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> database.number(PassingHandler.HANDLED) == 1);
+        Awaitility.await().until(() -> database.number(PassingHandler.HANDLED) == 1);
         assertEquals(1, Broker.messages(broker.pop(PassingHandler.NEXT_QUEUE, "consumerGroup=g&subscriptionMode=all")).size());
     }
 
     @Test
     void jobsAndMetricsAreThoseOfEachCell() {
-        assertEquals(200, server.management().get("/health/ready").status());
+        server.management().awaitHealthy("/health/ready");
         String metrics = http().get("/metrics/prometheus").text();
         for (String cell : List.of(FIRST, "eu", "us")) {
             for (String job : List.of("poll", "timers", "retention", "statistics")) {

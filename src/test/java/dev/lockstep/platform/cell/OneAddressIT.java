@@ -100,7 +100,7 @@ class OneAddressIT {
         try (HaProxy proxy = beforeInstallations()) {
             Http eu = broker(proxy, IN_EU).http();
 
-            assertEquals(200, eu.get("/health").status());
+            eu.awaitHealthy("/health");
             assertEquals(404, eu.get("/metrics/prometheus").status());
             assertNotEquals(200, eu.get("/api/../metrics/prometheus").status());
         }

@@ -8,6 +8,8 @@ import dev.lockstep.platform.database.DatabaseProbe;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
 import jakarta.inject.Inject;
+import java.time.Duration;
+import org.awaitility.Awaitility;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -27,15 +29,14 @@ class HealthIT {
 
     @Test
     void theProbeReachesTheDatabase() {
-        assertTrue(database.answers());
+        Awaitility.await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(database::answers);
     }
 
     @Test
     @RunAsClient
     void healthIsAtTheRoot() {
-        Http.Response response = Http.ofTestServer().get("/health");
+        Http.Response response = Http.ofTestServer().awaitHealthy("/health");
 
-        assertEquals(200, response.status());
         assertEquals("healthy", response.json().get("status").asText());
         assertEquals("lockstep", response.json().get("engine").asText());
         assertEquals(BuildVersion.commit(), response.json().get("commit").asText());

@@ -160,8 +160,8 @@ interface RoleMatrix {
     }
 
     private static void assertAdmitted(Response response, String what) {
-        assertTrue(response.status() != 401 && response.status() != 403 && response.status() < 500, () -> what + ": " + response.status()
-            + " " + response.text());
+        assertTrue(response.status() != 401 && response.status() != 403 && !Routes.hasFailed(response),
+            () -> what + ": " + response.status() + " " + response.text());
     }
 
     private static void assertRefused(int status, String body, Response response, String what) {

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.ServerProcess;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -41,7 +40,7 @@ interface TenantLists {
     default Stream<DynamicTest> hidesEverythingFromOtherTenants() {
         fill(visitor().of(TenantSeparation.RED));
         // these routes show what the server reads from time to time
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> Stream.of("resources/backlogs", "attention")
+        Awaitility.await().until(() -> Stream.of("resources/backlogs", "attention")
             .allMatch(path -> visitor().of(TenantSeparation.RED).get("/api/v1/" + path).text().contains(MARK)));
         Stream<DynamicTest> lists = LISTS.stream().map(path -> DynamicTest.dynamicTest(path, () -> {
             // a tenant in the query has no effect; the routes of keys refuse any query

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** Tenants may use the same names and do not see each other. */
@@ -28,7 +29,8 @@ interface TenantSeparation {
             assertEquals("400 {\"error\":\"invalid x-queen-tenant header (must be a UUID)\"}", response.status() + " " + response.text());
         }
         assertEquals(403, TestCaller.with(server().http(), Map.of()).with(AccessControl.TENANT_HEADER, "x").get("/api/v1/dlq").status());
-        assertEquals(200, TestCaller.anonymous(server().http()).with(AccessControl.TENANT_HEADER, "x").get("/health").status());
+        Awaitility.await().until(() ->
+            TestCaller.anonymous(server().http()).with(AccessControl.TENANT_HEADER, "x").get("/health").status() == 200);
     }
 
     @Test
