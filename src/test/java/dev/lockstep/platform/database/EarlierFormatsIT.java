@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.platform.upgrade.OlderFormat;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.TestDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -55,6 +57,7 @@ class EarlierFormatsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"lockstep", "public"})
+    @FullTier(Cost.VOLUME)
     void losesNothingIfTheImportBreaksOff(String schema) {
         Map<String, String> before = load(1);
         database.execute("""
@@ -113,6 +116,7 @@ class EarlierFormatsIT {
     }
 
     @Test
+    @FullTier(Cost.VOLUME)
     void leavesOldDataBesideNewUntilAFirstCellIsEmpty() {
         Map<String, String> old = load(1);
         Map<String, String> newer = load(2);
@@ -140,6 +144,7 @@ class EarlierFormatsIT {
 
     @ParameterizedTest
     @CsvSource({"2, TWO, older_nodes", "3, THREE, format_3_nodes", "4, FOUR, format_4_nodes"})
+    @FullTier(Cost.VOLUME)
     void expectsOlderNodesOfTheFormatThatItMigratesFrom(int number, OlderFormat format, String switchName) throws SQLException {
         load(number);
         try (Connection ofOtherNode = database.open()) {

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -90,6 +92,7 @@ class SchemaMigrationIT {
     }
 
     @Test
+    @FullTier(Cost.WAITS)
     void allowsAScriptToRunLongerThanACall() throws SQLException {
         execute("""
                 create schema delays;

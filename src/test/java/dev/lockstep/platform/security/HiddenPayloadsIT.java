@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.console.Browser;
 import dev.lockstep.platform.security.Routes.Route;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.TokensAndCells;
@@ -184,6 +186,7 @@ class HiddenPayloadsIT {
 
     @Test
     @EnabledIf(value = "dev.lockstep.console.Browser#isWanted", disabledReason = "there is no chromium or no chromedriver on the PATH")
+    @FullTier(Cost.BROWSER)
     void showsInTheConsoleThatTheyAreHidden() {
         try (Browser browser = Browser.start(server.httpPort())) {
             browser.wide("light");
