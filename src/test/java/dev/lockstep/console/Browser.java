@@ -165,9 +165,9 @@ public final class Browser implements AutoCloseable {
         driver.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", theme))));
     }
 
-    /** How far the page can scroll sideways, in pixels. */
+    /** How far the page can scroll sideways, in pixels. Not by innerWidth, which a phone lets grow with the page. */
     long overflow() {
-        return (Long) run("return document.documentElement.scrollWidth - innerWidth");
+        return (Long) run("return document.documentElement.scrollWidth - document.documentElement.clientWidth");
     }
 
     /** What axe-core finds: the rule and the first element that breaks it. */

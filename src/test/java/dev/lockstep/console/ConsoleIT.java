@@ -310,6 +310,9 @@ class ConsoleIT implements QueueJobs, QueueStates, WaitingTimers {
         browser.press("Delete the queue");
         browser.awaitText("#results", "is deleted");
         assertEquals(404, broker.http().get("/api/v1/resources/queues/%2E%2E").status());
+        browser.leave();
+        // a refresh of the page may have met the deletion
+        assertEquals(List.of(), browser.complaints().stream().filter(line -> !line.contains("status of 404")).toList());
     }
 
     @Test
