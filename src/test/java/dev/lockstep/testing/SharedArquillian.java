@@ -1,16 +1,12 @@
 package dev.lockstep.testing;
 
-import java.time.Duration;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.StoreScope;
 
 /**
- * Gives all waits of integration tests a minute, because the machine may be slow.
- *
- * <p>Keeps Arquillian and its server running until the last test class of this JVM. With several forks, Maven runs each class as a launch of
+ * Keeps Arquillian and its server running until the last test class of this JVM. With several forks, Maven runs each class as a launch of
  * its own, and Arquillian would stop the server after each.
  */
 public final class SharedArquillian implements AfterAllCallback {
@@ -19,7 +15,7 @@ public final class SharedArquillian implements AfterAllCallback {
     private static final String STATE = "testRunnerManager";
 
     static {
-        Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
+        PatientWaits.set();
         // or each answer of a proxy or a mock in the tests waits 40 ms
         System.setProperty("sun.net.httpserver.nodelay", "true");
     }
