@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class OutageFilter implements Filter {
-    /** WildFly's pool has discarded a connection, because another one broke, just as it was handed out. */
+    /** WildFly's pool has discarded a connection as it was handed out. That has other reasons too, so it begins no outage. */
     private static final String DISCARDED = "IJ000457.*state=DESTROYED";
     private static final Pattern WAS_DISCARDED = Pattern.compile(DISCARDED);
     /** Entries without an exception: of Hibernate, the driver, the transaction manager and Lockstep. */
@@ -33,8 +33,10 @@ final class OutageFilter implements Filter {
     @Override
     public boolean isLoggable(LogRecord entry) {
         List<Throwable> causes = Stream.iterate(entry.getThrown(), Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
+        boolean isDiscarded = hasBegun.get() && causes.stream().anyMatch(OutageFilter::isDiscarded);
         boolean isLost = causes.isEmpty() ? LOST.matcher(String.valueOf(entry.getMessage())).find()
-            : causes.stream().anyMatch(OutageFilter::isLostConnection) && causes.stream().noneMatch(OutageFilter::isInDoubt);
+            : (isDiscarded || causes.stream().anyMatch(OutageFilter::isLostConnection))
+                && causes.stream().noneMatch(OutageFilter::isInDoubt);
         if (!isLost) {
             return true;
         }
@@ -46,8 +48,11 @@ final class OutageFilter implements Filter {
     }
 
     private static boolean isLostConnection(Throwable cause) {
-        return cause instanceof SQLException failure && (String.valueOf(failure.getSQLState()).matches("08...|57P..")
-            || WAS_DISCARDED.matcher(String.valueOf(failure.getMessage())).find());
+        return cause instanceof SQLException failure && String.valueOf(failure.getSQLState()).matches("08...|57P..");
+    }
+
+    private static boolean isDiscarded(Throwable cause) {
+        return cause instanceof SQLException && WAS_DISCARDED.matcher(String.valueOf(cause.getMessage())).find();
     }
 
     /** A person may have to find out whether that commit has happened. */

@@ -31,6 +31,15 @@ class OutageFilterTest {
         }
     }
 
+    /** The pool also discards a connection that cannot join a transaction beside another data source. */
+    @Test
+    void aDiscardedConnectionBeginsNoOutage() {
+        String failure = "IJ000457: Unchecked throwable in managedConnectionReconnected() cl=TxConnectionListener@1[state=DESTROYED]";
+        assertTrue(logs("WFLYEJB0034", new IllegalStateException(new SQLException(failure))));
+        assertTrue(logs("WFLYEJB0034", new IllegalStateException(new SQLException(failure))));
+        assertTrue(logs("IJ000604", refused));
+    }
+
     @Test
     void leavesOutAConnectionThatThePoolDiscardedAsItWasHandedOut() {
         String failure = "IJ000457: Unchecked throwable in managedConnectionReconnected() cl=TxConnectionListener@7122d659[state=%s]";
