@@ -117,6 +117,7 @@ class GoneMessagesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"work", "ordered", "unread"})
+    @FullTier(Cost.WAITS)
     void expiredMessagesDoNotKeepAQueueFull(String kind) {
         TestQueue queue = new TestQueue("ordered", kind.equals("ordered"), "maxBacklog", 3);
         queue.push("stays");

@@ -9,6 +9,8 @@ import dev.lockstep.client.Gateway.Answer;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Message;
@@ -53,6 +55,7 @@ class LeasingAheadIT extends ConsumerFixture {
 
     @ParameterizedTest
     @CsvSource({"0,1", "0,16", "1,1", "1,16", "5,1", "5,16"})
+    @FullTier(Cost.VOLUME)
     void eachMessageHasItsOwnAttemptsAndIsCommittedOnceAndInOrder(int partitions, int perTransaction) {
         database.execute("alter table " + table + " add place serial, add writer xid8 default pg_current_xact_id()");
         push(300, partitions);

@@ -183,6 +183,7 @@ class ScheduleIT {
 
     /** The test prints how late the runs are. */
     @Test
+    @FullTier(Cost.VOLUME)
     void runsManySchedulesAtTheSameMoment() {
         int many = 1000;
         put(YEARLY, Map.of());

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
@@ -108,6 +110,7 @@ class SpringAbortedIT extends OnSharedServer {
     }
 
     @SpringTest
+    @FullTier(Cost.DEPLOYMENTS)
     void aListenerWithJpaFails() {
         application.withJpa();
         listenerFails("swallows before the commit", "swallows a rollback", "swallows in the flush", "flushes only at the commit");
@@ -152,6 +155,7 @@ class SpringAbortedIT extends OnSharedServer {
     }
 
     @SpringTest
+    @FullTier(Cost.DEPLOYMENTS)
     void aProducerWithJpaLearnsOfIt() {
         Row.createTable();
         try (ConfigurableApplicationContext context = application.withJpa().start(Orders.class)) {

@@ -70,6 +70,7 @@ class TimerFiringIT {
     }
 
     @Test
+    @FullTier(Cost.WAITS)
     void singleTimersFireOnTime() {
         List<Double> lateness = new ArrayList<>();
         List<Double> visible = new ArrayList<>();

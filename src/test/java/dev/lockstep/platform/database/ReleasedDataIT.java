@@ -26,6 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A server starts on the data of each release, and clients go on where they were. */
+@FullTier(Cost.STARTS)
 class ReleasedDataIT {
     private static final ConditionFactory SOON = Awaitility.await().atMost(Duration.ofSeconds(60));
 
@@ -41,7 +42,6 @@ class ReleasedDataIT {
     }
 
     @Test
-    @FullTier(Cost.STARTS)
     void opensFormat1() throws IOException {
         ReleasedData.load(1, database);
         server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();
@@ -52,7 +52,6 @@ class ReleasedDataIT {
     }
 
     @Test
-    @FullTier(Cost.STARTS)
     void opensFormat2WithANewKeyAndTellsOfFormat1BesideIt() throws IOException {
         ReleasedData.load(1, database);
         ReleasedData.load(2, database);
@@ -72,7 +71,6 @@ class ReleasedDataIT {
     }
 
     @Test
-    @FullTier(Cost.STARTS)
     void opensFormat3() throws JMSException {
         ReleasedData.load(3, database);
         server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.openqa.selenium.Keys;
 
 /** A server that hides payloads from callers that may only read. */
+@FullTier(Cost.STARTS)
 class HiddenPayloadsIT {
     /** The name of everything that the test creates, so that the parameters of a route lead to it. */
     private static final String NAME = "accounts";
@@ -186,7 +187,6 @@ class HiddenPayloadsIT {
 
     @Test
     @EnabledIf(value = "dev.lockstep.console.Browser#isWanted", disabledReason = "there is no chromium or no chromedriver on the PATH")
-    @FullTier(Cost.BROWSER)
     void showsInTheConsoleThatTheyAreHidden() {
         try (Browser browser = Browser.start(server.httpPort())) {
             browser.wide("light");
