@@ -101,7 +101,7 @@ class DeploymentsIT {
         deployer.deploy("configured");
         try {
             broker.push("greedy", partition, partition + "-0", "x");
-            ScriptedMessages.await().until(() -> broker.position("__QUEUE_MODE__", "greedy", partition) == 1);
+            ScriptedMessages.await().until(() -> Long.valueOf(1).equals(broker.position("__QUEUE_MODE__", "greedy", partition)));
             assertEquals(List.of(2), concurrency(GreedyHandler.class));
         } finally {
             deployer.undeploy("configured");
