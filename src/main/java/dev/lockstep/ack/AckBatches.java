@@ -5,6 +5,7 @@ import dev.lockstep.platform.batch.BatchCommitter;
 import dev.lockstep.platform.batch.Lanes;
 import dev.lockstep.platform.idempotency.IdempotencyKey;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
+import dev.lockstep.platform.security.CallRights;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.step.Ack;
 import jakarta.annotation.PostConstruct;
@@ -35,8 +36,8 @@ public class AckBatches {
      *
      * @param key null if the call has none
      */
-    public List<ItemResponse> ack(Caller caller, List<Ack> items, IdempotencyKey key) {
-        AckCall call = AckCall.of(caller, items).with(key);
+    public List<ItemResponse> ack(Caller caller, CallRights rights, List<Ack> items, IdempotencyKey key) {
+        AckCall call = AckCall.of(caller, rights, items).with(key);
         if (call.acks().isEmpty()) {
             return call.responses(List.of());
         }

@@ -3,6 +3,7 @@ package dev.lockstep.ack;
 import dev.lockstep.ack.AckResponses.ItemResponse;
 import dev.lockstep.platform.idempotency.IdempotencyKey;
 import dev.lockstep.platform.idempotency.KeyedCall;
+import dev.lockstep.platform.security.CallRights;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.step.Ack;
 import java.util.ArrayList;
@@ -18,17 +19,23 @@ import java.util.stream.Stream;
  * @param acks those of its items that name a partition, in order
  * @param key null if it has none
  */
-public record AckCall(UUID tenant, List<Ack> items, List<Ack> acks, IdempotencyKey key) implements KeyedCall<List<ItemResponse>> {
+public record AckCall(UUID tenant, CallRights rights, List<Ack> items, List<Ack> acks, IdempotencyKey key)
+    implements KeyedCall<List<ItemResponse>> {
     /** A larger call gains nothing from a batch. */
     static final int MAX_BATCHED_ITEMS = 100;
 
-    static AckCall of(Caller caller, List<Ack> items) {
+    static AckCall of(Caller caller, CallRights rights, List<Ack> items) {
         List<Ack> acks = items.stream().filter(item -> item.partitionId() != AckParser.NO_PARTITION).toList();
-        return new AckCall(caller.tenant(), items, acks, null);
+        return new AckCall(caller.tenant(), rights, items, acks, null);
     }
 
     AckCall with(IdempotencyKey newKey) {
-        return new AckCall(tenant, items, acks, newKey);
+        return new AckCall(tenant, rights, items, acks, newKey);
+    }
+
+    /** Whether a batch that has loaded this state can decide the call. */
+    boolean isDecidedOn(AckState state) {
+        return state.holds(acks) && AckRights.allow(rights, tenant, acks, state);
     }
 
     /** Whether the call is small enough for a batch. */

@@ -39,9 +39,10 @@ public class AckResource {
     @POST
     @QueueFrom(Source.CODE)
     public List<ItemResponse> ack(byte[] body) {
-        List<Ack> items = rights.requireForAcks(AckParser.parse(body));
+        List<Ack> items = AckParser.parse(body);
+        rights.requireForAcks(items);
         SpanLinks.ofThisCall().describe(() -> MessagingCall.settling("ack", items));
-        List<ItemResponse> results = acks.ack(caller.get(), items, calls.key(body, Response.Status.OK.getStatusCode()));
+        List<ItemResponse> results = acks.ack(caller.get(), caller.rights(), items, calls.key(body, Response.Status.OK.getStatusCode()));
         if (items.get(0).consumerGroup().equals(Ack.QUEUE_MODE)) {
             results.stream().filter(result -> AckResponses.INVALID_LEASE_ERROR.equals(result.error()) || AckResponses.STALE_ERROR.equals(result.error()))
                 .forEach(result -> Warnings.addToResult(result.index(), AckParser.WITHOUT_GROUP));

@@ -1,6 +1,5 @@
 package dev.lockstep.ack;
 
-import dev.lockstep.message.PartitionRights;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +34,7 @@ public final class AckResponses {
         }
 
         private static @Nullable String error(AckOutcomes.Result result) {
-            long partitionId = PartitionRights.asSent(result.ack().partitionId());
+            long partitionId = result.ack().partitionId();
             return switch (result.outcome()) {
                 case SETTLED, NOOP, REPEATED -> null;
                 case INVALID_LEASE -> INVALID_LEASE_ERROR;

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** Acks messages, each with its own result (contract section B.4). */
 @Stateless
@@ -23,8 +22,9 @@ public class AckService {
 
     /** The result of each item of the call, in order. */
     public List<ItemResponse> ack(AckCall call) {
-        Supplier<AckState> state = cursors.runAlone(load -> cursors.lockAndLoad(load, call.acks()));
-        return settle(List.of(call), state.get(), false).get(0);
+        AckState state = cursors.runAlone(load -> cursors.lockAndLoad(load, call.acks())).get();
+        AckRights.require(call.rights(), call.tenant(), call.acks(), state);
+        return settle(List.of(call), state, false).get(0);
     }
 
     /**
@@ -34,10 +34,10 @@ public class AckService {
     public List<Optional<List<ItemResponse>>> ackTogether(List<AckCall> calls) {
         AckState state = cursors.runAlone(load ->
             cursors.lockFreeAndLoad(load, calls.stream().flatMap(call -> call.acks().stream()).toList())).get();
-        List<AckCall> held = calls.stream().filter(call -> state.holds(call.acks())).toList();
+        List<AckCall> held = calls.stream().filter(call -> call.isDecidedOn(state)).toList();
         Iterator<List<ItemResponse>> responses = settle(held, state, true).iterator();
         return calls.stream()
-            .map(call -> state.holds(call.acks()) ? Optional.of(responses.next()) : Optional.<List<ItemResponse>>empty()).toList();
+            .map(call -> call.isDecidedOn(state) ? Optional.of(responses.next()) : Optional.<List<ItemResponse>>empty()).toList();
     }
 
     private List<List<ItemResponse>> settle(List<AckCall> calls, AckState state, boolean isBatch) {

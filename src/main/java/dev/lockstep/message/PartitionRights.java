@@ -15,27 +15,19 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Checks the caller's rights on partitions that it names by their ids. Must not be called inside a transaction.
  *
- * <p>A partition stays in its queue, so each cell remembers the queues for acks and leases. Only a restore or a failover can give an id to
- * another partition, and the node learns of that a moment later. So memory refuses no call, and allows only those that name a lease: no
- * lease of the former partition fits the new one.
+ * <p>A partition stays in its queue, so each cell remembers the queues for acks. Only a restore or a failover can give an id to another
+ * partition, and the node learns of that a moment later. So memory refuses no call, and the transaction of an ack checks its right again.
  */
 @NullMarked
 @ApplicationScoped
 public class PartitionRights implements Polled {
-    /** No partition has an id with this bit. */
-    private static final long ABSENT = 1L << 62;
-
     @Inject
     private PartitionQueueRepository repository;
     @Inject
@@ -53,34 +45,17 @@ public class PartitionRights implements Polled {
         if (!rights.isRestricted() || partitionId.isEmpty()) {
             return partitionId;
         }
-        Collection<Owner> found = transactions.call(() -> repository.owners(List.of(partitionId.getAsLong())));
+        Collection<Owner> found = owners(List.of(partitionId.getAsLong()));
         require(right, found, "partition");
         return found.isEmpty() && !rights.hasEverywhere(right) ? OptionalLong.empty() : partitionId;
     }
 
-    /**
-     * Requires the right to consume for each ack. Returns the acks to apply: one whose partition does not exist gets an id that none will
-     * have, because another queue could create it before the ack is applied.
-     */
-    public List<Ack> requireForAcks(List<Ack> acks) {
-        if (caller.rights().hasEverywhere(Right.CONSUME)) {
-            return acks;
+    /** Requires the right to consume for each ack, so that a call without it takes no lock and gets no stored response. */
+    public void requireForAcks(List<Ack> acks) {
+        if (!caller.rights().hasEverywhere(Right.CONSUME)) {
+            List<Long> partitionIds = acks.stream().map(Ack::partitionId).filter(id -> id >= 0).distinct().toList();
+            require(Right.CONSUME, known.find(partitionIds, this::mayConsume, this::owners).values(), "partition");
         }
-        Set<Long> withoutLease = acks.stream().filter(ack -> ack.leaseId() == null).map(Ack::partitionId).collect(Collectors.toSet());
-        Map<Long, Owner> owners = owners(acks.stream().map(Ack::partitionId).filter(id -> id >= 0).distinct().toList(),
-            owner -> !withoutLease.contains(owner.partitionId()) && mayConsume(owner));
-        require(Right.CONSUME, owners.values(), "partition");
-        return acks.stream().map(ack -> ack.partitionId() < 0 || owners.containsKey(ack.partitionId()) ? ack : absent(ack)).toList();
-    }
-
-    private static Ack absent(Ack ack) {
-        return new Ack(ack.transactionId(), ack.partitionId() | ABSENT, ack.consumerGroup(), ack.leaseId(), ack.status(), ack.error(),
-            ack.delay());
-    }
-
-    /** The id that the client has sent for an ack of {@link #requireForAcks}. */
-    public static long asSent(long partitionId) {
-        return partitionId < 0 ? partitionId : partitionId & ~ABSENT;
     }
 
     /** Requires the right to consume the partitions of a lease. False if the caller lacks it, but the lease has ended anyway. */
@@ -88,7 +63,7 @@ public class PartitionRights implements Polled {
         if (caller.rights().hasEverywhere(Right.CONSUME)) {
             return true;
         }
-        Collection<Owner> owners = owners(partitionIds, this::mayConsume).values();
+        Collection<Owner> owners = owners(partitionIds);
         if (!owners.stream().allMatch(this::mayConsume) && !isLive.getAsBoolean()) {
             return false;
         }
@@ -109,8 +84,8 @@ public class PartitionRights implements Polled {
         return isOfTenant(owner) && caller.rights().has(Right.CONSUME, owner.queue());
     }
 
-    private Map<Long, Owner> owners(List<Long> partitionIds, Predicate<Owner> isTrusted) {
-        return known.find(partitionIds, isTrusted, missing -> transactions.call(() -> repository.owners(missing)));
+    private List<Owner> owners(List<Long> partitionIds) {
+        return transactions.call(() -> repository.owners(partitionIds));
     }
 
     @Override

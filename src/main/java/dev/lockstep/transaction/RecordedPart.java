@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.message.PartitionName;
-import dev.lockstep.message.PartitionRights;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.KeyOperation.Write;
 import dev.lockstep.step.Timer;
@@ -40,7 +39,7 @@ public record RecordedPart(String type, String operation, String queue, String p
         List<RecordedPart> parts = new ArrayList<>();
         List<Ack> acks = call.held().isEmpty() ? call.acks() : call.held().stream().map(HeldMessage::ack).toList();
         acks.forEach(ack -> parts.add(new RecordedPart("ack", ack.status().name().toLowerCase(Locale.ROOT), null, null,
-            Long.toString(PartitionRights.asSent(ack.partitionId())), ack.transactionId(), ack.consumerGroup(), null, null, null, null)));
+            Long.toString(ack.partitionId()), ack.transactionId(), ack.consumerGroup(), null, null, null, null)));
         for (int i = 0; i < call.messages().size(); i++) {
             NewMessage message = call.messages().get(i);
             parts.add(new RecordedPart("push", null, message.queue(), message.partition(), null, transactionIds.get(i), null, null, null,

@@ -7,6 +7,7 @@ import dev.lockstep.kv.KvKey;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.platform.idempotency.IdempotencyKey;
 import dev.lockstep.platform.idempotency.KeyedCall;
+import dev.lockstep.platform.security.CallRights;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.trace.TraceContext;
 import dev.lockstep.pop.StepPop;
@@ -32,9 +33,10 @@ import java.util.stream.Stream;
  * @param key null if the step has none
  * @param handler null unless the step is that of a handler
  * @param isAtCommit whether a Java caller has left the step for the commit of its transaction
+ * @param rights of the caller's token, for the acks
  */
 public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage> messages, StepPop pop, IdempotencyKey key,
-                       HandlerPart handler, boolean isAtCommit) implements KeyedCall<Outcome> {
+                       HandlerPart handler, boolean isAtCommit, CallRights rights) implements KeyedCall<Outcome> {
     /** A batch does not make a larger step cheaper. */
     static final int MAX_BATCHED_PARTS = 40;
     static final int MAX_BATCHED_CHARACTERS = 65_536;
@@ -45,19 +47,19 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
     /** @param trace the trace that the pushed messages continue, or null */
     public static StepCall of(Caller caller, Step step, TraceContext trace) {
         List<NewMessage> messages = parts(step, Push.class).map(push -> NewMessage.of(push, caller.producerSub(), trace)).toList();
-        return new StepCall(caller, step, acks(step), messages, null, null, null, false);
+        return new StepCall(caller, step, acks(step), messages, null, null, null, false, CallRights.UNRESTRICTED);
     }
 
     StepCall with(StepPop next) {
-        return new StepCall(caller, step, acks, messages, next, key, handler, isAtCommit);
+        return new StepCall(caller, step, acks, messages, next, key, handler, isAtCommit, rights);
     }
 
     StepCall with(IdempotencyKey newKey) {
-        return new StepCall(caller, step, acks, messages, pop, newKey, handler, isAtCommit);
+        return new StepCall(caller, step, acks, messages, pop, newKey, handler, isAtCommit, rights);
     }
 
     public StepCall with(HandlerPart part) {
-        return new StepCall(caller, step, acks, messages, pop, key, part, isAtCommit);
+        return new StepCall(caller, step, acks, messages, pop, key, part, isAtCommit, rights);
     }
 
     /** The completed messages of a transactional handler. */
@@ -67,15 +69,15 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
 
     /** The step of several calls of a handler, whose messages continue a trace each. */
     public StepCall withMessages(List<NewMessage> traced) {
-        return new StepCall(caller, step, acks, traced, pop, key, handler, isAtCommit);
+        return new StepCall(caller, step, acks, traced, pop, key, handler, isAtCommit, rights);
     }
 
-    StepCall withAcks(List<Ack> checked) {
-        return new StepCall(caller, step, checked, messages, pop, key, handler, isAtCommit);
+    StepCall with(CallRights restricted) {
+        return new StepCall(caller, step, acks, messages, pop, key, handler, isAtCommit, restricted);
     }
 
     StepCall atCommit() {
-        return new StepCall(caller, step, acks, messages, pop, key, handler, true);
+        return new StepCall(caller, step, acks, messages, pop, key, handler, true, rights);
     }
 
     /**

@@ -12,7 +12,6 @@ import dev.lockstep.kv.KvDecision;
 import dev.lockstep.kv.KvKey;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.message.PartitionName;
-import dev.lockstep.message.PartitionRights;
 import dev.lockstep.message.PushDecision;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.wake.PartitionsReady;
@@ -99,7 +98,7 @@ record StepDecision(StepCall call, CursorChanges cursors, AckDecision acks, KvDe
             return "an acked message's partition does not exist";
         }
         long rejected = decision.results().stream().filter(result -> isRejected(result) && result.ack().partitionId() == partitionId).count();
-        return rejected + " acked message(s) on partition " + PartitionRights.asSent(partitionId)
+        return rejected + " acked message(s) on partition " + partitionId
             + " are not leased by this worker or were already acked";
     }
 

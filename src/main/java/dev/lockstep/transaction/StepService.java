@@ -3,6 +3,7 @@ package dev.lockstep.transaction;
 import com.github.f4b6a3.uuid.UuidCreator;
 import dev.lockstep.ack.AckDecision;
 import dev.lockstep.ack.AckNotifier;
+import dev.lockstep.ack.AckRights;
 import dev.lockstep.ack.CursorRepository;
 import dev.lockstep.append.Appends;
 import dev.lockstep.append.Origin;
@@ -99,6 +100,7 @@ public class StepService {
             throw new StepRefusedException(ErrorCode.REJECTED_ACK.wireName(),
                 call.held().get(0).isShared() ? "the lease is lost" : "the handler ended its transaction, or settled its message, by itself");
         }
+        AckRights.require(call.rights(), call.tenant(), call.acks(), state.cursors());
         StepDecision decision = decide(call, state);
         return write(List.of(decision), List.of(), state, false).get(0).tell();
     }
@@ -153,7 +155,7 @@ public class StepService {
     }
 
     private Attempt attempt(StepCall call, State state) {
-        if (!state.holds(call)) {
+        if (!state.holds(call) || !AckRights.allow(call.rights(), call.tenant(), call.acks(), state.cursors())) {
             return new Attempt(call, null, null);
         }
         try {

@@ -137,7 +137,8 @@ public class TransactionResource {
         if (pop != null) {
             rights.require(Right.CONSUME, pop.target().queue());
         }
-        return call.withAcks(partitionRights.requireForAcks(call.acks()));
+        partitionRights.requireForAcks(call.acks());
+        return call.with(rights);
     }
 
     private static void warnOfAckWithoutGroup(Step step, byte[] body, StepRefusedException refused) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.ack.AckResponses.ItemResponse;
 import dev.lockstep.platform.batch.Batches;
+import dev.lockstep.platform.security.CallRights;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.step.Ack;
 import java.util.Arrays;
@@ -27,7 +28,7 @@ class AckCallTest {
 
     @Test
     void sharesNoBatchWithAnotherTenant() {
-        assertFalse(Batches.canShare(call("g", 7L), AckCall.of(OTHER, acks("g", 8L))));
+        assertFalse(Batches.canShare(call("g", 7L), AckCall.of(OTHER, CallRights.UNRESTRICTED, acks("g", 8L))));
     }
 
     @Test
@@ -48,7 +49,7 @@ class AckCallTest {
     }
 
     private static AckCall call(String group, long... partitionIds) {
-        return AckCall.of(Caller.ANONYMOUS, acks(group, partitionIds));
+        return AckCall.of(Caller.ANONYMOUS, CallRights.UNRESTRICTED, acks(group, partitionIds));
     }
 
     private static AckCall callOf(int items) {

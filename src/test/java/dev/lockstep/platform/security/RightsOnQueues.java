@@ -10,6 +10,7 @@ import dev.lockstep.testing.CountingProxy;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.ServerProcess;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,8 @@ import java.util.UUID;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
 /** Calls that name several queues, or name one indirectly. Each test has a tenant of its own. */
@@ -139,13 +142,17 @@ interface RightsOnQueues {
     }
 
     /** Periodic jobs add round trips, so the test looks for a step between them. A look-up would add two to every step. */
-    @Test
-    default void aStepWithPatternsTakesItsThreeRoundTrips() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    default void aStepWithPatternsTakesItsThreeRoundTrips(boolean namesLease) {
         UUID tenant = UUID.randomUUID();
         TestCaller service = as(tenant, "consume:mine", "write-only:next");
         Awaitility.await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(20)).until(() -> {
-            Map<String, Object> step = Map.of("operations", List.of(ack(leased(tenant, "mine")), Map.of("type", "push", "items",
-                List.of(item("next")))));
+            Map<String, Object> ack = ack(leased(tenant, "mine"));
+            if (!namesLease) {
+                ack.remove("leaseId");
+            }
+            Map<String, Object> step = Map.of("operations", List.of(ack, Map.of("type", "push", "items", List.of(item("next")))));
             long before = wire().roundTrips();
             assertTrue(service.post("/api/v1/transaction", step).json().get("success").asBoolean());
             return wire().roundTrips() - before;
@@ -203,18 +210,33 @@ interface RightsOnQueues {
         }
     }
 
-    /** Until the node notices a restore, only a lease tells that an id still means the partition that it remembers. */
-    @Test
-    default void allowsNoAckWithoutALeaseFromMemory() {
+    /** Until the node notices a restore, an id that it remembers may be a partition of another queue. Renaming the queue does the same. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    default void allowsNothingFromMemoryAlone(boolean ordered) {
         UUID tenant = UUID.randomUUID();
         TestCaller service = as(tenant, "consume:mine");
-        Map<String, Object> ack = ack(leased(tenant, "mine"));
-        assertEquals(200, service.post("/api/v1/lease/" + ((JsonNode) ack.remove("leaseId")).asText() + "/extend", "{}").status());
+        as(tenant, "admin").post("/api/v1/configure", Map.of("queue", "mine", "ordered", ordered));
+        JsonNode settled = leased(tenant, "mine");
+        assertTrue(service.post("/api/v1/ack", ack(settled)).json().at("/0/success").asBoolean());
+        JsonNode open = leased(tenant, "mine");
+        String lease = open.get("leaseId").asText();
+        String madeUp = "00000000" + lease.substring(8);
 
         server().database().execute("update lockstep.queue set name = 'theirs' where tenant = ?::uuid", tenant.toString());
 
-        assertLacks("consume on the queue of this partition", service.post("/api/v1/ack", ack));
-        assertEquals(403, service.post("/api/v1/transaction", Map.of("operations", List.of(ack))).status());
+        for (JsonNode message : List.of(settled, open)) {
+            for (String named : Arrays.asList(madeUp, lease, null)) {
+                Map<String, Object> ack = ack(message);
+                ack.put("leaseId", named);
+                assertLacks("consume on the queue of this partition", service.post("/api/v1/ack", ack));
+                Response step = service.post("/api/v1/transaction", Map.of("operations", List.of(ack)));
+                assertEquals("403 forbidden", step.status() + " " + step.json().get("reason").asText());
+            }
+        }
+        assertLacks("consume on the queue of this lease", service.post("/api/v1/lease/" + lease + "/extend", "{}"));
+        JsonNode acked = as(tenant, "consume:theirs").post("/api/v1/ack", ack(open)).json().get(0);
+        assertTrue(acked.get("success").asBoolean() && !acked.get("noop").asBoolean(), acked::toString);
     }
 
     private TestCaller as(UUID tenant, String... roles) {
