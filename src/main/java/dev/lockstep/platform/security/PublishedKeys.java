@@ -28,10 +28,13 @@ final class PublishedKeys implements VerificationKeyResolver {
     private final HttpsJwks provider;
     private final long refreshNanos;
     private final Executor background;
-    private volatile JwksVerificationKeyResolver keys = new JwksVerificationKeyResolver(List.of());
+    private volatile Fetched keys = new Fetched(new JwksVerificationKeyResolver(List.of()), 0);
     private volatile long fetchedAt = System.nanoTime();
     private boolean fetching;
     private long startedAt = System.nanoTime() - PAUSE_NANOS;
+
+    private record Fetched(JwksVerificationKeyResolver resolver, long version) {
+    }
 
     /** @param refresh the age at which the keys are fetched again */
     PublishedKeys(HttpsJwks provider, Duration refresh, Executor background) {
@@ -44,11 +47,16 @@ final class PublishedKeys implements VerificationKeyResolver {
     public Key resolveKey(JsonWebSignature token, List<JsonWebStructure> nesting) throws UnresolvableKeyException {
         refresh();
         try {
-            return keys.resolveKey(token, nesting);
+            return keys.resolver().resolveKey(token, nesting);
         } catch (UnresolvableKeyException e) {
             fetchInBackground();
             throw e;
         }
+    }
+
+    /** How often the keys were fetched. */
+    long version() {
+        return keys.version();
     }
 
     /** Fetches the keys in the background if they are old. */
@@ -74,7 +82,7 @@ final class PublishedKeys implements VerificationKeyResolver {
             JwksVerificationKeyResolver fetched = new JwksVerificationKeyResolver(provider.getJsonWebKeys());
             // a token without a key id is checked with each key that fits its algorithm
             fetched.setDisambiguateWithVerifySignature(true);
-            keys = fetched;
+            keys = new Fetched(fetched, keys.version() + 1);
             fetchedAt = System.nanoTime();
         } catch (IOException | JoseException | RuntimeException e) {
             LOG.log(System.Logger.Level.WARNING, "Cannot fetch the keys for tokens from {0}: {1}",

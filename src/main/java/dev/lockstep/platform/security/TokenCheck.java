@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.jose4j.jwa.AlgorithmConstraints;
 import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
 import org.jose4j.jwt.JwtClaims;
+import org.jose4j.jwt.NumericDate;
 import org.jose4j.jwt.consumer.ErrorCodes;
 import org.jose4j.jwt.consumer.InvalidJwtException;
 import org.jose4j.jwt.consumer.JwtConsumer;
@@ -48,8 +49,11 @@ final class TokenCheck {
     private final String roleClaim;
     private final String rolesClaim;
     private final RoleNames roleNames;
+    private final TokenKeys keys;
+    private final RecentTokens recent = new RecentTokens();
 
     TokenCheck(Settings settings, TokenKeys keys) {
+        this.keys = keys;
         String issuer = settings.text(Setting.JWT_ISSUER);
         String audience = settings.text(Setting.JWT_AUDIENCE);
         JwtConsumerBuilder builder = new JwtConsumerBuilder()
@@ -75,6 +79,10 @@ final class TokenCheck {
     }
 
     User check(String token) throws AccessRefusedException {
+        return recent.check(token, NumericDate.now().getValue(), keys.version(), this::verify);
+    }
+
+    private User verify(String token) throws AccessRefusedException {
         try {
             JwtClaims claims = consumer.processToClaims(token);
             return new User(subject(claims), rights(claims));

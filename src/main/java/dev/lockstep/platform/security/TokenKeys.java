@@ -90,6 +90,11 @@ final class TokenKeys implements VerificationKeyResolver {
         return algorithms;
     }
 
+    /** Changes whenever the keys may have. */
+    long version() {
+        return published == null ? 0 : published.version();
+    }
+
     /** Fetches the published keys and waits for them, so that the first calls do not meet a server without keys. */
     void load() {
         if (published != null) {

@@ -53,6 +53,22 @@ class PublishedKeysTest {
     }
 
     @Test
+    void refusesAKnownTokenAsSoonAsItsKeyIsWithdrawn() throws Exception {
+        Settings settings = Settings.of(Map.of("JWT_ALGORITHM", "RS256", "JWT_JWKS_URL", provider.url()));
+        TokenKeys keys = new TokenKeys(settings, background::add);
+        TokenCheck tokens = new TokenCheck(settings, keys);
+        String token = Tokens.key("RS256", RSA.getPrivate()).with("kid", "r").of(Map.of("sub", "x"));
+        provider.publish(Map.of("r", RSA.getPublic()));
+        keys.load();
+        assertEquals("x", tokens.check(token).subject());
+
+        provider.publish(Map.of("e", EDWARDS.getPublic()));
+        keys.load();
+
+        assertRefused(Reason.UNKNOWN_KEY_ID, tokens, token);
+    }
+
+    @Test
     void checksATokenWithoutKeyIdWithEachKeyThatFits() throws Exception {
         KeyPair other = Tokens.newPair("RSA");
         provider.publish(Map.of("1", other.getPublic(), "2", RSA.getPublic(), "3", EDWARDS.getPublic()));
