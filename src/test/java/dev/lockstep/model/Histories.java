@@ -1,9 +1,12 @@
 package dev.lockstep.model;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.lockstep.model.History.Consumers;
 import dev.lockstep.testing.Http;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,12 +29,24 @@ final class Histories {
 
     private Histories() {}
 
-    /** @param withFunctions whether handlers use the database's functions */
-    static List<String> failures(Consumers consumers, boolean withFunctions) throws InterruptedException, ExecutionException {
+    /**
+     * @param withFunctions whether handlers use the database's functions
+     * @param withRights whether the server asks for tokens, and has rights per queue
+     */
+    static void compare(Consumers consumers, boolean withFunctions, boolean withRights) throws InterruptedException, ExecutionException {
+        List<String> failures = failures(consumers, withFunctions, withRights);
+        failures.forEach(System.out::println);
+        assertTrue(failures.isEmpty(), () -> failures.size() + " histories disagree, and the output has them all. The shortest is "
+            + failures.stream().min(Comparator.comparingInt(String::length)).orElseThrow());
+    }
+
+    private static List<String> failures(Consumers consumers, boolean withFunctions, boolean withRights)
+            throws InterruptedException, ExecutionException {
         long first = SEED == null ? 1 : SEED;
-        int seeds = Integer.getInteger("model.seeds", SEED != null ? 1 : LONG ? 200 : consumers == Consumers.POPS ? SEEDS_OF_POPS : 6);
+        int usual = consumers == Consumers.POPS && !withRights ? SEEDS_OF_POPS : 6;
+        int seeds = Integer.getInteger("model.seeds", SEED != null ? 1 : LONG ? 200 : usual);
         List<Callable<Optional<String>>> runs = LongStream.range(first, first + seeds)
-            .<Callable<Optional<String>>>mapToObj(seed -> () -> failure(seed, consumers)).toList();
+            .<Callable<Optional<String>>>mapToObj(seed -> () -> failure(seed, consumers, withRights)).toList();
         ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
         useFunctions(withFunctions);
         try {
@@ -51,14 +66,14 @@ final class Histories {
         Judge.require(answer.equals(Boolean.toString(on)), "the functions cannot be switched: %s", answer);
     }
 
-    private static Optional<String> failure(long seed, Consumers consumers) throws SQLException {
+    private static Optional<String> failure(long seed, Consumers consumers, boolean withRights) throws SQLException {
         List<Integer> steps = IntStream.rangeClosed(1, STEPS).boxed().toList();
-        Optional<String> failure = failure(seed, consumers, steps);
+        Optional<String> failure = failure(seed, consumers, withRights, steps);
         for (int cut = STEPS / 2; SHRINKS && failure.isPresent() && cut > 0; cut /= 2) {
             for (int end = steps.size(); end > 0; end -= cut) {
                 List<Integer> fewer = new ArrayList<>(steps);
                 fewer.subList(Math.max(0, end - cut), end).clear();
-                Optional<String> shorter = failure(seed, consumers, fewer);
+                Optional<String> shorter = failure(seed, consumers, withRights, fewer);
                 if (shorter.isPresent()) {
                     steps = fewer;
                     failure = shorter;
@@ -68,8 +83,8 @@ final class Histories {
         return failure;
     }
 
-    private static Optional<String> failure(long seed, Consumers consumers, List<Integer> steps) throws SQLException {
-        try (ServedQueue queue = new ServedQueue()) {
+    private static Optional<String> failure(long seed, Consumers consumers, boolean withRights, List<Integer> steps) throws SQLException {
+        try (ServedQueue queue = new ServedQueue(withRights)) {
             History history = new History(queue, seed, consumers);
             try {
                 history.run(steps);

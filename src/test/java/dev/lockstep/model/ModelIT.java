@@ -1,13 +1,9 @@
 package dev.lockstep.model;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import dev.lockstep.model.History.Consumers;
 import dev.lockstep.testing.FullTier;
 import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
-import java.util.Comparator;
-import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -63,9 +59,6 @@ class ModelIT {
     }
 
     private static void compare(Consumers consumers, boolean withFunctions) throws InterruptedException, ExecutionException {
-        List<String> failures = Histories.failures(consumers, withFunctions);
-        failures.forEach(System.out::println);
-        assertTrue(failures.isEmpty(), () -> failures.size() + " histories disagree, and the output has them all. The shortest is "
-            + failures.stream().min(Comparator.comparingInt(String::length)).orElseThrow());
+        Histories.compare(consumers, withFunctions, false);
     }
 }

@@ -47,12 +47,16 @@ final class ServedQueue implements AutoCloseable {
     final String ledger = name + "-ledger";
     /** Gets the messages of timers that wait for bundles. */
     final String reports = name + "-reports";
-    private final Http http = Http.ofTestServer();
+    private final boolean withRights;
+    private final Http http;
     private final Connection database;
     private final Map<String, String> partitionIds = new HashMap<>();
     private final String id;
 
-    ServedQueue() throws SQLException {
+    /** @param withRights whether each call has a token for this queue alone, and a {@link Neighbour} tries it first */
+    ServedQueue(boolean withRights) throws SQLException {
+        this.withRights = withRights;
+        http = withRights ? Neighbour.withRole("admin:" + name + "*") : Http.ofTestServer();
         database = TestDatabase.ofTestServer().open();
         configure(Map.of());
         id = column("select id from lockstep.queue where name = ?", name).get(0);
@@ -76,15 +80,22 @@ final class ServedQueue implements AutoCloseable {
 
     /** Paths begin behind {@code /api/v1/}. */
     Response post(String path, Object body) {
-        return http.post("/api/v1/" + path, body);
+        return send("POST", path, body);
     }
 
     Response get(String path, Map<String, Object> query) {
-        return http.get("/api/v1/" + path + query(query));
+        return send("GET", path + query(query), null);
     }
 
     Response delete(String path) {
-        return http.delete("/api/v1/" + path);
+        return send("DELETE", path, null);
+    }
+
+    private Response send(String method, String path, Object body) {
+        if (withRights) {
+            Neighbour.attempt(method, "/api/v1/" + path, body);
+        }
+        return http.send(method, "/api/v1/" + path, body, Map.of());
     }
 
     Response configure(Map<String, Object> options) {
