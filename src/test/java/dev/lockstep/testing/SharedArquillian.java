@@ -18,6 +18,8 @@ public final class SharedArquillian implements AfterAllCallback {
         PatientWaits.set();
         // or each answer of a proxy or a mock in the tests waits 40 ms
         System.setProperty("sun.net.httpserver.nodelay", "true");
+        // or a request can meet the server as it closes a connection that was idle for a minute
+        System.setProperty("jdk.httpclient.keepalive.timeout", "30");
     }
 
     @Override
