@@ -50,7 +50,7 @@ final class TokenCheck {
     private final String rolesClaim;
     private final RoleNames roleNames;
     private final TokenKeys keys;
-    private final RecentTokens recent = new RecentTokens();
+    private final RecentTokens<User> recent = new RecentTokens<>();
 
     TokenCheck(Settings settings, TokenKeys keys) {
         this.keys = keys;

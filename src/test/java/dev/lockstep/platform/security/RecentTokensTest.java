@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RecentTokensTest {
-    private final RecentTokens recent = new RecentTokens();
+    private final RecentTokens<User> recent = new RecentTokens<>();
     private final List<String> checked = new ArrayList<>();
 
     @Test
