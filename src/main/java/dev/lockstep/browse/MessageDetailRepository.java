@@ -77,7 +77,7 @@ public class MessageDetailRepository extends PipelineRepository {
     private MessageRowRepository messages;
 
     @Inject
-    private StandingRepository standings;
+    private DeliveryStatusRepository standings;
 
     /** Empty if the message does not exist. Without an offset it is the newest message with the transactionId */
     Optional<MessageDetail> detail(UUID tenant, long partitionId, String transactionId, @Nullable Long offset) {

@@ -56,7 +56,7 @@ public class MessageResource {
     @Inject
     private MessageDetailRepository details;
     @Inject
-    private StandingRepository standings;
+    private DeliveryStatusRepository standings;
 
     @Inject
     private ReplayService replays;

@@ -26,8 +26,8 @@ public final class MessageViews {
      * @param states of each message over all groups, filters considered; absent unless they were asked for
      */
     public record MessageList(List<MessageView> messages, int total, Page pagination, Readers mode,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Standing.State> states) {
-        MessageList with(@Nullable List<Standing.State> ofMessages) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<DeliveryStatus.State> states) {
+        MessageList with(@Nullable List<DeliveryStatus.State> ofMessages) {
             return new MessageList(messages, total, pagination, mode, ofMessages);
         }
     }
@@ -89,7 +89,7 @@ public final class MessageViews {
      */
     public record MessageDetail(@JsonUnwrapped MessageView message, @Nullable String errorMessage, @Nullable String errorDetail,
             long retryCount, @Nullable QueueOptions queueConfig, Readers mode, List<GroupProgress> consumerGroups, List<Copy> copies,
-        List<Standing> standings) {
+        List<DeliveryStatus> standings) {
     }
 
     /**

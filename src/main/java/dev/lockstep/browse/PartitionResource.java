@@ -46,7 +46,7 @@ public class PartitionResource {
     @Inject
     private PartitionBrowseRepository partitions;
     @Inject
-    private StandingRepository standings;
+    private DeliveryStatusRepository standings;
 
     @Inject
     private PartitionControlService controls;

@@ -1,9 +1,9 @@
 package dev.lockstep.browse;
 
 import dev.lockstep.browse.QueueViews.Consumed;
-import dev.lockstep.browse.QueueViews.Lane;
 import dev.lockstep.browse.QueueViews.PartitionDetail;
 import dev.lockstep.browse.QueueViews.QueueDetail;
+import dev.lockstep.browse.QueueViews.QueueOutline;
 import dev.lockstep.browse.QueueViews.Sizes;
 import dev.lockstep.browse.QueueViews.Usage;
 import dev.lockstep.group.Backlog;
@@ -159,8 +159,8 @@ public class QueueBrowseRepository extends PipelineRepository {
     }
 
     /** A page of the tenant's queues, with nothing but the numbers of their partitions. */
-    List<Lane> lanes(UUID tenant, Page page) {
-        return search(LANES, row -> new Lane(Columns.uuid(row, "public_id"), row.getString("name"),
+    List<QueueOutline> lanes(UUID tenant, Page page) {
+        return search(LANES, row -> new QueueOutline(Columns.uuid(row, "public_id"), row.getString("name"),
             row.getString("name"), row.getLong("partitions"), micros(row, "created_at")), tenant, page.limit(), page.offset()).list();
     }
 

@@ -3,8 +3,8 @@ package dev.lockstep.browse;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.lockstep.browse.QueueViews.Depth;
-import dev.lockstep.browse.QueueViews.Lane;
 import dev.lockstep.browse.QueueViews.QueueDetail;
+import dev.lockstep.browse.QueueViews.QueueOutline;
 import dev.lockstep.browse.QueueViews.Sizes;
 import dev.lockstep.browse.QueueViews.Usage;
 import dev.lockstep.browse.StateCountRepository.QueueStates;
@@ -78,7 +78,7 @@ public class QueueResource {
     }
 
     /** The queues without their statistics, for clients that only ask which queues there are. */
-    public record Lanes(List<Lane> queues, String stats) {
+    public record Lanes(List<QueueOutline> queues, String stats) {
     }
 
     /** What a deletion found. A missing queue is not an error. */

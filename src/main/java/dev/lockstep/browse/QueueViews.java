@@ -27,7 +27,7 @@ public final class QueueViews {
     }
 
     /** @param partitions how many there are */
-    public record Lane(UUID id, String name, String queue, long partitions, String createdAt) {
+    public record QueueOutline(UUID id, String name, String queue, long partitions, String createdAt) {
     }
 
     /**

@@ -1,7 +1,7 @@
 package dev.lockstep.browse;
 
-import dev.lockstep.browse.Standing.State;
-import dev.lockstep.browse.StandingRepository.Pair;
+import dev.lockstep.browse.DeliveryStatus.State;
+import dev.lockstep.browse.DeliveryStatusRepository.Pair;
 import dev.lockstep.group.AtWork;
 import dev.lockstep.group.Backlog;
 import dev.lockstep.group.FilteredPartition;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the messages that a group has not settled, partition by partition and in the order of their offsets. Cursors and open messages say
- * where to look, and {@link StandingRepository} says what is there. Nothing is locked.
+ * where to look, and {@link DeliveryStatusRepository} says what is there. Nothing is locked.
  */
 @NullMarked
 @ApplicationScoped
@@ -64,7 +64,7 @@ public class UnsettledRepository extends PipelineRepository {
     private static final String IS_LEASED = AtWork.openMessage("o", "clock_timestamp()");
 
     @Inject
-    private StandingRepository standings;
+    private DeliveryStatusRepository standings;
 
     @Inject
     private MatchRepository matches;
@@ -91,7 +91,7 @@ public class UnsettledRepository extends PipelineRepository {
      *
      * @param next the {@code after} of the next page; null if this is the last
      */
-    public record UnsettledList(List<Standing> messages, @Nullable String next) {
+    public record UnsettledList(List<DeliveryStatus> messages, @Nullable String next) {
     }
 
     /** Where a page begins. */
@@ -123,7 +123,7 @@ public class UnsettledRepository extends PipelineRepository {
         for (Range range : places.list().stream().flatMap(List::stream).toList()) {
             long at = walk.through(range, range.partitionId() == start.partitionId() ? start.offset() : 0);
             if (walk.found.size() > limit) {
-                Standing next = walk.found.get(limit);
+                DeliveryStatus next = walk.found.get(limit);
                 return new UnsettledList(List.copyOf(walk.found.subList(0, limit)), Start.text(next.partitionId(), next.offset()));
             }
             if (at < range.end()) {
@@ -159,7 +159,7 @@ public class UnsettledRepository extends PipelineRepository {
         private final String group;
         private final Kind kind;
         private final int limit;
-        private final List<Standing> found = new ArrayList<>();
+        private final List<DeliveryStatus> found = new ArrayList<>();
         private int examined;
         private long cost;
 

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param cap null if the queue does not limit deliveries without an ack
  * @param limitValue what the next message counts for if a field of the payload decides that, empty without the field
  * @param sharing null if the partition is read in order
- * @param sieve null if the group has no filter and none of the messages expires
+ * @param window null if the group has no filter and none of the messages expires
  */
 @NullMarked
 public record Candidate(long partitionId, String partition, long queueId, String queue, UUID tenant, long logStart, long nextOffset,
@@ -39,7 +39,7 @@ public record Candidate(long partitionId, String partition, long queueId, String
                  long ripeEnd, @Nullable Instant ripeAt, @Nullable Instant quietAt, boolean conflation, boolean isAging,
                  @Nullable Lease lease, @Nullable Instant notBefore, @Nullable Long attemptOffset, int attemptCount, long largestMessage,
                  @Nullable Measured measured, @Nullable List<Long> notForGroup, @Nullable DeliveryCap cap,
-                 @Nullable String limitValue, @Nullable Sharing sharing, @Nullable Sieve sieve) {
+                 @Nullable String limitValue, @Nullable Sharing sharing, @Nullable MatchWindow window) {
     /** What a message needs besides its payload and its transactionId. */
     public static final int BYTES_PER_MESSAGE = 512;
     /** How many of the next messages are looked at, where some of them are for one group alone. */
@@ -49,10 +49,10 @@ public record Candidate(long partitionId, String partition, long queueId, String
     record Measured(long messages, long bytes) {
     }
 
-    Candidate with(Sieve sifted) {
+    Candidate with(MatchWindow scanned) {
         return new Candidate(partitionId, partition, queueId, queue, tenant, logStart, nextOffset, lastCreatedAt, rule,
             registered, hasCursor, locked, nextRead, ripeEnd, ripeAt, quietAt, conflation, isAging, lease, notBefore, attemptOffset,
-            attemptCount, largestMessage, measured, notForGroup, cap, limitValue, sharing, sifted);
+            attemptCount, largestMessage, measured, notForGroup, cap, limitValue, sharing, scanned);
     }
 
     /** Null if the queue has none. */
@@ -62,7 +62,7 @@ public record Candidate(long partitionId, String partition, long queueId, String
 
     /** The stored form of the group's filter; null without one. */
     public @Nullable String filter() {
-        return sieve == null ? null : sieve.filter();
+        return window == null ? null : window.filter();
     }
 
     public FilteredPartition filteredFor(String group) {

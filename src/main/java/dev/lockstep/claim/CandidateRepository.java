@@ -238,7 +238,7 @@ public class CandidateRepository extends PipelineRepository {
             row.getLong("largest_message"), filter == null ? measured(row) : null,
             filter == null ? Columns.longs(row, "not_for_group") : null, isLocked ? cap(row) : null,
             run == null ? null : run.get(0), sharing(row, askedAt),
-            Sieve.of(filter, row.getBoolean("may_expire"), row.getBoolean("has_gaps")));
+            MatchWindow.of(filter, row.getBoolean("may_expire"), row.getBoolean("has_gaps")));
     }
 
     /** A group that was conflating before its queue became a work queue goes on so. */

@@ -28,7 +28,7 @@ public record Claim(Candidate candidate, long start, long end, long deliverFrom,
 
     /** The offsets that it delivers, if it may have gaps. */
     List<Long> matches() {
-        return Objects.requireNonNull(candidate.sieve()).matches().stream()
+        return Objects.requireNonNull(candidate.window()).matches().stream()
             .filter(offset -> deliverFrom <= offset && offset <= end).toList();
     }
 

@@ -97,7 +97,7 @@ public final class ClaimDecision {
     private Candidate shared;
     private Limits.Key sharedLimit;
     private boolean unregistered;
-    private int unsifted;
+    private int unscanned;
     private long budget;
     private long bytes;
 
@@ -224,9 +224,9 @@ public final class ClaimDecision {
         return candidates.stream().anyMatch(candidate -> candidate.filter() != null);
     }
 
-    /** How many candidates may have a message behind those that {@link Sifter} has looked at. */
-    public int unsifted() {
-        return unsifted;
+    /** How many candidates may have a message behind those that {@link MessageSkipper} has looked at. */
+    public int unscanned() {
+        return unscanned;
     }
 
     /** Whether a candidate was not claimed because the group is not registered on its queue. */
@@ -239,7 +239,7 @@ public final class ClaimDecision {
      * a message was given up that had others behind it.
      */
     public boolean mayFindMore() {
-        return unregistered || unsifted > 0 || sharesMore() || expired.stream().anyMatch(Expired::givenUp);
+        return unregistered || unscanned > 0 || sharesMore() || expired.stream().anyMatch(Expired::givenUp);
     }
 
     /** The most bytes that the claimed messages may have. */
@@ -305,15 +305,15 @@ public final class ClaimDecision {
             later.add(new Later(candidate.partitionId(), wait.get()));
         } else if (isFull() || claims.size() >= request.partitions()) {
             untouched.add(candidate.partitionId());
-        } else if (candidate.sieve() == null) {
+        } else if (candidate.window() == null) {
             claim(candidate, start, Math.min(end, candidate.ripeEnd()) - 1, now);
-        } else if (start < candidate.sieve().end()) {
-            claim(candidate, start, Math.min(Math.min(end, candidate.ripeEnd()), candidate.sieve().end()) - 1, now);
+        } else if (start < candidate.window().end()) {
+            claim(candidate, start, Math.min(Math.min(end, candidate.ripeEnd()), candidate.window().end()) - 1, now);
         } else {
             if (start > next) {
                 passed.add(new Passed(candidate, start - 1));
             }
-            unsifted++;
+            unscanned++;
             later.add(new Later(candidate.partitionId(), Duration.ZERO));
         }
     }
@@ -382,7 +382,7 @@ public final class ClaimDecision {
             messages = Math.min(messages, attempt > 1 ? 1 : request.perPartition());
         }
         Claim all = new Claim(candidate, start, last, first, attempt, leaseSeconds(candidate));
-        if (candidate.filter() != null && !candidate.sieve().matches().contains(all.deliverFrom())) {
+        if (candidate.filter() != null && !candidate.window().matches().contains(all.deliverFrom())) {
             // retention has removed the first match since it was found
             later.add(new Later(candidate.partitionId(), BUSY));
             return;

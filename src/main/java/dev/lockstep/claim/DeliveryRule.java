@@ -9,8 +9,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says whether a message may be delivered now, by the options of its queue. Both engines ask it: {@link ClaimDecision} and {@link Sifter}
- * for ordered partitions, {@code HandOutDecision} for work queues. {@link CandidateRepository} loads it.
+ * Says whether a message may be delivered now, by the options of its queue. Both engines ask it: {@link ClaimDecision} and
+ * {@link MessageSkipper} for ordered partitions, {@code HandOutDecision} for work queues. {@link CandidateRepository} loads it.
  *
  * @param leaseTime the option of that name, in seconds
  * @param maxDeliveries 0 for any number

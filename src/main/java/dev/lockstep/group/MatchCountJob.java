@@ -35,7 +35,7 @@ public class MatchCountJob implements PeriodicJob {
     @Inject
     private Transactions transactions;
 
-    private final Unjudged unjudged = new Unjudged();
+    private final PendingFilterScans pendingScans = new PendingFilterScans();
     private volatile boolean hasFilters = true;
     private volatile @Nullable Run latest;
 
@@ -58,7 +58,7 @@ public class MatchCountJob implements PeriodicJob {
     }
 
     void changed(@Observes PartitionsReady ready) {
-        unjudged.add(ready.queueId(), ready.partitionIds());
+        pendingScans.add(ready.queueId(), ready.partitionIds());
     }
 
     @Override
@@ -66,18 +66,18 @@ public class MatchCountJob implements PeriodicJob {
         latest = run;
         Map<Long, String> filtered = transactions.call(counts::filteredQueues);
         hasFilters = !filtered.isEmpty();
-        Unjudged.Places places = unjudged.take(filtered, System.nanoTime());
+        PendingFilterScans.Places places = pendingScans.take(filtered, System.nanoTime());
         if (places.queueIds().isEmpty() && places.partitionIds().isEmpty()) {
             return;
         }
         boolean isDone = false;
         try {
             List<FilteredPartition> outdated = transactions.call(() -> counts.outdated(places));
-            unjudged.add(new Unjudged.Places(Set.of(), judge(outdated)));
+            pendingScans.add(new PendingFilterScans.Places(Set.of(), judge(outdated)));
             isDone = outdated.size() < MatchCountRepository.MAX_PARTITIONS;
         } finally {
             if (!isDone) {
-                unjudged.add(places);
+                pendingScans.add(places);
             }
         }
     }

@@ -79,7 +79,7 @@ public class MatchCountRepository extends PipelineRepository {
     }
 
     /** Some of those in these places. */
-    List<FilteredPartition> outdated(Unjudged.Places places) {
+    List<FilteredPartition> outdated(PendingFilterScans.Places places) {
         return Stream.concat(outdatedAmong("g.queue_id", places.queueIds()), outdatedAmong("p.id", places.partitionIds())).toList();
     }
 

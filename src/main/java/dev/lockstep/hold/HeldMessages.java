@@ -6,9 +6,9 @@ import dev.lockstep.claim.ClaimDecision;
 import dev.lockstep.claim.ClaimDecision.Candidates;
 import dev.lockstep.claim.Claims;
 import dev.lockstep.claim.Delivery;
+import dev.lockstep.claim.MessageSkipper;
 import dev.lockstep.claim.PopRepository;
 import dev.lockstep.claim.PopRequest;
-import dev.lockstep.claim.Sifter;
 import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.CursorLockRepository;
 import dev.lockstep.cursor.CursorWriteRepository;
@@ -41,7 +41,7 @@ public class HeldMessages {
     @Inject
     private PopRepository pops;
     @Inject
-    private Sifter sifter;
+    private MessageSkipper skipper;
     @Inject
     private HeldRepository held;
     @Inject
@@ -77,15 +77,15 @@ public class HeldMessages {
             return Optional.of(new Found(List.of(next.get()), null));
         }
         Supplier<Candidates> load = () -> partitions.lockById(Caller.DEFAULT_TENANT, List.of(request), List.of(partitionId));
-        Sifter.Sifted sifted = sifter.sift(load.get(), List.of(request), load);
-        if (sifted.moved()) {
+        MessageSkipper.Skipped skipped = skipper.skip(load.get(), List.of(request), load);
+        if (skipped.moved()) {
             return Optional.of(new Found(List.of(), Duration.ZERO));
         }
-        ClaimDecision decision = sifted.candidates().decide(request);
+        ClaimDecision decision = skipped.candidates().decide(request);
         if (decision.claims().stream().anyMatch(claim -> claim.attempt() > 1 || claim.candidate().cap() != null)) {
-            decision = sifted.candidates().decide(request.withBatch(1));
+            decision = skipped.candidates().decide(request.withBatch(1));
         }
-        Instant claimingSince = sifted.candidates().now().minusNanos(System.nanoTime() - startedAt);
+        Instant claimingSince = skipped.candidates().now().minusNanos(System.nanoTime() - startedAt);
         boolean mustLease = decision.shared() != null
             || decision.claims().stream().anyMatch(claim -> claim.candidate().limits() != null || claim.isSuspect(claimingSince));
         return mustLease ? Optional.empty() : Optional.of(write(queue, partitionId, decision));

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class DetourSending implements Detours {
     @Inject
-    private Crowds crowds;
+    private ConcurrentSenders senders;
     @Inject
     private DetourMover mover;
     @Inject
@@ -123,7 +123,7 @@ public class DetourSending implements Detours {
             if (joined.isEmpty()) {
                 transaction.registerInterposedSynchronization(this);
             }
-            if (joined.add(queue) && (crowds.join(queue) || mover.isBusy(queue)) && !direct.contains(queue)) {
+            if (joined.add(queue) && (senders.join(queue) || mover.isBusy(queue)) && !direct.contains(queue)) {
                 versionForDetour(pipeline, queue).ifPresentOrElse(version -> detours.put(queue, version), () -> stayBehind(queue));
             }
             return detours.containsKey(queue);
@@ -172,7 +172,7 @@ public class DetourSending implements Detours {
         }
 
         private void leave() {
-            joined.forEach(crowds::leave);
+            joined.forEach(senders::leave);
         }
 
         /** An interrupt does not end the wait. */

@@ -38,7 +38,7 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
     @Inject
     private IntakeRepository repository;
     @Inject
-    private LookRepository looks;
+    private IntakeScanRepository scans;
     @Inject
     private Transactions transactions;
 
@@ -114,27 +114,27 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
 
     private List<IntakeRow> readNext() {
         progress.reopen(System.nanoTime());
-        Look look = looks.look(progress.seen(), progress.bounds(), progress.waiting());
-        progress.take(look);
-        Round next = Round.of(look.queues());
+        IntakeScan scan = scans.scan(progress.seen(), progress.bounds(), progress.waiting());
+        progress.take(scan);
+        Round next = Round.of(scan.queues());
         round = next;
         return repository.read(next.rows());
     }
 
     @Override
     public boolean append(List<IntakeRow> batch) {
-        List<IntakeRow> rows = batch.stream().filter(row -> !progress.isWaiting(row.lane())).toList();
+        List<IntakeRow> rows = batch.stream().filter(row -> !progress.isWaiting(row.destination())).toList();
         if (hasTurn && !rows.isEmpty()) {
             hasTurn = transactions.retry(() -> service.move(rows, patience(rows.get(0))));
             if (hasTurn) {
-                progress.moved(rows.get(0).lane());
+                progress.moved(rows.get(0).destination());
             }
         }
         return hasTurn;
     }
 
     private Duration patience(IntakeRow row) {
-        return Duration.ofMillis(Progress.waitMillis(progress.failures(row.lane())));
+        return Duration.ofMillis(Progress.waitMillis(progress.failures(row.destination())));
     }
 
     @Override
@@ -147,7 +147,7 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
         IntakeRow first = batch.get(0);
         if (Scope.of(failure) == Scope.MESSAGE) {
             run.failed("a push in the intake for the queue " + first.queue() + " could not be appended", failure);
-            boolean isHopeless = failure instanceof Refusal || progress.failures(first.lane()) >= MAX_FAILURES;
+            boolean isHopeless = failure instanceof Refusal || progress.failures(first.destination()) >= MAX_FAILURES;
             if (isHopeless && first.pushed() != null && giveUp(first, failure, run)) {
                 return;
             }

@@ -64,8 +64,8 @@ public record IntakeRow(long id, long queueId, Instant at, @Nullable String queu
     public record Acked(long partitionId, String group, int messages) {
     }
 
-    /** Rows of one lane keep their order. The acks of a queue have the empty name, which no partition has. */
-    record Lane(long queueId, String partition) {
+    /** Rows of one destination keep their order. The acks of a queue have the empty name, which no partition has. */
+    record Destination(long queueId, String partition) {
     }
 
     /** Empty for an ack, and if the queue is gone. */
@@ -87,7 +87,7 @@ public record IntakeRow(long id, long queueId, Instant at, @Nullable String queu
         return pushed != null && pushed.ofDetour() != null ? Origin.DETOUR : Origin.SQL;
     }
 
-    Lane lane() {
-        return new Lane(queueId, pushed == null ? "" : pushed.partition());
+    Destination destination() {
+        return new Destination(queueId, pushed == null ? "" : pushed.partition());
     }
 }

@@ -104,7 +104,7 @@ public class IntakeService {
         if (!intake.takeTurn(List.of(row), patience)) {
             return false;
         }
-        List<PartitionName> target = List.of(new PartitionName(Objects.requireNonNull(row.queue()), row.lane().partition()));
+        List<PartitionName> target = List.of(new PartitionName(Objects.requireNonNull(row.queue()), row.destination().partition()));
         Pipeline creating = new Pipeline();
         partitions.createPartitions(creating, Caller.DEFAULT_TENANT, target);
         LockedPartition partition = partitions.lockExisting(creating, Caller.DEFAULT_TENANT, target).partitions().get(target.get(0));

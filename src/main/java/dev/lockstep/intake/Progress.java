@@ -1,7 +1,7 @@
 package dev.lockstep.intake;
 
-import dev.lockstep.intake.IntakeRow.Lane;
-import dev.lockstep.intake.Look.Waiting;
+import dev.lockstep.intake.IntakeRow.Destination;
+import dev.lockstep.intake.IntakeScan.Waiting;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,29 +11,29 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far this node has read the intake. Each row that its last look could see is moved, or is not below the bound of its queue, or belongs
- * to a lane that is set aside. So no row is read twice, even while an old snapshot keeps the deleted ones. Losing it only costs time.
- * Instants are those of {@link System#nanoTime}.
+ * How far this node has read the intake. Each row that its last scan could see is moved, or is not below the bound of its queue, or belongs
+ * to a destination that is set aside. So no row is read twice, even while an old snapshot keeps the deleted ones. Losing it only costs
+ * time. Instants are those of {@link System#nanoTime}.
  */
 @NullMarked
 final class Progress {
     private static final long FIRST_WAIT_MILLIS = 50;
     private static final long LONGEST_WAIT_MILLIS = 250;
-    /** Lanes that are set aside take at most a fifth of the time, unless there are very many. */
+    /** Destinations that are set aside take at most a fifth of the time, unless there are very many. */
     private static final int PAUSES_PER_WAIT = 4;
     private static final long LONGEST_PAUSE_MILLIS = 10_000;
 
-    /** @param first no row of the lane has a lower id */
+    /** @param first no row of the destination has a lower id */
     private record Aside(long first, int failures, long until, boolean isTried) {
     }
 
     /** The queues that may have rows. The one that has waited longest for its turn is the first. */
     private final Map<Long, Long> bounds = new LinkedHashMap<>();
-    private final Map<Lane, Aside> aside = new HashMap<>();
-    private @Nullable Look seen;
+    private final Map<Destination, Aside> aside = new HashMap<>();
+    private @Nullable IntakeScan seen;
 
     /** Null at the start. */
-    @Nullable Look seen() {
+    @Nullable IntakeScan seen() {
         return seen;
     }
 
@@ -42,11 +42,11 @@ final class Progress {
         return bounds;
     }
 
-    /** Goes on to a later look. */
-    void take(Look look) {
-        seen = look;
+    /** Goes on to a later scan. */
+    void take(IntakeScan scan) {
+        seen = scan;
         Map<Long, Long> news = new HashMap<>();
-        for (Waiting queue : look.queues()) {
+        for (Waiting queue : scan.queues()) {
             if (queue.ids().isEmpty()) {
                 bounds.remove(queue.id());
             } else {
@@ -55,12 +55,13 @@ final class Progress {
             news.put(queue.id(), queue.firstNew());
         }
         // a transaction that commits late brings low ids
-        aside.replaceAll((lane, was) ->
-            new Aside(Math.min(was.first(), news.getOrDefault(lane.queueId(), was.first())), was.failures(), was.until(), was.isTried()));
+        aside.replaceAll((destination, was) ->
+            new Aside(Math.min(was.first(), news.getOrDefault(destination.queueId(), was.first())), was.failures(), was.until(),
+                was.isTried()));
         aside.entrySet().removeIf(one -> one.getValue().isTried() && !bounds.containsKey(one.getKey().queueId()));
     }
 
-    /** Makes the next look one at all rows. */
+    /** Makes the next scan read all rows. */
     void forgetSnapshot() {
         seen = null;
     }
@@ -71,42 +72,42 @@ final class Progress {
         round.next().forEach(bounds::putIfAbsent);
     }
 
-    /** Goes back to the lanes whose pause has ended. */
+    /** Goes back to the destinations whose pause has ended. */
     void reopen(long now) {
-        aside.replaceAll((lane, was) -> {
+        aside.replaceAll((destination, was) -> {
             if (was.isTried() || now - was.until() < 0) {
                 return was;
             }
-            bounds.merge(lane.queueId(), was.first(), Math::min);
+            bounds.merge(destination.queueId(), was.first(), Math::min);
             return new Aside(was.first(), was.failures(), now, true);
         });
     }
 
-    /** Leaves a lane out for a while, from this row on. */
+    /** Leaves a destination out for a while, from this row on. */
     void setAside(IntakeRow first, long now) {
-        int failures = failures(first.lane()) + 1;
+        int failures = failures(first.destination()) + 1;
         long pause = Math.min(LONGEST_PAUSE_MILLIS, PAUSES_PER_WAIT * waitMillis(failures - 1) * (waiting().size() + 1));
-        aside.put(first.lane(), new Aside(first.id(), failures, now + TimeUnit.MILLISECONDS.toNanos(pause), false));
+        aside.put(first.destination(), new Aside(first.id(), failures, now + TimeUnit.MILLISECONDS.toNanos(pause), false));
     }
 
-    /** Notes that a lane has got through. */
-    void moved(Lane lane) {
-        aside.remove(lane);
+    /** Notes that a destination has got through. */
+    void moved(Destination destination) {
+        aside.remove(destination);
     }
 
-    /** The lanes that are left out. */
-    List<Lane> waiting() {
+    /** The destinations that are left out. */
+    List<Destination> waiting() {
         return aside.keySet().stream().filter(this::isWaiting).toList();
     }
 
-    boolean isWaiting(Lane lane) {
-        Aside one = aside.get(lane);
+    boolean isWaiting(Destination destination) {
+        Aside one = aside.get(destination);
         return one != null && !one.isTried();
     }
 
-    /** How often the lane has been set aside in a row. */
-    int failures(Lane lane) {
-        Aside one = aside.get(lane);
+    /** How often the destination has been set aside in a row. */
+    int failures(Destination destination) {
+        Aside one = aside.get(destination);
         return one == null ? 0 : one.failures();
     }
 

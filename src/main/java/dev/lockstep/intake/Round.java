@@ -1,6 +1,6 @@
 package dev.lockstep.intake;
 
-import dev.lockstep.intake.Look.Waiting;
+import dev.lockstep.intake.IntakeScan.Waiting;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The rows that are moved before the next look. The queues take turns row by row, so a bulk to one holds no other back.
+ * The rows that are moved before the next scan. The queues take turns row by row, so a bulk to one holds no other back.
  *
  * @param next by queue, the id of its first row that has to wait for a later round
  */

@@ -4,10 +4,10 @@ import dev.lockstep.claim.CandidateRepository;
 import dev.lockstep.claim.ClaimDecision;
 import dev.lockstep.claim.ClaimDecision.Candidates;
 import dev.lockstep.claim.Delivery;
+import dev.lockstep.claim.MessageSkipper;
 import dev.lockstep.claim.PopRepository;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
-import dev.lockstep.claim.Sifter;
 import dev.lockstep.group.GrouplessRepository;
 import dev.lockstep.pause.Pauses;
 import dev.lockstep.platform.database.Pipeline;
@@ -72,7 +72,7 @@ public class PopService {
     @Inject
     private HandOuts handOuts;
     @Inject
-    private Sifter sifter;
+    private MessageSkipper skipper;
     @Inject
     private AfterCommit afterCommit;
     @Inject
@@ -114,7 +114,7 @@ public class PopService {
         List<Long> ids = calls.stream().flatMap(call -> call.partitionIds().stream()).distinct().toList();
         Supplier<Candidates> loaded = partitions.lockById(pipeline, tenant, requests, ids);
         return () -> {
-            Iterator<ClaimDecision> decided = sifter.sift(loaded.get(), requests, () -> partitions.lockById(tenant, requests, ids))
+            Iterator<ClaimDecision> decided = skipper.skip(loaded.get(), requests, () -> partitions.lockById(tenant, requests, ids))
                 .candidates().decide(requests, calls.stream().map(PopCall::partitionIds).toList()).iterator();
             Map<PopCall, ClaimDecision> decisions = new LinkedHashMap<>();
             calls.forEach(call -> decisions.put(call, decided.next()));
@@ -125,7 +125,7 @@ public class PopService {
 
     private Candidates lock(UUID tenant, List<PopRequest> requests, List<Long> partitionIds) {
         Supplier<Candidates> load = () -> partitions.lockById(tenant, requests, partitionIds);
-        return sifter.sift(load.get(), requests, load).candidates();
+        return skipper.skip(load.get(), requests, load).candidates();
     }
 
     /** No readiness index has checked whether the partition is paused. */
@@ -134,7 +134,7 @@ public class PopService {
             GrouplessRepository.register(pipeline, tenant, List.of(target.queue()));
         }
         Supplier<Candidates> candidates = partitions.lockByName(pipeline, tenant, request, target);
-        return () -> List.of(sifter.sift(candidates.get(), List.of(request), () -> partitions.lockByName(tenant, request, target))
+        return () -> List.of(skipper.skip(candidates.get(), List.of(request), () -> partitions.lockByName(tenant, request, target))
             .candidates().decide(request, candidate -> pauses.cover(candidate.queueId(), candidate.partitionId(), request.group())));
     }
 

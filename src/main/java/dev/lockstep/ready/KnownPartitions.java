@@ -1,8 +1,8 @@
 package dev.lockstep.ready;
 
 import dev.lockstep.limit.Uptime;
-import dev.lockstep.ready.Turns.Partition;
-import dev.lockstep.ready.Turns.State;
+import dev.lockstep.ready.RoundRobin.Partition;
+import dev.lockstep.ready.RoundRobin.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,7 +42,7 @@ final class KnownPartitions {
     private final Refill refill;
     private final LimitGates gates;
     private final Map<Long, Partition> all = new HashMap<>();
-    private final TreeSet<Partition> ready = new TreeSet<>(Turns.BY_TURN);
+    private final TreeSet<Partition> ready = new TreeSet<>(RoundRobin.BY_TURN);
     private final TreeSet<Partition> later = new TreeSet<>(BY_DUE_TIME);
 
     /** @param max if there are more, some are dropped, and the refill brings them again */

@@ -3,7 +3,7 @@ package dev.lockstep.ready;
 import dev.lockstep.limit.Allowance;
 import dev.lockstep.limit.Limits;
 import dev.lockstep.limit.Uptime;
-import dev.lockstep.ready.Turns.Partition;
+import dev.lockstep.ready.RoundRobin.Partition;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +31,7 @@ final class LimitGates {
     private static final class Gate {
         private final GateKey key;
         private final boolean shared;
-        private final TreeSet<Partition> held = new TreeSet<>(Turns.BY_TURN);
+        private final TreeSet<Partition> held = new TreeSet<>(RoundRobin.BY_TURN);
         /** How many partitions may pass. */
         private long places;
         private Partition lookedAt;

@@ -10,7 +10,7 @@ import dev.lockstep.platform.wake.PartitionsReady;
 import dev.lockstep.platform.wake.RemotePartitionsReady;
 import dev.lockstep.ready.KnownPartitions.Paused;
 import dev.lockstep.ready.ReadinessRepository.Page;
-import dev.lockstep.ready.Turns.Partition;
+import dev.lockstep.ready.RoundRobin.Partition;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -344,7 +344,7 @@ public final class ReadinessIndex {
         /** Learns from an attempt. If it got nothing of what it chose, the pop may have what it left for that. */
         public void learn(ClaimDecision decision) {
             left += decision.denied().isEmpty() && decision.shared() == null ? 0 : decision.untouched().size();
-            left += decision.unsifted() + (decision.sharesMore() ? 1 : 0);
+            left += decision.unscanned() + (decision.sharesMore() ? 1 : 0);
         }
     }
 

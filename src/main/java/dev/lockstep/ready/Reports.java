@@ -13,7 +13,7 @@ import dev.lockstep.platform.wake.PartitionsReady;
 import dev.lockstep.platform.wake.RemotePartitionsReady;
 import dev.lockstep.ready.ReadinessRepository.Found;
 import dev.lockstep.ready.ReadinessRepository.Page;
-import dev.lockstep.ready.Turns.Partition;
+import dev.lockstep.ready.RoundRobin.Partition;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

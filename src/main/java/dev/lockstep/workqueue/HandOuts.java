@@ -7,8 +7,8 @@ import dev.lockstep.claim.ClaimedMessageRepository;
 import dev.lockstep.claim.Claims.MessageRow;
 import dev.lockstep.claim.Delivery;
 import dev.lockstep.claim.GiveUpRepository;
+import dev.lockstep.claim.MessageSkipper;
 import dev.lockstep.claim.PoppedMessage;
-import dev.lockstep.claim.Sifter;
 import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.LeaseId;
 import dev.lockstep.cursor.OpenMessageWriteRepository;
@@ -125,7 +125,7 @@ public class HandOuts {
                 return lockAmongPriorities(partition, cursor, wanted, locked.state().page(), together, judge);
             }
             LongFunction<Locked> upTo = most -> cursors.withMatches(partition, cursor, locked,
-                judge.next(locked.state().committed() + 1, locked.state().scanned() + 1, most, Sifter.MAX_COST));
+                judge.next(locked.state().committed() + 1, locked.state().scanned() + 1, most, MessageSkipper.MAX_COST));
             Locked filtered = upTo.apply(wanted);
             return Optional.of(filtered.state().items().stream().anyMatch(Item::isExpired)
                 ? upTo.apply(wanted + Candidate.LOOK_AHEAD) : filtered);
@@ -150,7 +150,8 @@ public class HandOuts {
             Locked filtered = locked.get().matching(found);
             long ready = filtered.state().items().stream()
                 .filter(item -> item.isWanted() && !item.isExpired() && item.priority() >= HandOutDecision.USUAL_PRIORITY).count();
-            if (ready >= wanted || filtered.state().hasAllNext() || most >= Sifter.MAX_PAGE || judge.cost() >= Sifter.MAX_COST) {
+            if (ready >= wanted || filtered.state()
+                .hasAllNext() || most >= MessageSkipper.MAX_PAGE || judge.cost() >= MessageSkipper.MAX_COST) {
                 return Optional.of(filtered);
             }
         }

@@ -21,7 +21,7 @@ abstract class AbstractDetourIT {
     @Inject
     UserTransaction transaction;
     @Inject
-    private Crowds crowds;
+    private ConcurrentSenders senders;
 
     final TestDatabase database = TestDatabase.ofTestServer();
 
@@ -41,8 +41,8 @@ abstract class AbstractDetourIT {
     /** The same with two senders that never end. */
     TestQueue crowded(Object... options) throws Exception {
         TestQueue queue = known(options);
-        crowds.join(queue.name());
-        crowds.join(queue.name());
+        senders.join(queue.name());
+        senders.join(queue.name());
         return queue;
     }
 

@@ -2,7 +2,7 @@ package dev.lockstep.intake;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.lockstep.intake.Look.Waiting;
+import dev.lockstep.intake.IntakeScan.Waiting;
 import dev.lockstep.intake.Round.Place;
 import java.time.Instant;
 import java.util.Collections;
@@ -29,7 +29,7 @@ class ProgressTest {
     }
 
     private Round take(Waiting... queues) {
-        progress.take(new Look("", "", List.of(queues)));
+        progress.take(new IntakeScan("", "", List.of(queues)));
         return Round.of(List.of(queues));
     }
 
@@ -41,7 +41,7 @@ class ProgressTest {
         progress.passed(take(queue(1, 1000, 3, 30, 1)));
         progress.reopen(1);
         assertEquals(Map.of(), progress.bounds());
-        assertEquals(List.of(row(1, 15, "p").lane()), progress.waiting());
+        assertEquals(List.of(row(1, 15, "p").destination()), progress.waiting());
 
         progress.reopen(HOUR);
 
@@ -56,15 +56,15 @@ class ProgressTest {
         progress.reopen(HOUR);
         take(queue(1, 1000, 15, 20, 1));
         progress.setAside(row, HOUR);
-        assertEquals(2, progress.failures(row.lane()));
-        progress.moved(row.lane());
-        assertEquals(0, progress.failures(row.lane()));
+        assertEquals(2, progress.failures(row.destination()));
+        progress.moved(row.destination());
+        assertEquals(0, progress.failures(row.destination()));
 
         progress.setAside(row, 0);
         progress.reopen(HOUR);
         take(queue(1, 1000, 1, 0, 1));
 
-        assertEquals(0, progress.failures(row.lane()));
+        assertEquals(0, progress.failures(row.destination()));
     }
 
     @Test
@@ -91,6 +91,6 @@ class ProgressTest {
         List<IntakeRow> rows = List.of(row(2, 0, "a"), row(1, 1, "a"), row(1, 2, "bad"), row(1, 3, "b"), row(1, 4, "bad"));
 
         assertEquals(List.of(List.of(rows.get(1), rows.get(3)), List.of(rows.get(2), rows.get(4)), List.of(rows.get(0))),
-            IntakeBatches.of(rows, Set.of(2L), lane -> lane.partition().equals("bad") ? 1 : 0));
+            IntakeBatches.of(rows, Set.of(2L), destination -> destination.partition().equals("bad") ? 1 : 0));
     }
 }

@@ -1,7 +1,7 @@
 package dev.lockstep.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.intake.Crowds;
+import dev.lockstep.intake.ConcurrentSenders;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.maintenance.Switch;
@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 @ApplicationScoped
 public class CrowdedSender {
     @Inject
-    private Crowds crowds;
+    private ConcurrentSenders crowds;
     @Inject
     private Lockstep lockstep;
     @Inject
@@ -65,7 +65,7 @@ public class CrowdedSender {
     }
 
     private void twice(String name, String queue) throws ReflectiveOperationException {
-        Method method = Crowds.class.getDeclaredMethod(name, String.class);
+        Method method = ConcurrentSenders.class.getDeclaredMethod(name, String.class);
         method.setAccessible(true);
         method.invoke(crowds, queue);
         method.invoke(crowds, queue);

@@ -1,7 +1,7 @@
 package dev.lockstep.platform.contention;
 
 import dev.lockstep.platform.contention.LockWaitQueue.Place;
-import dev.lockstep.platform.contention.LockWaitQueue.Turn;
+import dev.lockstep.platform.contention.LockWaitQueue.WakeReason;
 import dev.lockstep.platform.database.DatabaseException;
 import dev.lockstep.platform.database.DatabaseFailure;
 import java.time.Duration;
@@ -30,7 +30,7 @@ public final class LockWait {
     private Mode mode;
     private byte @Nullable [] body;
     private @Nullable Place place;
-    private Turn turn = Turn.RETRY;
+    private WakeReason wakeReason = WakeReason.RETRY;
     private boolean isPostponed;
     private boolean hasCommitted;
 
@@ -143,7 +143,7 @@ public final class LockWait {
 
     /** Queues a postponed request. Completes when it is to run again. */
     public CompletableFuture<Void> awaitTurn() {
-        return queue.await(Objects.requireNonNull(place), false, body == null ? 0 : body.length).thenAccept(given -> turn = given);
+        return queue.await(Objects.requireNonNull(place), false, body == null ? 0 : body.length).thenAccept(given -> wakeReason = given);
     }
 
     /** Gives back what the call holds. May be repeated. */
@@ -188,7 +188,7 @@ public final class LockWait {
     }
 
     private <T> T repeat(Supplier<T> transaction) {
-        while (turn == Turn.RETRY || turn == Turn.PERMIT) {
+        while (wakeReason == WakeReason.RETRY || wakeReason == WakeReason.PERMIT) {
             long start = queue.now();
             try {
                 return attempt(transaction);
@@ -208,17 +208,17 @@ public final class LockWait {
             if (mode == Mode.POSTPONE) {
                 throw new PostponedException();
             }
-            turn = queue.await(own, mode == Mode.BLOCK_REQUEST, 0).join();
+            wakeReason = queue.await(own, mode == Mode.BLOCK_REQUEST, 0).join();
         }
-        throw turn == Turn.EXPIRED ? expiry() : DatabaseException.tooManyWaits();
+        throw wakeReason == WakeReason.EXPIRED ? expiry() : DatabaseException.tooManyWaits();
     }
 
     private <T> T attempt(Supplier<T> transaction) {
-        boolean hasAcquired = turn != Turn.PERMIT && queue.tryAcquire();
+        boolean hasAcquired = wakeReason != WakeReason.PERMIT && queue.tryAcquire();
         boolean gotLocks = true;
         try {
             isAttempting = true;
-            isShort = turn != Turn.PERMIT && !hasAcquired;
+            isShort = wakeReason != WakeReason.PERMIT && !hasAcquired;
             timeout = isShort ? queue.shortTimeout() : timeLeft();
             return transaction.get();
         } catch (RuntimeException e) {
@@ -253,7 +253,7 @@ public final class LockWait {
         Place own = place;
         if (own != null) {
             place = null;
-            turn = Turn.RETRY;
+            wakeReason = WakeReason.RETRY;
             queue.leave(own, gotLocks);
         }
     }

@@ -27,7 +27,7 @@ final class LockWaitQueue {
     private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(2).toNanos();
 
     /** Why a call leaves the queue. */
-    enum Turn { PERMIT, RETRY, EXPIRED, REFUSED }
+    enum WakeReason { PERMIT, RETRY, EXPIRED, REFUSED }
 
     /**
      * The most that waiting may take.
@@ -42,7 +42,7 @@ final class LockWaitQueue {
     final class Place {
         private final long number = numbers.incrementAndGet();
         private final long since;
-        private CompletableFuture<Turn> turn = new CompletableFuture<>();
+        private CompletableFuture<WakeReason> wakeReason = new CompletableFuture<>();
         private long queuedAt;
         private int attempts;
         private boolean holdsThread;
@@ -119,11 +119,11 @@ final class LockWaitQueue {
     }
 
     /** Queues a call. Beyond a limit the oldest is refused, so that one held row cannot shut out the calls that want others. */
-    CompletableFuture<Turn> await(Place place, boolean holdsThread, long bodyBytes) {
-        CompletableFuture<Turn> turn = new CompletableFuture<>();
+    CompletableFuture<WakeReason> await(Place place, boolean holdsThread, long bodyBytes) {
+        CompletableFuture<WakeReason> wakeReason = new CompletableFuture<>();
         change(() -> {
             retrying.remove(place);
-            place.turn = turn;
+            place.wakeReason = wakeReason;
             place.queuedAt = now();
             place.attempts++;
             place.holdsThread = holdsThread;
@@ -132,13 +132,13 @@ final class LockWaitQueue {
             threads += holdsThread ? 1 : 0;
             bytes += bodyBytes;
             if (isClosed) {
-                wake(place, Turn.EXPIRED);
+                wake(place, WakeReason.EXPIRED);
             }
             grantPermits();
             refuseExcess();
             keepTicking();
         });
-        return turn;
+        return wakeReason;
     }
 
     /** Gives up a place, and its permit if it has one. May be repeated. */
@@ -157,7 +157,7 @@ final class LockWaitQueue {
     void close() {
         change(() -> {
             isClosed = true;
-            List.copyOf(queued).forEach(place -> wake(place, Turn.EXPIRED));
+            List.copyOf(queued).forEach(place -> wake(place, WakeReason.EXPIRED));
         });
     }
 
@@ -187,7 +187,7 @@ final class LockWaitQueue {
         while (freePermits > 0 && !queued.isEmpty()) {
             freePermits--;
             queued.first().hasPermit = true;
-            wake(queued.first(), Turn.PERMIT);
+            wake(queued.first(), WakeReason.PERMIT);
         }
     }
 
@@ -198,7 +198,7 @@ final class LockWaitQueue {
             }
             if (size() > limits.calls() || (threads > limits.threads() && place.holdsThread)
                 || (bytes > limits.bytes() && place.bytes > limits.bytes() / limits.calls())) {
-                wake(place, Turn.REFUSED);
+                wake(place, WakeReason.REFUSED);
             }
         }
     }
@@ -215,12 +215,12 @@ final class LockWaitQueue {
         isTicking = false;
         keepTicking();
         while (!queued.isEmpty() && queued.first().waited().compareTo(limits.time()) >= 0) {
-            wake(queued.first(), Turn.EXPIRED);
+            wake(queued.first(), WakeReason.EXPIRED);
         }
         List<Place> due = queued.stream().filter(this::isDue).sorted(Comparator.comparingInt(place -> place.attempts))
             .limit(Math.max(1, limits.permits() / 2) - retrying.size()).toList();
         retrying.addAll(due);
-        due.forEach(place -> wake(place, Turn.RETRY));
+        due.forEach(place -> wake(place, WakeReason.RETRY));
     }
 
     /** A queue that moves will soon have a permit for the call. */
@@ -229,10 +229,10 @@ final class LockWaitQueue {
         return now() - place.queuedAt >= Math.min(pause, MAX_PAUSE_NANOS);
     }
 
-    private void wake(Place place, Turn why) {
+    private void wake(Place place, WakeReason why) {
         dequeue(place);
-        CompletableFuture<Turn> turn = place.turn;
-        wakeUps.add(() -> turn.complete(why));
+        CompletableFuture<WakeReason> wakeReason = place.wakeReason;
+        wakeUps.add(() -> wakeReason.complete(why));
     }
 
     private void dequeue(Place place) {

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.platform.contention.LockWaitQueue.Place;
-import dev.lockstep.platform.contention.LockWaitQueue.Turn;
+import dev.lockstep.platform.contention.LockWaitQueue.WakeReason;
 import dev.lockstep.platform.database.DatabaseException;
 import dev.lockstep.platform.database.DatabaseFailure;
 import java.time.Duration;
@@ -42,15 +42,15 @@ class LockWaitQueueTest {
     void theOldestCallGetsThePermitAndReturnsItOnce() {
         Place older = queue.placeFrom(-2);
         Place newer = queue.placeFrom(-1);
-        CompletableFuture<Turn> second = queue.await(newer, false, 0);
-        CompletableFuture<Turn> first = queue.await(older, false, 0);
+        CompletableFuture<WakeReason> second = queue.await(newer, false, 0);
+        CompletableFuture<WakeReason> first = queue.await(older, false, 0);
 
         queue.release(true);
-        assertEquals(Turn.PERMIT, first.getNow(null));
+        assertEquals(WakeReason.PERMIT, first.getNow(null));
         assertFalse(second.isDone());
         queue.leave(older, true);
         queue.leave(older, true);
-        assertEquals(Turn.PERMIT, second.getNow(null));
+        assertEquals(WakeReason.PERMIT, second.getNow(null));
         assertFalse(queue.tryAcquire());
         queue.leave(newer, true);
         assertTrue(queue.tryAcquire());
@@ -59,41 +59,41 @@ class LockWaitQueueTest {
     @ParameterizedTest
     @CsvSource({"4, false, 0", "2, true, 0", "3, false, 100"})
     void refusesTheOldestCallBeyondEachLimit(int most, boolean holdsThread, long bytes) {
-        List<CompletableFuture<Turn>> calls =
+        List<CompletableFuture<WakeReason>> calls =
             Stream.generate(() -> queue.await(queue.placeFrom(now), holdsThread, bytes)).limit(most).toList();
         assertFalse(calls.stream().anyMatch(CompletableFuture::isDone));
 
         assertFalse(queue.await(queue.placeFrom(now), holdsThread, bytes).isDone());
 
-        assertEquals(Turn.REFUSED, calls.get(0).getNow(null));
+        assertEquals(WakeReason.REFUSED, calls.get(0).getNow(null));
         assertEquals(most, queue.size());
     }
 
     @Test
     void onlyAFewCallsTryAgainAndTheOthersEndAtTheirDeadline() {
-        CompletableFuture<Turn> first = queue.await(queue.placeFrom(now), false, 0);
-        CompletableFuture<Turn> second = queue.await(queue.placeFrom(now), false, 0);
+        CompletableFuture<WakeReason> first = queue.await(queue.placeFrom(now), false, 0);
+        CompletableFuture<WakeReason> second = queue.await(queue.placeFrom(now), false, 0);
 
         tickAt(249);
         assertEquals(LockWaitQueue.USUAL_TIMEOUT, queue.shortTimeout());
         assertFalse(first.isDone());
         tickAt(250);
         assertEquals(LockWaitQueue.STALLED_TIMEOUT, queue.shortTimeout());
-        assertEquals(Turn.RETRY, first.getNow(null));
+        assertEquals(WakeReason.RETRY, first.getNow(null));
         tickAt(9999);
         assertFalse(second.isDone());
         tickAt(10_000);
-        assertEquals(Turn.EXPIRED, second.getNow(null));
+        assertEquals(WakeReason.EXPIRED, second.getNow(null));
     }
 
     @Test
     void aStopEndsAllWaits() {
-        CompletableFuture<Turn> earlier = queue.await(queue.placeFrom(now), false, 0);
+        CompletableFuture<WakeReason> earlier = queue.await(queue.placeFrom(now), false, 0);
 
         queue.close();
 
-        assertEquals(Turn.EXPIRED, earlier.getNow(null));
-        assertEquals(Turn.EXPIRED, queue.await(queue.placeFrom(now), false, 0).getNow(null));
+        assertEquals(WakeReason.EXPIRED, earlier.getNow(null));
+        assertEquals(WakeReason.EXPIRED, queue.await(queue.placeFrom(now), false, 0).getNow(null));
     }
 
     @Test

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A partition as the readiness index knows it, and the order in which partitions take turns. */
 @NullMarked
-final class Turns {
+final class RoundRobin {
     static final Comparator<Partition> BY_TURN = Comparator.<Partition>comparingLong(partition -> -partition.priority)
         .thenComparingLong(partition -> partition.servedAt).thenComparingLong(partition -> partition.id);
 
-    private Turns() {
+    private RoundRobin() {
     }
 
     enum State {

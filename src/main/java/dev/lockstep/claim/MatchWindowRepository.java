@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
-/** The statements of {@link Sifter}. */
+/** The statements of {@link MessageSkipper}. */
 @NullMarked
 @ApplicationScoped
-public class SieveRepository extends PipelineRepository {
+public class MatchWindowRepository extends PipelineRepository {
     private static final String LOST = """
         select a.message_offset, m.message_id is not null as is_stored, f.attempt
         from (select ?::bigint as partition_id, ?::text as consumer_group) w
@@ -41,8 +41,8 @@ public class SieveRepository extends PipelineRepository {
     /** Those of the messages that have expired or are gone. */
     Map<Long, Lost> lost(Candidate partition, String group, List<Long> offsets) {
         Map<Long, Lost> lost = new HashMap<>();
-        Sieve sieve = Objects.requireNonNull(partition.sieve());
-        if ((sieve.mayExpire() || sieve.hasGaps()) && !offsets.isEmpty()) {
+        MatchWindow window = Objects.requireNonNull(partition.window());
+        if ((window.mayExpire() || window.hasGaps()) && !offsets.isEmpty()) {
             select(LOST, row -> lost.put(row.getLong("message_offset"), new Lost(row.getBoolean("is_stored"), row.getInt("attempt"))),
                 partition.partitionId(), group, SqlArray.bigints(offsets));
         }
@@ -51,7 +51,7 @@ public class SieveRepository extends PipelineRepository {
 
     /** The first offset that the group has not read and that has a message, or the end. */
     long firstStored(Candidate partition) {
-        if (!Objects.requireNonNull(partition.sieve()).hasGaps()) {
+        if (!Objects.requireNonNull(partition.window()).hasGaps()) {
             return partition.next();
         }
         Rows<Long> first = select(FIRST_STORED, row -> row.getLong("message_offset"), partition.partitionId(), partition.next());

@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Where this node has reason to think that messages lack the verdict of a filter. */
 @NullMarked
-final class Unjudged {
+final class PendingFilterScans {
     /** So often all filtered queues are suspected, for what no event tells, such as the last pushes of a node that died. */
     static final Duration SWEEP = Duration.ofMinutes(1);
 

@@ -1,9 +1,9 @@
 package dev.lockstep.browse;
 
+import dev.lockstep.browse.DeliveryStatus.State;
 import dev.lockstep.browse.MessageViews.MessageView;
 import dev.lockstep.browse.PartitionViews.GroupView;
 import dev.lockstep.browse.PartitionViews.PartitionView;
-import dev.lockstep.browse.Standing.State;
 import dev.lockstep.group.Backlog;
 import dev.lockstep.group.ExpiryRepository;
 import dev.lockstep.group.FilteredPartition;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /** Says what groups do with messages, by the conditions and the judge of filters that deliveries use. Nothing is locked. */
 @NullMarked
 @ApplicationScoped
-public class StandingRepository extends PipelineRepository {
+public class DeliveryStatusRepository extends PipelineRepository {
     /** How far from the slowest position {@link #excluded} looks, to both sides. */
     private static final int AROUND = 60;
     /** The most pairs of a message and a group that {@link #states} looks at. */
@@ -99,12 +99,12 @@ public class StandingRepository extends PipelineRepository {
     }
 
     /** A standing if all messages matched, and the filter that has still to judge it. */
-    private record Row(Standing standing, @Nullable FilteredPartition filtered) {
+    private record Row(DeliveryStatus standing, @Nullable FilteredPartition filtered) {
     }
 
     /** In the order of the pairs, without messages that do not exist. The caller has checked the tenant. */
-    List<Standing> of(List<Pair> pairs) {
-        Rows<Row> rows = select(STANDINGS, StandingRepository::row, SqlArray.bigints(pairs, Pair::partitionId),
+    List<DeliveryStatus> of(List<Pair> pairs) {
+        Rows<Row> rows = select(STANDINGS, DeliveryStatusRepository::row, SqlArray.bigints(pairs, Pair::partitionId),
             SqlArray.texts(pairs, Pair::group), SqlArray.bigints(pairs, Pair::offset));
         Map<FilteredPartition, Set<Long>> excluded = new HashMap<>();
         for (Row row : rows.list()) {
@@ -118,21 +118,21 @@ public class StandingRepository extends PipelineRepository {
     }
 
     /** For each group that reads the partition or is registered on its queue. */
-    List<Standing> ofMessage(long partitionId, long offset) {
+    List<DeliveryStatus> ofMessage(long partitionId, long offset) {
         return of(groups(Set.of(partitionId)).getOrDefault(partitionId, List.of()).stream()
             .map(group -> new Pair(partitionId, group, offset)).toList());
     }
 
     /** The state of each message over all groups. Null if there are too many groups. */
     @Nullable List<State> states(List<MessageView> messages) {
-        Map<Long, List<String>> groups = groups(messages.stream().map(StandingRepository::partitionId).collect(Collectors.toSet()));
+        Map<Long, List<String>> groups = groups(messages.stream().map(DeliveryStatusRepository::partitionId).collect(Collectors.toSet()));
         List<Pair> pairs = messages.stream().flatMap(message -> groups.getOrDefault(partitionId(message), List.of()).stream()
             .map(group -> new Pair(partitionId(message), group, message.offset()))).limit(MAX_PAIRS + 1L).toList();
         if (pairs.size() > MAX_PAIRS) {
             return null;
         }
         Map<String, State> first = of(pairs).stream().collect(Collectors.toMap(one -> one.partitionId() + "/" + one.offset(),
-            Standing::state, BinaryOperator.minBy(Comparator.<State>naturalOrder())));
+            DeliveryStatus::state, BinaryOperator.minBy(Comparator.<State>naturalOrder())));
         return messages.stream().map(message -> first.getOrDefault(message.partitionId() + "/" + message.offset(), State.WAITING)).toList();
     }
 
@@ -143,7 +143,7 @@ public class StandingRepository extends PipelineRepository {
         return of(partition.groups().stream().filter(group -> group.where() != null && group.work() == null)
             .flatMap(group -> LongStream.range(slowest - AROUND, slowest + AROUND).mapToObj(at -> new Pair(id, group.consumerGroup(), at)))
             .toList()).stream().filter(one -> one.state() == State.EXCLUDED)
-            .collect(Collectors.groupingBy(Standing::consumerGroup, Collectors.mapping(Standing::offset, Collectors.toList())));
+            .collect(Collectors.groupingBy(DeliveryStatus::consumerGroup, Collectors.mapping(DeliveryStatus::offset, Collectors.toList())));
     }
 
     private static long partitionId(MessageView message) {
@@ -160,7 +160,7 @@ public class StandingRepository extends PipelineRepository {
         State state = state(row);
         boolean isUnsettled = !row.getBoolean("is_past");
         String group = row.getString("consumer_group");
-        Standing standing = new Standing(group, state, row.getString("partition_id"), row.getString("partition"),
+        DeliveryStatus standing = new DeliveryStatus(group, state, row.getString("partition_id"), row.getString("partition"),
             row.getLong("failed_offset"), row.getString("transaction_id"), micros(row, "created_at"), row.getInt("priority"),
             row.getLong("deliveries"), state == State.RUNNING ? micros(row, "leased_until") : null,
             isUnsettled && state != State.RUNNING ? micros(row, "next_attempt_at") : null, PartitionBrowseRepository.lastError(row),

@@ -10,11 +10,11 @@ import org.jspecify.annotations.NullMarked;
  * @param queues in the order of their turns
  */
 @NullMarked
-record Look(String snapshot, String history, List<Waiting> queues) {
+record IntakeScan(String snapshot, String history, List<Waiting> queues) {
     /**
-     * The first rows of a queue, without those of lanes that are set aside.
+     * The first rows of a queue, without those of destinations that are set aside.
      *
-     * @param firstNew the lowest id that the earlier look could not see; {@link Long#MAX_VALUE} without one
+     * @param firstNew the lowest id that the earlier scan could not see; {@link Long#MAX_VALUE} without one
      * @param share how many rows it may have in a round. If it has more, one more is listed
      * @param sizes the bytes of each
      */

@@ -1,7 +1,7 @@
 package dev.lockstep.intake;
 
-import dev.lockstep.intake.IntakeRow.Lane;
-import dev.lockstep.intake.Look.Waiting;
+import dev.lockstep.intake.IntakeRow.Destination;
+import dev.lockstep.intake.IntakeScan.Waiting;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.RowReader;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 @ApplicationScoped
-public class LookRepository extends PipelineRepository {
+public class IntakeScanRepository extends PipelineRepository {
     /** Crash recovery resets the statistics, and each dump replaces the row of the limits. */
     private static final String ROWS_OF_NEWS = """
         , waiting as materialized (
@@ -78,26 +78,26 @@ public class LookRepository extends PipelineRepository {
         """ + ROWS_OF_NEWS;
 
     /**
-     * Looks at the queues that have got rows since an earlier look, and at those that have bounds.
+     * Looks at the queues that have got rows since an earlier scan, and at those that have bounds.
      *
-     * @param earlier null to look at all queues
-     * @param bounds by queue, the lowest id that its rows may have had at the earlier look
+     * @param earlier null to scan all queues
+     * @param bounds by queue, the lowest id that its rows may have had at the earlier scan
      */
-    Look look(@Nullable Look earlier, Map<Long, Long> bounds, List<Lane> without) {
+    IntakeScan scan(@Nullable IntakeScan earlier, Map<Long, Long> bounds, List<Destination> without) {
         List<Waiting> queues = new ArrayList<>();
-        RowReader<Look> reader = row -> {
+        RowReader<IntakeScan> reader = row -> {
             if (row.getObject("queue_id") != null) {
                 queues.add(new Waiting(row.getLong("queue_id"),
                     Objects.requireNonNullElse(Columns.longOrNull(row, "first_new"), Long.MAX_VALUE), row.getInt("share"),
                     Objects.requireNonNullElse(Columns.longs(row, "ids"), List.of()),
                     Objects.requireNonNullElse(Columns.longs(row, "sizes"), List.of())));
             }
-            return new Look(row.getString("snapshot"), row.getString("history"), queues);
+            return new IntakeScan(row.getString("snapshot"), row.getString("history"), queues);
         };
-        Object[] values = Stream.concat(Stream.ofNullable(earlier).map(Look::snapshot),
-            Stream.of(SqlArray.bigints(bounds.keySet()), SqlArray.bigints(bounds.values()), SqlArray.bigints(without, Lane::queueId),
-                SqlArray.texts(without, Lane::partition))).toArray();
-        Look look = select(earlier == null ? ALL : SINCE, reader, values).list().get(0);
-        return earlier == null || look.history().equals(earlier.history()) ? look : look(null, bounds, without);
+        Object[] values = Stream.concat(Stream.ofNullable(earlier).map(IntakeScan::snapshot),
+            Stream.of(SqlArray.bigints(bounds.keySet()), SqlArray.bigints(bounds.values()), SqlArray.bigints(without, Destination::queueId),
+                SqlArray.texts(without, Destination::partition))).toArray();
+        IntakeScan scan = select(earlier == null ? ALL : SINCE, reader, values).list().get(0);
+        return earlier == null || scan.history().equals(earlier.history()) ? scan : scan(null, bounds, without);
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 /** Counts the transactions of this node that are sending to each queue. */
 @NullMarked
 @ApplicationScoped
-public class Crowds {
+public class ConcurrentSenders {
     /** A detour takes a second commit. That is no better than waiting for one other transaction. */
     private static final int MOST_IN_LINE = 2;
 

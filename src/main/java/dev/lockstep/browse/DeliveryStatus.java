@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param where the present filter of the group; null without one
  */
 @NullMarked
-public record Standing(String consumerGroup, Standing.State state, String partitionId, String partition, long offset, String transactionId,
+public record DeliveryStatus(String consumerGroup, DeliveryStatus.State state, String partitionId, String partition, long offset,
+    String transactionId,
     String createdAt, int priority, long deliveries, @Nullable String leaseExpiresAt, @Nullable String nextAttemptAt,
     @Nullable LastError lastError, boolean expired, boolean inOrder, boolean next, boolean conflation,
     @QuotesValues @Nullable String where) {
@@ -41,8 +42,9 @@ public record Standing(String consumerGroup, Standing.State state, String partit
         @JsonProperty("excluded") EXCLUDED
     }
 
-    Standing excluded() {
-        return new Standing(consumerGroup, State.EXCLUDED, partitionId, partition, offset, transactionId, createdAt, priority, 0, null,
+    DeliveryStatus excluded() {
+        return new DeliveryStatus(consumerGroup, State.EXCLUDED, partitionId, partition, offset, transactionId, createdAt, priority, 0,
+            null,
             null, null, expired, inOrder, false, conflation, where);
     }
 }

@@ -3,7 +3,7 @@ package dev.lockstep.claim;
 import dev.lockstep.claim.ClaimDecision.Candidates;
 import dev.lockstep.claim.DeliveryRule.Facts;
 import dev.lockstep.claim.DeliveryRule.Verdict;
-import dev.lockstep.claim.SieveRepository.Lost;
+import dev.lockstep.claim.MatchWindowRepository.Lost;
 import dev.lockstep.group.MatchRepository;
 import dev.lockstep.group.MatchRun;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 @ApplicationScoped
-public class Sifter {
+public class MessageSkipper {
     /** After so much {@link MatchRepository.Judge#cost reading} a transaction leaves the rest to the next. */
     public static final long MAX_COST = 8L * 1024 * 1024;
     /** The most messages that are judged at once. */
@@ -40,7 +40,7 @@ public class Sifter {
      *
      * @param moved whether cursors were written
      */
-    public record Sifted(Candidates candidates, boolean moved) {
+    public record Skipped(Candidates candidates, boolean moved) {
     }
 
     @Inject
@@ -48,52 +48,52 @@ public class Sifter {
     @Inject
     private MatchRepository matches;
     @Inject
-    private SieveRepository sieves;
+    private MatchWindowRepository windows;
 
     /**
-     * Sifts the candidates of pops of one kind, in their transaction.
+     * Skips undeliverable messages in the candidates of pops of one kind, in their transaction.
      *
      * @param reload locks and loads the same candidates again
      */
-    public Sifted sift(Candidates loaded, List<PopRequest> requests, Supplier<Candidates> reload) {
-        if (loaded.byId().values().stream().allMatch(candidate -> candidate.sieve() == null)) {
-            return new Sifted(loaded, false);
+    public Skipped skip(Candidates loaded, List<PopRequest> requests, Supplier<Candidates> reload) {
+        if (loaded.byId().values().stream().allMatch(candidate -> candidate.window() == null)) {
+            return new Skipped(loaded, false);
         }
         PopRequest request = Collections.max(requests, Comparator.comparingInt(PopRequest::batch));
-        List<Candidate> unread = toSift(loaded, request).filter(candidate -> !candidate.hasCursor()).toList();
+        List<Candidate> unread = toScan(loaded, request).filter(candidate -> !candidate.hasCursor()).toList();
         if (!unread.isEmpty()) {
-            sieves.run(pipeline -> PopRepository.createCursors(pipeline, request.group(), unread));
+            windows.run(pipeline -> PopRepository.createCursors(pipeline, request.group(), unread));
         }
         Candidates locked = unread.isEmpty() ? loaded : reload.get();
-        Turn turn = new Turn(request, locked.now());
-        toSift(locked, request).filter(Candidate::locked).forEach(turn::sift);
-        sieves.run(pipeline -> PopRepository.pass(pipeline, request.group(), turn.passed));
-        Candidates after = turn.passed.isEmpty() ? locked : reload.get();
+        Scan scan = new Scan(request, locked.now());
+        toScan(locked, request).filter(Candidate::locked).forEach(scan::skip);
+        windows.run(pipeline -> PopRepository.pass(pipeline, request.group(), scan.passed));
+        Candidates after = scan.passed.isEmpty() ? locked : reload.get();
         Map<Long, Candidate> byId = new HashMap<>(after.byId());
-        turn.found.forEach((id, sieve) -> byId.computeIfPresent(id, (same, candidate) -> candidate.with(sieve)));
-        return new Sifted(new Candidates(after.now(), byId), !unread.isEmpty() || !turn.passed.isEmpty());
+        scan.found.forEach((id, window) -> byId.computeIfPresent(id, (same, candidate) -> candidate.with(window)));
+        return new Skipped(new Candidates(after.now(), byId), !unread.isEmpty() || !scan.passed.isEmpty());
     }
 
-    private static Stream<Candidate> toSift(Candidates all, PopRequest request) {
-        return all.byId().values().stream().filter(candidate -> candidate.sieve() != null && candidate.sharing() == null
+    private static Stream<Candidate> toScan(Candidates all, PopRequest request) {
+        return all.byId().values().stream().filter(candidate -> candidate.window() != null && candidate.sharing() == null
             && candidate.registered() && request.accepts(candidate.filter()) && candidate.next() < candidate.nextOffset()
             && !candidate.isHeldAt(all.now()));
     }
 
     /** The work of one transaction. */
-    private final class Turn {
+    private final class Scan {
         private final PopRequest request;
         private final Instant now;
-        private final Map<Long, Sieve> found = new HashMap<>();
+        private final Map<Long, MatchWindow> found = new HashMap<>();
         private final List<ClaimDecision.Passed> passed = new ArrayList<>();
         private long cost;
 
-        Turn(PopRequest request, Instant now) {
+        Scan(PopRequest request, Instant now) {
             this.request = request;
             this.now = now;
         }
 
-        void sift(Candidate candidate) {
+        void skip(Candidate candidate) {
             if (cost >= MAX_COST) {
                 return;
             }
@@ -117,13 +117,13 @@ public class Sifter {
                 passed.add(new ClaimDecision.Passed(candidate, start - 1));
             }
             if (!live.isEmpty() && !mayHaveNewer) {
-                found.put(candidate.partitionId(), Objects.requireNonNull(candidate.sieve()).found(live.get(live.size() - 1) + 1, live));
+                found.put(candidate.partitionId(), Objects.requireNonNull(candidate.window()).found(live.get(live.size() - 1) + 1, live));
             }
         }
 
         /** For a conflating group only the last of them. */
         private MatchRun next(Candidate candidate, long wanted) {
-            long first = sieves.firstStored(candidate);
+            long first = windows.firstStored(candidate);
             long end = Math.max(first, candidate.conflation() ? candidate.newestEnd() : candidate.nextOffset());
             if (candidate.filter() != null) {
                 return nextMatches(candidate, first, end, candidate.conflation() ? MAX_PAGE : wanted);
@@ -149,7 +149,7 @@ public class Sifter {
         }
 
         private List<Judged> judge(Candidate candidate, MatchRun next) {
-            Map<Long, Lost> lost = sieves.lost(candidate, request.group(), next.offsets());
+            Map<Long, Lost> lost = windows.lost(candidate, request.group(), next.offsets());
             return next.offsets().stream().map(offset -> {
                 Lost one = lost.get(offset);
                 Verdict verdict = candidate.rule().judge(new Facts(one == null || one.isStored(), one != null, null, null), now);
