@@ -169,6 +169,7 @@
                   <classesDirectory>${output.directory}/lockstep/WEB-INF/classes</classesDirectory>
                   <includes>
                     <include>dev/lockstep/step/**</include><include>dev/lockstep/worker/spi/**</include><include>dev/lockstep/queues/**</include>
+                    <include>dev/lockstep/internal/**</include>
                     <include>META-INF/services/jakarta.servlet.ServletContainerInitializer</include>
                   </includes>
                   <outputDirectory>${payara.libraries}</outputDirectory>

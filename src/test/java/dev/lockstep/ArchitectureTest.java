@@ -81,7 +81,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ArchitectureTest {
     private static final String DATABASE_START = "dev.lockstep.platform.database..";
 
-    private static final String[] API = {"dev.lockstep.step", "dev.lockstep.worker.spi", "dev.lockstep.queues"};
+    private static final String[] API = {"dev.lockstep.step", "dev.lockstep.worker.spi", "dev.lockstep.queues", "dev.lockstep.internal"};
 
     private static final Set<String> CLOCKS = Stream.of(Instant.class, Clock.class, LocalDate.class, LocalDateTime.class,
             OffsetDateTime.class, ZonedDateTime.class, System.class).map(Class::getName).collect(Collectors.toSet());

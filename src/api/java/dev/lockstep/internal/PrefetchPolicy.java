@@ -1,0 +1,109 @@
+package dev.lockstep.internal;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Decides how many messages a consumer prefetches, and how long it keeps them. A lease costs about the same for one message as for many,
+ * so a busy consumer prefetches as many as it has completed in the last 50 ms. An idle or slow consumer prefetches nothing.
+ *
+ * <p>Times are in nanoseconds. This class is not thread-safe, except for {@link #now} and {@link #isStale}.
+ */
+@NullMarked
+public final class PrefetchPolicy {
+    /** The most messages that are prefetched at once. */
+    public static final int MAX_MESSAGES = 1000;
+    /** How long a thread keeps adding messages to a shared transaction, or stays with one ordered partition. */
+    public static final Duration TIME_SLICE = Duration.ofMillis(100);
+    private static final long WINDOW = Duration.ofMillis(50).toNanos();
+
+    /** How a buffer that has run low is refilled. */
+    public enum Refill {
+        /** The waiting messages count toward the target. Handlers in the server use this. */
+        TOP_UP,
+        /** The whole target is fetched, because the waiting messages are used up during the request. The client uses this. */
+        FULL
+    }
+
+    private final Refill refill;
+    private final Duration maxWait;
+    private final LongSupplier clock;
+    private final Deque<Long> completedAt = new ArrayDeque<>();
+    /** The moving average of a thread's time for one message; 0 if unknown. */
+    private long timePerMessage;
+
+    /**
+     * Creates the policy of one consumer.
+     *
+     * @param maxWait how long a prefetched message may wait for a thread
+     * @param clock monotonic, like {@link System#nanoTime}
+     */
+    public PrefetchPolicy(Refill refill, Duration maxWait, LongSupplier clock) {
+        this.refill = refill;
+        this.maxWait = maxWait;
+        this.clock = clock;
+    }
+
+    /** Records messages that have just been settled. */
+    public void recordCompleted(int messages) {
+        Long now = now();
+        for (int i = 0; i < messages; i++) {
+            completedAt.add(now);
+        }
+        dropOld(now);
+    }
+
+    /** Also records the time that one thread took for them, so that slow messages that end together are not mistaken for a high rate. */
+    public void recordCompleted(int messages, long took) {
+        long each = Math.max(1, took / messages);
+        timePerMessage = timePerMessage == 0 ? each : (3 * timePerMessage + each) / 4;
+        recordCompleted(messages);
+    }
+
+    /** Whether the buffer is at most half full, so that it is time to fetch. */
+    public boolean isLow(int waiting, int threads) {
+        return waiting <= target(threads) / 2;
+    }
+
+    /** How many messages to fetch beyond those that idle threads need now; 0 unless the buffer {@linkplain #isLow is low}. */
+    public int prefetchCount(int waiting, int threads) {
+        int target = target(threads);
+        if (waiting > target / 2) {
+            return 0;
+        }
+        return refill == Refill.TOP_UP ? target - waiting : target;
+    }
+
+    /** How many messages one thread completes in a {@link #TIME_SLICE}; at least 1. */
+    public int messagesPerTimeSlice() {
+        return timePerMessage == 0 ? 1 : Math.max(1, completedIn(TIME_SLICE.toNanos()));
+    }
+
+    /** The time to pass to {@link #isStale} for a message that is fetched now. */
+    public long now() {
+        return clock.getAsLong();
+    }
+
+    /** Whether a message has waited so long for a thread that it must be released for other consumers. */
+    public boolean isStale(long fetchedAt) {
+        return now() - fetchedAt > maxWait.toNanos();
+    }
+
+    private int target(int threads) {
+        dropOld(now());
+        return timePerMessage == 0 ? completedAt.size() : Math.min(completedAt.size(), completedIn(WINDOW * threads));
+    }
+
+    private int completedIn(long time) {
+        return (int) Math.min(MAX_MESSAGES, time / timePerMessage);
+    }
+
+    private void dropOld(long now) {
+        while (!completedAt.isEmpty() && (now - completedAt.getFirst() > WINDOW || completedAt.size() > MAX_MESSAGES)) {
+            completedAt.removeFirst();
+        }
+    }
+}
