@@ -22,7 +22,7 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
      *
      * @param takesLists otherwise the handler gets lists of one
      */
-    record Plan(Host host, SqlFunctions sql, Transactor transactions, TransactionalListHandler handler, boolean takesLists) {
+    record Plan(ConsumerContext context, SqlFunctions sql, Transactor transactions, TransactionalListHandler handler, boolean takesLists) {
     }
 
     /** Rolls the transaction back. */
@@ -130,7 +130,7 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
     }
 
     private boolean grow() {
-        Leased another = messages.size() < plan.host().subscription().messagesPerTransaction() ? others.get() : null;
+        Leased another = messages.size() < plan.context().subscription().messagesPerTransaction() ? others.get() : null;
         return another != null && messages.add(another);
     }
 
@@ -143,7 +143,7 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
         Transaction transaction = new Transaction(lent, received.get(0).attempt());
         HandlerResult result;
         try {
-            result = plan.host().call(received,
+            result = plan.context().call(received,
                 () -> plan.handler().onMessages(received.stream().map(ReceivedMessage::message).toList(), transaction));
         } catch (Exception e) {
             // the exception need not tell: Hibernate's find returns null on a broken connection

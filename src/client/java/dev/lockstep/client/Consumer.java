@@ -25,32 +25,32 @@ public final class Consumer implements RemoteLockstep.Consuming {
     /** For so long a stop waits for the answer to a pop. */
     private static final long MAX_POP_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Settles the messages of a turn. An exception makes its thread wait before it takes more. */
+    /** Settles the messages of an assignment. An exception makes its thread wait before it takes more. */
     interface Handler {
         /** Returns the response to a pop, if the call that settled a message has had one; otherwise a missing node. */
-        JsonNode handle(Turn turn);
+        JsonNode handle(Assignment assignment);
     }
 
-    private final Host host;
+    private final ConsumerContext context;
     private final Handler handler;
-    private final Stock stock;
+    private final PrefetchBuffer buffer;
     private final Fetcher fetcher;
     private final ExecutorService fetching;
     private final ExecutorService threads;
     private final ScheduledExecutorService leases;
     private volatile Exception failure;
 
-    Consumer(Host host, boolean takesLists, Handler handler) {
-        Subscription subscription = host.subscription();
-        this.host = host;
+    Consumer(ConsumerContext context, boolean takesLists, Handler handler) {
+        Subscription subscription = context.subscription();
+        this.context = context;
         this.handler = handler;
-        this.stock = new Stock(subscription.concurrency(), new Demand(subscription, takesLists));
-        this.fetcher = new Fetcher(host, stock);
+        this.buffer = new PrefetchBuffer(subscription.concurrency(), new Demand(subscription, takesLists));
+        this.fetcher = new Fetcher(context, buffer);
         this.fetching = Executors.newSingleThreadExecutor(named("lockstep-pops-of-" + subscription.queue() + "-"));
         this.threads = Executors.newFixedThreadPool(subscription.concurrency(), named("lockstep-" + subscription.queue() + "-"));
         this.leases = Executors.newScheduledThreadPool(2, named("lockstep-leases-of-" + subscription.queue() + "-"));
-        leases.scheduleWithFixedDelay(() -> stock.leases().forEach(Lease::renewIfDue), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
-        leases.scheduleWithFixedDelay(() -> Leased.giveBack(stock.removeStale()), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        leases.scheduleWithFixedDelay(() -> buffer.leases().forEach(Lease::renewIfDue), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        leases.scheduleWithFixedDelay(() -> Leased.giveBack(buffer.removeStale()), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
         for (int i = 0; i < subscription.concurrency(); i++) {
             threads.execute(this::work);
         }
@@ -69,11 +69,11 @@ public final class Consumer implements RemoteLockstep.Consuming {
     @Override
     public void close() {
         long start = System.nanoTime();
-        host.close();
-        stock.close();
+        context.close();
+        buffer.close();
         boolean interrupted = end(threads, Long.MAX_VALUE, true);
         interrupted |= end(fetching, MAX_POP_NANOS - (System.nanoTime() - start), false);
-        Leased.giveBack(stock.removeStale());
+        Leased.giveBack(buffer.removeStale());
         interrupted |= end(leases, MAX_POP_NANOS, false);
         if (interrupted) {
             Thread.currentThread().interrupt();
@@ -106,15 +106,15 @@ public final class Consumer implements RemoteLockstep.Consuming {
 
     private void fetch() {
         int failures = 0;
-        for (Optional<Sizes> wanted = stock.awaitDemand(); wanted.isPresent(); wanted = stock.awaitDemand()) {
+        for (Optional<Sizes> wanted = buffer.awaitDemand(); wanted.isPresent(); wanted = buffer.awaitDemand()) {
             try {
                 boolean hasMessages = fetcher.pop(wanted.get());
-                if (failures > 0 || !hasMessages && stock.isIdle()) {
+                if (failures > 0 || !hasMessages && buffer.isIdle()) {
                     failure = null;
                 }
                 failures = 0;
             } catch (RuntimeException | IOException | InterruptedException e) {
-                if (!host.isClosing()) {
+                if (!context.isClosing()) {
                     pauseAfter(e, ++failures);
                 }
             }
@@ -123,23 +123,23 @@ public final class Consumer implements RemoteLockstep.Consuming {
 
     private void work() {
         int failures = 0;
-        for (List<Leased> run = stock.take(); !run.isEmpty(); run = stock.take()) {
-            try (Turn turn = new Turn(host, stock, run)) {
-                fetcher.store(handler.handle(turn));
+        for (List<Leased> run = buffer.take(); !run.isEmpty(); run = buffer.take()) {
+            try (Assignment assignment = new Assignment(context, buffer, run)) {
+                fetcher.store(handler.handle(assignment));
                 failures = 0;
                 failure = null;
             } catch (RuntimeException e) {
                 pauseAfter(e, ++failures);
             } finally {
-                stock.leave();
+                buffer.leave();
             }
         }
     }
 
     private void pauseAfter(Exception e, int failures) {
         failure = e;
-        Host.LOG.log(failures % FAILURES_PER_WARNING == 1 ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
-            "Queue " + host.subscription().queue() + ": " + e, e);
-        host.awaitClosing(Math.min(5000, 100L << Math.min(failures, 6)));
+        ConsumerContext.LOG.log(failures % FAILURES_PER_WARNING == 1 ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
+            "Queue " + context.subscription().queue() + ": " + e, e);
+        context.awaitClosing(Math.min(5000, 100L << Math.min(failures, 6)));
     }
 }

@@ -1,6 +1,6 @@
 package dev.lockstep.client;
 
-import dev.lockstep.client.Popped.Prefetch;
+import dev.lockstep.client.PoppedBatch.Prefetch;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -60,8 +60,8 @@ final class Demand {
     /**
      * Empty if it is not time for a pop.
      *
-     * @param unserved threads that have nothing to do, and find nothing in the stock
-     * @param waiting messages in the stock
+     * @param unserved threads that have nothing to do, and find nothing in the buffer
+     * @param waiting messages in the buffer
      */
     Optional<Sizes> next(int unserved, int waiting, long now) {
         if (queue == null) {

@@ -16,22 +16,22 @@ final class Fetcher {
     private static final int OK = 200;
     private static final int NOTHING = 204;
 
-    private final Host host;
-    private final Stock stock;
-    private final IdleThreads idleThreads;
+    private final ConsumerContext context;
+    private final PrefetchBuffer buffer;
+    private final HotPartitionWarning hotPartitionWarning;
 
-    Fetcher(Host host, Stock stock) {
-        this.host = host;
-        this.stock = stock;
-        this.idleThreads = new IdleThreads(host.subscription());
+    Fetcher(ConsumerContext context, PrefetchBuffer buffer) {
+        this.context = context;
+        this.buffer = buffer;
+        this.hotPartitionWarning = new HotPartitionWarning(context.subscription());
     }
 
     /** Returns whether it has got messages. */
     boolean pop(Sizes sizes) throws IOException, InterruptedException {
-        String path = host.subscription().popPath(sizes.batch(), sizes.partitions(), WAIT) + "&perPartition=" + sizes.perPartition();
+        String path = context.subscription().popPath(sizes.batch(), sizes.partitions(), WAIT) + "&perPartition=" + sizes.perPartition();
         HttpResponse<String> response;
         try {
-            response = host.calls().send("GET", path, "", Map.of(), WAIT);
+            response = context.calls().send("GET", path, "", Map.of(), WAIT);
         } catch (IOException e) {
             throw new IOException("a pop failed: " + e, e);
         }
@@ -45,11 +45,11 @@ final class Fetcher {
 
     /** Takes in the response to a pop, also to that of a step. */
     void store(JsonNode response) {
-        Popped.of(host, response).ifPresent(popped -> {
-            if (!stock.add(popped)) {
+        PoppedBatch.of(context, response).ifPresent(popped -> {
+            if (!buffer.add(popped)) {
                 Leased.giveBack(popped.messages());
             }
-            idleThreads.note(popped);
+            hotPartitionWarning.note(popped);
         });
     }
 }

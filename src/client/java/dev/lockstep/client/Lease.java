@@ -14,7 +14,7 @@ final class Lease {
     /** What is not begun by then goes back, for other consumers. */
     private static final long MAX_WAIT = TimeUnit.MILLISECONDS.toNanos(400);
 
-    private final Host host;
+    private final ConsumerContext context;
     private final String id;
     private final int size;
     private final boolean isOrdered;
@@ -22,12 +22,12 @@ final class Lease {
     private final long poppedAt = System.nanoTime();
     private volatile long renewedAt = poppedAt;
 
-    Lease(Host host, String id, int size, boolean isOrdered) {
-        this.host = host;
+    Lease(ConsumerContext context, String id, int size, boolean isOrdered) {
+        this.context = context;
         this.id = id;
         this.size = size;
         this.isOrdered = isOrdered;
-        this.length = TimeUnit.SECONDS.toNanos(host.subscription().leaseSeconds());
+        this.length = TimeUnit.SECONDS.toNanos(context.subscription().leaseSeconds());
     }
 
     /** How many messages the pop had. */
@@ -52,8 +52,8 @@ final class Lease {
     /** Returns whether the server still knows the lease, for any of its messages. */
     boolean extend() {
         long now = System.nanoTime();
-        String body = JsonNodeFactory.instance.objectNode().put("seconds", host.subscription().leaseSeconds()).toString();
-        boolean isKnown = host.briefCalls().once("POST", "/api/v1/lease/" + Calls.encoded(id) + "/extend", body, Duration.ZERO)
+        String body = JsonNodeFactory.instance.objectNode().put("seconds", context.subscription().leaseSeconds()).toString();
+        boolean isKnown = context.briefCalls().once("POST", "/api/v1/lease/" + Calls.encoded(id) + "/extend", body, Duration.ZERO)
             .path("success").asBoolean();
         renewedAt = now;
         return isKnown;
@@ -65,22 +65,22 @@ final class Lease {
                 extend();
             }
         } catch (RuntimeException e) {
-            Host.LOG.log(System.Logger.Level.DEBUG, "a lease was not renewed; the next renewal may be in time", e);
+            ConsumerContext.LOG.log(System.Logger.Level.DEBUG, "a lease was not renewed; the next renewal may be in time", e);
         }
     }
 
     /** Undoes the delivery, so that not even the number of the attempt rises. Of a partition, these must be all that are not settled. */
     void giveBack(List<ReceivedMessage> messages) {
         if (!isOrdered || messages.size() == size) {
-            host.briefCalls().post("/api/v1/pull/release", release(messages));
+            context.briefCalls().post("/api/v1/pull/release", release(messages));
         } else {
             messages.stream().collect(Collectors.groupingBy(one -> one.message().partitionId())).forEach((partition, own) ->
-                host.briefCalls().post("/api/v1/pull/release", release(own).put("partitionId", partition.toString())));
+                context.briefCalls().post("/api/v1/pull/release", release(own).put("partitionId", partition.toString())));
         }
     }
 
     private ObjectNode release(List<ReceivedMessage> messages) {
-        return JsonNodeFactory.instance.objectNode().put("consumerGroup", host.subscription().group()).put("leaseId", id)
+        return JsonNodeFactory.instance.objectNode().put("consumerGroup", context.subscription().group()).put("leaseId", id)
             .putPOJO("offsets", messages.stream().map(one -> one.message().offset()).toList());
     }
 }

@@ -25,7 +25,7 @@ record Leased(ReceivedMessage received, @Nullable String receipt, Lease lease) {
             try {
                 some.get(0).lease.giveBack(some.stream().map(Leased::received).toList());
             } catch (RuntimeException e) {
-                Host.LOG.log(System.Logger.Level.WARNING, "Messages of queue " + some.get(0).received.message().queue()
+                ConsumerContext.LOG.log(System.Logger.Level.WARNING, "Messages of queue " + some.get(0).received.message().queue()
                     + " were not given back, and come again when their lease ends: " + e);
                 if (e instanceof CallFailedException failed && failed.status() == 0) {
                     // no server answers, and a stop must not wait for each lease

@@ -217,8 +217,8 @@ public final class LockstepClient implements RemoteLockstep {
             throw new IllegalArgumentException("a step has one message: messagesPerTransaction needs a DataSource or a Transactor");
         }
         // each step takes the next message
-        Host host = new Host(calls, subscription.leaseAhead(false));
-        return new Consumer(host, false, turn -> Handling.run(host, turn, handler));
+        ConsumerContext context = new ConsumerContext(calls, subscription.leaseAhead(false));
+        return new Consumer(context, false, assignment -> StepHandling.run(context, assignment, handler));
     }
 
     @Override
@@ -235,9 +235,9 @@ public final class LockstepClient implements RemoteLockstep {
     private Consuming consume(Subscription subscription, Transactor transactions, TransactionalListHandler handler, boolean takesLists) {
         SqlFunctions sql = new SqlFunctions(schema);
         sql.requireIn(transactions);
-        Host host = new Host(calls, subscription);
-        return new Consumer(host, takesLists,
-            new TransactionalHandling(new AckingTransaction.Plan(host, sql, transactions, handler, takesLists)));
+        ConsumerContext context = new ConsumerContext(calls, subscription);
+        return new Consumer(context, takesLists,
+            new TransactionalHandling(new AckingTransaction.Plan(context, sql, transactions, handler, takesLists)));
     }
 
     @Override

@@ -25,14 +25,14 @@ final class Settlement {
     /** Refusals that are no fault of the message. */
     private static final Set<String> PASSING = Set.of("kv_disabled", "timers_disabled", "queue_full", "http_401", "body_too_slow");
 
-    private final Host host;
+    private final ConsumerContext context;
     private final ReceivedMessage received;
     private final boolean takesNext;
     private @Nullable Throwable cause;
 
     /** @param takesNext whether its steps also pop a message */
-    Settlement(Host host, ReceivedMessage received, boolean takesNext) {
-        this.host = host;
+    Settlement(ConsumerContext context, ReceivedMessage received, boolean takesNext) {
+        this.context = context;
         this.received = received;
         this.takesNext = takesNext;
     }
@@ -44,22 +44,22 @@ final class Settlement {
 
     /** Makes attempts until one has a result. Returns null if the consumer closes before. */
     <T> @Nullable T repeat(Supplier<@Nullable T> attempt) {
-        for (int round = 1; !host.isClosing(); round++) {
+        for (int round = 1; !context.isClosing(); round++) {
             T result = attempt.get();
             if (result != null) {
                 return result;
             }
-            host.awaitClosing(ThreadLocalRandom.current().nextLong(1L << Math.min(round, 8)));
+            context.awaitClosing(ThreadLocalRandom.current().nextLong(1L << Math.min(round, 8)));
         }
         return null;
     }
 
     /** Whether a failure of the handler does not count: in a stop it may have been interrupted, or have lost what it depends on. */
     boolean wasStopped(Throwable failure) {
-        if (!host.isClosing()) {
+        if (!context.isClosing()) {
             return false;
         }
-        Host.LOG.log(Level.INFO, "The handler of " + subject() + " was stopped: " + failure);
+        ConsumerContext.LOG.log(Level.INFO, "The handler of " + subject() + " was stopped: " + failure);
         return true;
     }
 
@@ -73,10 +73,10 @@ final class Settlement {
             MissingRight.throwIfCauseOf(failure, subject());
         }
         cause = failure;
-        Host.LOG.log(Level.WARNING, "The handler of queue " + received.message().queue() + " failed for message "
+        ConsumerContext.LOG.log(Level.WARNING, "The handler of queue " + received.message().queue() + " failed for message "
             + received.message().transactionId() + (failure == null ? ": " + error : ""), failure);
         return failure != null && Failures.isFinal(failure) ? received.ack().deadLetter(error)
-            : received.ack().failed(error).delay(host.subscription().delayAfter(received.attempt()));
+            : received.ack().failed(error).delay(context.subscription().delayAfter(received.attempt()));
     }
 
     /** Returns {@link #NO_RESPONSE} if the lease is lost. */
@@ -98,7 +98,7 @@ final class Settlement {
     boolean settleWithoutLease(Ack outcome) {
         Step step = new Step().ack(outcome.lease(null));
         try {
-            noteDeadLetter(step, submission(host.calls().with(Duration.ZERO), step).commit());
+            noteDeadLetter(step, submission(context.calls().with(Duration.ZERO), step).commit());
             return true;
         } catch (StepRefusedException | StepFailedException e) {
             return false;
@@ -106,25 +106,26 @@ final class Settlement {
     }
 
     JsonNode leaseLost(Throwable refusal) {
-        Host.LOG.log(Level.WARNING, "The lease of " + subject() + " is lost, so its step was not committed. It is delivered again, unless"
+        ConsumerContext.LOG.log(Level.WARNING,
+            "The lease of " + subject() + " is lost, so its step was not committed. It is delivered again, unless"
             + " it was settled meanwhile: " + refusal.getMessage());
         return NO_RESPONSE;
     }
 
     Submission submission(Step step) {
-        return submission(host.calls(), step);
+        return submission(context.calls(), step);
     }
 
     /** Its pushes continue the trace of the message. */
     private Submission submission(Calls calls, Step step) {
         ObjectNode body = StepJson.body(step);
-        if (host.subscription().group().isEmpty()) {
+        if (context.subscription().group().isEmpty()) {
             // or the server would warn of a forgotten group whenever a lease is lost
             StepJson.stream(body.path("operations")).filter(part -> part.path("type").asText().equals("ack") && !part.has("consumerGroup"))
                 .forEach(ack -> ((ObjectNode) ack).put("consumerGroup", Ack.QUEUE_MODE));
         }
-        if (takesNext && !host.isClosing()) {
-            body.set("pop", host.subscription().popOfStep());
+        if (takesNext && !context.isClosing()) {
+            body.set("pop", context.subscription().popOfStep());
         }
         return new Submission(calls, step, body, calls.newKey(), received.message().traceparent());
     }
@@ -137,11 +138,12 @@ final class Settlement {
                 noteDeadLetter(submission.step(), response);
                 return response;
             } catch (StepRefusedException | StepFailedException e) {
-                if (!willPass(e) || host.isClosing()) {
+                if (!willPass(e) || context.isClosing()) {
                     throw e;
                 }
-                Host.LOG.log(failures == 1 ? Level.WARNING : Level.DEBUG, "The step of " + subject() + " waits: " + e.getMessage());
-                host.awaitClosing(Math.min(1000, 50L << Math.min(failures, 5)));
+                ConsumerContext.LOG.log(failures == 1 ? Level.WARNING : Level.DEBUG,
+                    "The step of " + subject() + " waits: " + e.getMessage());
+                context.awaitClosing(Math.min(1000, 50L << Math.min(failures, 5)));
             }
         }
     }
@@ -152,9 +154,9 @@ final class Settlement {
             if (step.operations().get(i) instanceof Ack ack && ack.status().isFailure() && own.isOwnAck(ack)
                 && response.path("results").path(i).path("dlq").asBoolean()) {
                 try {
-                    host.subscription().observer().onDeadLetter(received, Objects.toString(ack.error(), ""), cause);
+                    context.subscription().observer().onDeadLetter(received, Objects.toString(ack.error(), ""), cause);
                 } catch (Throwable e) {
-                    Host.LOG.log(Level.WARNING, "The observer failed at the dead letter of " + subject(), e);
+                    ConsumerContext.LOG.log(Level.WARNING, "The observer failed at the dead letter of " + subject(), e);
                 }
                 return;
             }

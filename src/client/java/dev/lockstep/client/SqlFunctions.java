@@ -170,7 +170,7 @@ final class SqlFunctions {
             if (Failures.causes(e).noneMatch(SQLException.class::isInstance)) {
                 throw e instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(e);
             }
-            Host.LOG.log(System.Logger.Level.WARNING, "The database of a consumer cannot be checked now: " + e, e);
+            ConsumerContext.LOG.log(System.Logger.Level.WARNING, "The database of a consumer cannot be checked now: " + e, e);
         }
     }
 

@@ -43,27 +43,27 @@ final class TransactionalHandling implements Consumer.Handler {
     }
 
     @Override
-    public JsonNode handle(Turn turn) {
-        for (Leased first = turn.next(); first != null; first = turn.next()) {
-            new Delivery(turn, first, false).handle(first.received().attempt() == 1 ? turn::another : () -> null);
+    public JsonNode handle(Assignment assignment) {
+        for (Leased first = assignment.next(); first != null; first = assignment.next()) {
+            new Delivery(assignment, first, false).handle(first.received().attempt() == 1 ? assignment::another : () -> null);
         }
         return Settlement.NO_RESPONSE;
     }
 
     /** The transactions that begin with one message. */
     private final class Delivery {
-        private final Turn turn;
+        private final Assignment assignment;
         private final Leased leased;
         private final ReceivedMessage received;
         private final Settlement settlement;
         private boolean mayHaveCommitted;
         private int uncounted;
 
-        Delivery(Turn turn, Leased leased, boolean mayHaveCommitted) {
-            this.turn = turn;
+        Delivery(Assignment assignment, Leased leased, boolean mayHaveCommitted) {
+            this.assignment = assignment;
             this.leased = leased;
             this.received = leased.received();
-            this.settlement = new Settlement(plan.host(), received, false);
+            this.settlement = new Settlement(plan.context(), received, false);
             this.mayHaveCommitted = mayHaveCommitted;
         }
 
@@ -77,7 +77,7 @@ final class TransactionalHandling implements Consumer.Handler {
             } else {
                 settlement.repeat(() -> {
                     attempt(uncounted == 0 ? others : () -> null);
-                    return turn.has(leased) ? null : leased;
+                    return assignment.has(leased) ? null : leased;
                 });
             }
         }
@@ -87,7 +87,7 @@ final class TransactionalHandling implements Consumer.Handler {
             Throwable failure = transaction.execute();
             hasEverAcked = hasEverAcked || transaction.hasAcked();
             if (failure == null) {
-                turn.settled(transaction.messages());
+                assignment.settled(transaction.messages());
             } else if (transaction.messages().size() > 1) {
                 oneByOne(transaction.messages(), transaction.mayHaveCommitted(failure), failure);
             } else if (transaction.hasAcked()) {
@@ -98,10 +98,10 @@ final class TransactionalHandling implements Consumer.Handler {
         }
 
         private void oneByOne(List<Leased> undone, boolean isUnknown, Throwable failure) {
-            Host.LOG.log(Level.DEBUG, "The transaction of " + undone.size() + " messages is repeated for each", failure);
+            ConsumerContext.LOG.log(Level.DEBUG, "The transaction of " + undone.size() + " messages is repeated for each", failure);
             for (Leased one : undone) {
-                if (turn.has(one)) {
-                    new Delivery(turn, one, isUnknown).handle(() -> null);
+                if (assignment.has(one)) {
+                    new Delivery(assignment, one, isUnknown).handle(() -> null);
                 }
             }
         }
@@ -115,9 +115,10 @@ final class TransactionalHandling implements Consumer.Handler {
                 throw new IllegalStateException("no transaction could ack " + settlement.subject() + ": " + failure, failure);
             }
             if (mayHaveCommitted) {
-                Host.LOG.log(Level.INFO, "The commit of " + settlement.subject() + " got no answer. If it failed, the message comes"
+                ConsumerContext.LOG.log(Level.INFO,
+                    "The commit of " + settlement.subject() + " got no answer. If it failed, the message comes"
                     + " again.");
-                turn.settled(List.of(leased));
+                assignment.settled(List.of(leased));
                 return;
             }
             // a lease of several messages may live on for the others
@@ -126,7 +127,7 @@ final class TransactionalHandling implements Consumer.Handler {
                     + " that. It is the database or the schema of another Lockstep, or the token is not of the default tenant", failure);
             }
             settlement.leaseLost(failure);
-            turn.failed(leased);
+            assignment.failed(leased);
         }
 
         private void afterAck(AckingTransaction transaction, Throwable failure) {
@@ -137,10 +138,10 @@ final class TransactionalHandling implements Consumer.Handler {
             } else if (settlement.wasStopped(failure)) {
                 return;
             } else if (Failures.isFull(failure)) {
-                Host.LOG.log(Level.WARNING, "The handler of " + settlement.subject() + " waits for room: " + failure);
+                ConsumerContext.LOG.log(Level.WARNING, "The handler of " + settlement.subject() + " waits for room: " + failure);
                 report(received.ack().retry().delay(PAUSE), false);
             } else if (transaction.isExcused(failure) && ++uncounted < MAX_UNCOUNTED) {
-                Host.LOG.log(Level.DEBUG, "The transaction of " + settlement.subject() + " is repeated", failure);
+                ConsumerContext.LOG.log(Level.DEBUG, "The transaction of " + settlement.subject() + " is repeated", failure);
             } else {
                 report(settlement.failed(failure.toString(), failure), transaction.hasOutlivedLease());
             }
@@ -179,7 +180,7 @@ final class TransactionalHandling implements Consumer.Handler {
                 }
                 unreported.put(leased.id(), new Unreported(received.attempt(), outcome));
             }
-            turn.failed(leased);
+            assignment.failed(leased);
         }
     }
 }

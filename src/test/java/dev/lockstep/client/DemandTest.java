@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.lockstep.client.Demand.Sizes;
-import dev.lockstep.client.Popped.Prefetch;
+import dev.lockstep.client.PoppedBatch.Prefetch;
 import java.net.URI;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What the parts of one consumer have in common. */
 @NullMarked
-final class Host {
+final class ConsumerContext {
     static final System.Logger LOG = System.getLogger("dev.lockstep.client.Consumer");
 
     private final Calls calls;
@@ -18,7 +18,7 @@ final class Host {
     private final RepeatableCalls briefCalls;
     private final CountDownLatch closing = new CountDownLatch(1);
 
-    Host(Calls calls, Subscription subscription) {
+    ConsumerContext(Calls calls, Subscription subscription) {
         this.calls = calls;
         this.subscription = subscription;
         this.briefCalls = new RepeatableCalls(calls.with(Duration.ofSeconds(2)));

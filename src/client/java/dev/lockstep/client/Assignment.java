@@ -7,11 +7,11 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The work of one thread on a run of the {@link Stock}. What it has not settled at its end is given back. */
+/** The work of one thread on a run of the {@link PrefetchBuffer}. What it has not settled at its end is given back. */
 @NullMarked
-final class Turn implements AutoCloseable {
-    private final Host host;
-    private final Stock stock;
+final class Assignment implements AutoCloseable {
+    private final ConsumerContext context;
+    private final PrefetchBuffer buffer;
     private final Lease lease;
     private final Deque<Leased> notBegun;
     /** Begun or not. */
@@ -19,9 +19,9 @@ final class Turn implements AutoCloseable {
     private boolean hasBegun;
     private long since = System.nanoTime();
 
-    Turn(Host host, Stock stock, List<Leased> run) {
-        this.host = host;
-        this.stock = stock;
+    Assignment(ConsumerContext context, PrefetchBuffer buffer, List<Leased> run) {
+        this.context = context;
+        this.buffer = buffer;
         this.lease = run.get(0).lease();
         this.notBegun = new ArrayDeque<>(run);
         this.unsettled = new ArrayList<>(run);
@@ -29,17 +29,17 @@ final class Turn implements AutoCloseable {
 
     /** The next message of the run; null if there is none, or it is time to give the rest back. */
     @Nullable Leased next() {
-        boolean goesOn = !host.isClosing() && !(hasBegun && lease.isStale());
+        boolean goesOn = !context.isClosing() && !(hasBegun && lease.isStale());
         hasBegun = true;
         return goesOn ? notBegun.poll() : null;
     }
 
     /** A message that may share the transaction of the last one; null if none waits. */
     @Nullable Leased another() {
-        if (lease.isOrdered() || !notBegun.isEmpty() || host.isClosing()) {
+        if (lease.isOrdered() || !notBegun.isEmpty() || context.isClosing()) {
             return next();
         }
-        Leased taken = stock.takeAnother();
+        Leased taken = buffer.takeAnother();
         if (taken != null) {
             unsettled.add(taken);
         }
@@ -50,7 +50,7 @@ final class Turn implements AutoCloseable {
     void settled(List<Leased> messages) {
         messages.forEach(message -> unsettled.remove(place(message)));
         long now = System.nanoTime();
-        stock.settled(messages, now - since);
+        buffer.settled(messages, now - since);
         since = now;
     }
 
@@ -58,7 +58,7 @@ final class Turn implements AutoCloseable {
     void failed(Leased message) {
         settled(List.of(message));
         if (lease.isOrdered()) {
-            stock.drop(unsettled);
+            buffer.drop(unsettled);
             unsettled.clear();
             notBegun.clear();
         }
@@ -82,7 +82,7 @@ final class Turn implements AutoCloseable {
     public void close() {
         if (!unsettled.isEmpty()) {
             Leased.giveBack(unsettled);
-            stock.drop(unsettled);
+            buffer.drop(unsettled);
         }
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The messages that a consumer has leased, from their pop until they are settled or given back. Threads take them as whole runs. */
 @NullMarked
-final class Stock {
+final class PrefetchBuffer {
     private final Lock lock = new ReentrantLock();
     private final Condition hasWork = lock.newCondition();
     private final Condition isLow = lock.newCondition();
@@ -36,12 +36,12 @@ final class Stock {
     private int busy;
     private boolean isClosed;
 
-    Stock(int threads, Demand demand) {
+    PrefetchBuffer(int threads, Demand demand) {
         this.threads = threads;
         this.demand = demand;
     }
 
-    /** Waits until it is time for a pop. Empty once the stock is closed. */
+    /** Waits until it is time for a pop. Empty once the buffer is closed. */
     Optional<Sizes> awaitDemand() {
         return locked(() -> {
             while (!isClosed) {
@@ -60,7 +60,7 @@ final class Stock {
     }
 
     /** Returns false if it refuses the messages, because an old server has not said which of them are in order. */
-    boolean add(Popped popped) {
+    boolean add(PoppedBatch popped) {
         List<List<Leased>> added = popped.runs();
         return locked(() -> {
             demand.notePop(popped.prefetch());
@@ -75,7 +75,7 @@ final class Stock {
         });
     }
 
-    /** Waits for a run, and counts the thread as busy until {@link #leave}. Empty once the stock is closed. */
+    /** Waits for a run, and counts the thread as busy until {@link #leave}. Empty once the buffer is closed. */
     List<Leased> take() {
         return locked(() -> {
             while (!isClosed) {
@@ -150,7 +150,7 @@ final class Stock {
         return locked(() -> busy == 0);
     }
 
-    /** Removes the messages that have waited too long, or all once the stock is closed. They have to be given back. */
+    /** Removes the messages that have waited too long, or all once the buffer is closed. They have to be given back. */
     List<Leased> removeStale() {
         return locked(() -> {
             List<Leased> stale = new ArrayList<>();

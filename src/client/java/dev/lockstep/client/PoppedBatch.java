@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param prefetch null if the server is too old for the parameter {@code perPartition}
  */
 @NullMarked
-record Popped(Lease lease, List<Leased> messages, @Nullable Prefetch prefetch) {
+record PoppedBatch(Lease lease, List<Leased> messages, @Nullable Prefetch prefetch) {
     /**
      * What the server says of the queue.
      *
@@ -28,7 +28,7 @@ record Popped(Lease lease, List<Leased> messages, @Nullable Prefetch prefetch) {
     }
 
     /** Empty if the response has no messages. */
-    static Optional<Popped> of(Host host, JsonNode response) {
+    static Optional<PoppedBatch> of(ConsumerContext context, JsonNode response) {
         JsonNode all = response.path("messages");
         if (all.isEmpty()) {
             return Optional.empty();
@@ -36,8 +36,8 @@ record Popped(Lease lease, List<Leased> messages, @Nullable Prefetch prefetch) {
         JsonNode mark = response.path("prefetch");
         Prefetch prefetch = mark.isMissingNode() ? null
             : new Prefetch(mark.path("ordered").asBoolean(), mark.path("allowed").asBoolean(), mark.path("backlog").asLong());
-        Lease lease = new Lease(host, all.get(0).path("leaseId").asText(), all.size(), prefetch != null && prefetch.ordered());
-        return Optional.of(new Popped(lease,
+        Lease lease = new Lease(context, all.get(0).path("leaseId").asText(), all.size(), prefetch != null && prefetch.ordered());
+        return Optional.of(new PoppedBatch(lease,
             StepJson.stream(all).map(one -> new Leased(StepJson.received(one), one.path("receipt").textValue(), lease)).toList(),
             prefetch));
     }

@@ -13,33 +13,33 @@ import org.jspecify.annotations.Nullable;
 
 /** One delivery of a message to a {@link StepHandler}, from its call until the message is settled. The consumer renews the lease. */
 @NullMarked
-final class Handling {
-    private final Host host;
+final class StepHandling {
+    private final ConsumerContext context;
     private final Settlement settlement;
     private final ReceivedMessage received;
     private final Ack ack;
     private final Conflicts conflicts;
 
-    private Handling(Host host, ReceivedMessage received) {
-        this.host = host;
-        this.settlement = new Settlement(host, received, true);
+    private StepHandling(ConsumerContext context, ReceivedMessage received) {
+        this.context = context;
+        this.settlement = new Settlement(context, received, true);
         this.received = received;
         this.ack = received.ack();
         this.conflicts = new Conflicts(ack);
     }
 
-    /** Handles the one message of a turn, and returns the pop of its step. */
-    static JsonNode run(Host host, Turn turn, StepHandler handler) {
-        Leased leased = turn.next();
+    /** Handles the one message of an assignment, and returns the pop of its step. */
+    static JsonNode run(ConsumerContext context, Assignment assignment, StepHandler handler) {
+        Leased leased = assignment.next();
         if (leased == null) {
             return Settlement.NO_RESPONSE;
         }
-        Handling handling = new Handling(host, leased.received());
+        StepHandling handling = new StepHandling(context, leased.received());
         JsonNode response = handling.settlement.repeat(() -> handling.attempt(handler));
         if (response == null) {
             return Settlement.NO_RESPONSE;
         }
-        turn.settled(List.of(leased));
+        assignment.settled(List.of(leased));
         return response.path("pop");
     }
 
@@ -49,7 +49,7 @@ final class Handling {
         Submission submission;
         try {
             Delivery delivery = new Delivery(received.attempt(), ack);
-            step = withAck(host.call(List.of(received), () -> handler.onMessage(received.message(), delivery)));
+            step = withAck(context.call(List.of(received), () -> handler.onMessage(received.message(), delivery)));
             submission = settlement.submission(step);
         } catch (Throwable e) {
             return settlement.wasStopped(e) ? null : fail(e.toString(), e);
