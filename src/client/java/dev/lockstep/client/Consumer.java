@@ -11,6 +11,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the messages of a queue and gives them to a handler. The ack of a message is one transaction with the step that a
@@ -40,14 +41,15 @@ public final class Consumer implements RemoteLockstep.Consuming {
     private final ScheduledExecutorService leases;
     private volatile Exception failure;
 
-    Consumer(ConsumerContext context, boolean takesLists, Handler handler) {
+    Consumer(ConsumerContext context, @Nullable ThreadFactory handlerThreads, boolean takesLists, Handler handler) {
         Subscription subscription = context.subscription();
         this.context = context;
         this.handler = handler;
         this.buffer = new PrefetchBuffer(subscription.concurrency(), new Demand(subscription, takesLists));
         this.fetcher = new Fetcher(context, buffer);
         this.fetching = Executors.newSingleThreadExecutor(named("lockstep-pops-of-" + subscription.queue() + "-"));
-        this.threads = Executors.newFixedThreadPool(subscription.concurrency(), named("lockstep-" + subscription.queue() + "-"));
+        this.threads = Executors.newFixedThreadPool(subscription.concurrency(),
+            handlerThreads != null ? handlerThreads : named("lockstep-" + subscription.queue() + "-"));
         this.leases = Executors.newScheduledThreadPool(2, named("lockstep-leases-of-" + subscription.queue() + "-"));
         leases.scheduleWithFixedDelay(() -> buffer.leases().forEach(Lease::renewIfDue), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
         leases.scheduleWithFixedDelay(() -> Leased.giveBack(buffer.removeStale()), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,7 @@ public final class LockstepClient implements RemoteLockstep {
     private final RepeatableCalls repeatable;
     /** Only the methods with SQL may touch {@link SqlFunctions}: the others work on a runtime without the module {@code java.sql}. */
     private final String schema;
+    private final @Nullable ThreadFactory handlerThreads;
 
     /** Collects the settings of a client. */
     public static final class Builder {
@@ -115,7 +117,7 @@ public final class LockstepClient implements RemoteLockstep {
 
         /** @throws IllegalStateException if it has both an HTTP client and a connect timeout */
         public LockstepClient build() {
-            return new LockstepClient(calls(), schema);
+            return new LockstepClient(calls(), schema, null);
         }
 
         private Calls calls() {
@@ -148,10 +150,11 @@ public final class LockstepClient implements RemoteLockstep {
      * @param token asked before each call, so it may return a new token at any time; null for none
      */
     public LockstepClient(URI server, Supplier<String> token) {
-        this(builder(server).token(token).calls(), STANDARD_SCHEMA);
+        this(builder(server).token(token).calls(), STANDARD_SCHEMA, null);
     }
 
-    private LockstepClient(Calls calls, String schema) {
+    private LockstepClient(Calls calls, String schema, @Nullable ThreadFactory handlerThreads) {
+        this.handlerThreads = handlerThreads;
         this.calls = calls;
         this.schema = schema;
         this.repeatable = new RepeatableCalls(calls);
@@ -167,7 +170,15 @@ public final class LockstepClient implements RemoteLockstep {
         if (patience.isNegative()) {
             throw new IllegalArgumentException("the patience is zero or more, not " + patience);
         }
-        return new LockstepClient(calls.with(patience), schema);
+        return new LockstepClient(calls.with(patience), schema, handlerThreads);
+    }
+
+    /**
+     * A new client for the same server whose consumers run their handlers on threads of this factory, such as virtual threads. Pops and
+     * lease renewals stay on platform threads, which keep the JVM running.
+     */
+    public LockstepClient handlerThreads(ThreadFactory factory) {
+        return new LockstepClient(calls, schema, Objects.requireNonNull(factory));
     }
 
     /**
@@ -218,7 +229,7 @@ public final class LockstepClient implements RemoteLockstep {
         }
         // each step takes the next message
         ConsumerContext context = new ConsumerContext(calls, subscription.leaseAhead(false));
-        return new Consumer(context, false, assignment -> StepHandling.run(context, assignment, handler));
+        return new Consumer(context, handlerThreads, false, assignment -> StepHandling.run(context, assignment, handler));
     }
 
     @Override
@@ -236,7 +247,7 @@ public final class LockstepClient implements RemoteLockstep {
         SqlFunctions sql = new SqlFunctions(schema);
         sql.requireIn(transactions);
         ConsumerContext context = new ConsumerContext(calls, subscription);
-        return new Consumer(context, takesLists,
+        return new Consumer(context, handlerThreads, takesLists,
             new TransactionalHandling(new AckingTransaction.Plan(context, sql, transactions, handler, takesLists)));
     }
 
@@ -307,7 +318,7 @@ public final class LockstepClient implements RemoteLockstep {
 
     /** A new client for the same server that sends another token. */
     public LockstepClient token(Supplier<String> token) {
-        return new LockstepClient(calls.with(Objects.requireNonNull(token)), schema);
+        return new LockstepClient(calls.with(Objects.requireNonNull(token)), schema, handlerThreads);
     }
 
     @Override
