@@ -6,11 +6,12 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where to go on looking at the messages of a queue.
+ * A request for one page of a queue's messages, for browsing without consuming.
  *
  * @param partition {@code Default} for that partition alone. Any other text for the named partitions from this name on
  * @param after the last offset that was seen of that partition, or -1
- * @param deliverable whether to list only what could be delivered now, without payloads. Otherwise all that is neither settled nor leased
+ * @param deliverable whether to list only what could be delivered now, without payloads. If false, all messages that are neither settled
+ *     nor leased are listed
  */
 @NullMarked
 public record Peek(String queue, String partition, long after, boolean deliverable) {
@@ -36,7 +37,7 @@ public record Peek(String queue, String partition, long after, boolean deliverab
         return partition.equals(Push.DEFAULT_PARTITION);
     }
 
-    /** The page behind one that has messages. */
+    /** Returns the request for the page after the given one, which must not be empty. */
     public Peek behind(List<Found> page) {
         Head last = page.get(page.size() - 1).head();
         return new Peek(queue, last.partition(), last.offset(), deliverable);

@@ -14,10 +14,10 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Picks the messages that one consumer wants out of a queue, by peeking and taking. Threads may share it.
+ * Selects the messages of a queue that match a consumer's predicate, by browsing and then leasing them. This class is thread-safe.
  *
- * <p>It remembers how far it has looked. To find what others have given back it starts over, but spends at most about a tenth of the time
- * on passing unwanted messages again.
+ * <p>A picker remembers how far it has scanned. It rescans periodically to find messages that other consumers have released, but spends at
+ * most about a tenth of its time on rescans.
  */
 @NullMarked
 public final class Picker {
@@ -29,7 +29,7 @@ public final class Picker {
     private final Predicate<Head> wanted;
     private final Deque<Scan> scans = new ArrayDeque<>();
 
-    /** The verdict of the predicate on a message must never change. */
+    /** Creates a picker. The predicate must always return the same result for the same message. */
     public Picker(String queue, Function<Peek, List<Peek.Found>> peek, Predicate<Head> wanted) {
         this.peek = peek;
         this.wanted = wanted;
@@ -41,14 +41,14 @@ public final class Picker {
      * Leases the next wanted message, without waiting.
      *
      * @param take gets a partition and offsets, like {@code Queues.take}
-     * @param offset of what that has returned
+     * @param offset returns the offset of a message that {@code take} has leased
      */
     public synchronized <T> Optional<T> next(BiFunction<String, List<Long>, Optional<T>> take, ToLongFunction<T> offset) {
         scans.add(scans.remove());
         return scans.getFirst().next(take, offset).or(() -> scans.getLast().next(take, offset));
     }
 
-    /** Looks at all messages again, because this consumer has given some back. */
+    /** Restarts the scan. Call this after the consumer has released messages. */
     public synchronized void startOver() {
         scans.forEach(Scan::startOver);
     }

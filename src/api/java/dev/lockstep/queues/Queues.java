@@ -11,22 +11,23 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens queues and pulls their messages. In the server, look it up by {@link #JNDI_NAME}; it works for the default tenant. Outside,
- * {@code LockstepClient.queues()} has it. No method joins the caller's transaction. An empty group stands for the consumers without one.
+ * Opens queues and pulls their messages. In the server, look it up by {@link #JNDI_NAME}; it works for the default tenant. Outside the
+ * server, call {@code LockstepClient.queues()}. No method joins the caller's transaction. An empty group stands for the consumers without
+ * one.
  */
 @NullMarked
 public interface Queues {
-    /** The longest description of a group. */
+    /** The maximum length of a group's description. */
     int MAX_DESCRIPTION = 1000;
 
-    /** The name if Lockstep is deployed as {@code lockstep.war}. */
+    /** The JNDI name if Lockstep is deployed as {@code lockstep.war}. */
     String JNDI_NAME = "java:global/lockstep/Queues!dev.lockstep.queues.Queues";
 
-    /** The most offsets that {@link #take} chooses from. */
+    /** The maximum number of offsets that {@link #take} chooses from. */
     int MAX_OFFSETS = 64;
 
     /**
-     * What {@link #open} has found.
+     * The result of {@link #open}.
      *
      * @param created whether the group is new; without one, the queue
      * @param ordered false for a work queue
@@ -39,7 +40,7 @@ public interface Queues {
      *
      * @param payload JSON text
      * @param attempt how often it has been delivered, starting at 1
-     * @param ack completes it, in a step
+     * @param ack the ack to add to a step to complete the message
      */
     record Leased(Head head, String payload, int attempt, Ack ack) {
     }
@@ -49,8 +50,8 @@ public interface Queues {
      * queue.
      *
      * @param options of a new queue, each as {@code name=value}
-     * @param lifetimeSeconds 0 for ever. Otherwise up to 86,400: the group, or without one the queue, is temporary, and is deleted unless
-     *     it is opened again within this time. That is refused for what exists and is not temporary
+     * @param lifetimeSeconds 0 for no limit. Otherwise up to 86,400: the group, or without one the queue, is temporary, and is deleted
+     *     unless it is opened again within this time. A lifetime is rejected for an existing permanent queue or group
      */
     Opened open(String queue, String group, List<String> options, int lifetimeSeconds);
 
@@ -65,14 +66,15 @@ public interface Queues {
     /** Leases the next message. Waits for one up to 60 seconds. A group that is not registered starts with new messages. */
     Optional<Leased> pop(String queue, String group, int leaseSeconds, Duration wait);
 
-    /** The same for up to so many messages under one lease, without waiting. */
+    /** Leases a batch of messages under one lease, without waiting. */
     default List<Leased> popMany(String queue, String group, int leaseSeconds, int most) {
         return pop(queue, group, leaseSeconds, Duration.ZERO).stream().toList();
     }
 
     /**
      * Undoes the delivery of messages of one lease: they keep their place, and their {@link Leased#attempt} does not grow. Where a
-     * partition is read in order, the whole lease ends. With a server that lacks this, they are acked with {@link Ack#retry}.
+     * partition is read in order, the whole lease ends. If the server does not support releasing, the messages are acked with
+     * {@link Ack#retry}.
      */
     default void release(List<Leased> messages) {
         if (!messages.isEmpty()) {
@@ -84,17 +86,17 @@ public interface Queues {
 
     /**
      * For a library whose consumers decide which messages of a group they want. Returns when the group starts, by the database's clock;
-     * empty if it is not registered, or the server lacks this.
+     * empty if it is not registered, or the server does not support this call.
      *
      * @param expiryHeader from now on the group gets messages with this header even after they have expired, so that those which its
-     *     consumers do not want become no dead letters. Null for none
+     *     consumers do not want do not become dead letters. Null for none
      * @param description which messages its consumers want, for the console; at most {@value #MAX_DESCRIPTION} characters. Null for none
      */
     default Optional<Instant> join(String queue, String group, @Nullable String expiryHeader, @Nullable String description) {
         return Optional.empty();
     }
 
-    /** The same without a description. */
+    /** Joins a group without a description. */
     default Optional<Instant> join(String queue, String group, @Nullable String expiryHeader) {
         return join(queue, group, expiryHeader, null);
     }
@@ -104,11 +106,12 @@ public interface Queues {
 
     /**
      * Leases the first of these messages that can be delivered now to a consumer without a group, and leaves all others to other consumers.
-     * Where a partition is read in order, only its next message can be. Those of them that have expired are given up, as by a pop.
+     * Where a partition is read in order, only its next message can be. Expired messages among them are dead-lettered or dropped, as in a
+     * pop.
      */
     Optional<Leased> take(String queue, String partition, List<Long> offsets, int leaseSeconds);
 
-    /** Lets a lease end no sooner than in so many seconds. False if it has ended. */
+    /** Extends a lease to at least {@code seconds} from now. Returns false if the lease has already ended. */
     boolean extend(String leaseId, int seconds);
 
     /** Applies a step in a transaction of its own. */

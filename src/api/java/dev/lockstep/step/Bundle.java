@@ -8,11 +8,11 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages of some queues that were {@linkplain Push#bundle marked} with one name, as one group sees them. A timer can
- * {@linkplain Timer.Schedule#after(Bundle) wait} until the group has settled them all.
+ * A set of jobs for fan-out and fan-in: the messages of some queues that were {@linkplain Push#bundle marked} with one name, as one group
+ * sees them. A timer can {@linkplain Timer.Schedule#after(Bundle) wait} until the group has settled them all.
  *
- * @param name 1 to 128 of {@code A-Z a-z 0-9 . _ : -}. Give each run a new one
- * @param queues 1 to 16
+ * @param name 1 to 128 characters from {@code A-Z a-z 0-9 . _ : -}. Give each run a new one
+ * @param queues the 1 to 16 queues that contain the members
  * @param consumerGroup null for the consumers without a group
  * @param waitsForReplay whether a dead letter keeps the timer waiting, instead of making the outcome {@code failed}
  */
@@ -37,7 +37,7 @@ public record Bundle(String name, List<String> queues, @Nullable String consumer
     public record Progress(long open, long settled, long dead, boolean exact) {
     }
 
-    /** @throws IllegalArgumentException for a wrong name, or too few or too many queues */
+    /** @throws IllegalArgumentException for an invalid name, or too few or too many queues */
     public Bundle {
         requireName(name);
         queues = List.copyOf(queues);
@@ -69,12 +69,12 @@ public record Bundle(String name, List<String> queues, @Nullable String consumer
         return name;
     }
 
-    /** The same bundle for a consumer group. */
+    /** Returns a copy of this bundle for a consumer group. */
     public Bundle group(String group) {
         return new Bundle(name, queues, group, waitsForReplay);
     }
 
-    /** The same bundle, whose timer waits for dead letters to be replayed or deleted. */
+    /** Returns a copy of this bundle whose timer waits for dead letters to be replayed or deleted. */
     public Bundle waitForReplay() {
         return new Bundle(name, queues, consumerGroup, true);
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 @FunctionalInterface
 public interface PayloadMapper {
     /**
-     * Returns the mapper. It is asked for when it is first needed, and may be asked for again later.
+     * Returns the mapper. Lockstep calls this method lazily, and may call it more than once.
      *
      * @param standard a new mapper with Lockstep's settings, which this method may change and return
      */

@@ -8,8 +8,8 @@ import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Another time limit for an application's own statements on {@code jdbc/lockstep}, whose connections end a statement after 29 seconds.
- * In a JTA transaction it also applies to JPA, because the transaction has one connection.
+ * Overrides the statement timeout for an application's own statements on {@code jdbc/lockstep}, which is 29 seconds by default. In a JTA
+ * transaction it also applies to JPA, because the transaction has one connection.
  *
  * <pre>{@code
  * try (Connection connection = dataSource.getConnection(); var limit = StatementLimit.set(connection, Duration.ofMinutes(4))) {
@@ -46,7 +46,7 @@ public final class StatementLimit implements AutoCloseable {
         return new StatementLimit(connection, (int) limit.toMillis());
     }
 
-    /** Restores the limit from before. */
+    /** Restores the previous timeout. */
     @Override
     public void close() throws SQLException {
         connection.setNetworkTimeout(Runnable::run, networkBefore);

@@ -3,7 +3,7 @@ package dev.lockstep.client;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A call other than a step was refused, or had no success within the client's patience. It is safe to repeat it. */
+/** Thrown when a call other than a step is rejected, or still fails at the end of the client's retry period. The call is safe to retry. */
 @NullMarked
 public class CallFailedException extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -11,7 +11,7 @@ public class CallFailedException extends RuntimeException {
     private final int status;
     private final String code;
 
-    /** For the client, and for what replaces it in tests. */
+    /** Creates the exception. The constructor is public so that test doubles can throw it. */
     public CallFailedException(int status, String code, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.status = status;

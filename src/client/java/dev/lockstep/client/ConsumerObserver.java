@@ -5,12 +5,12 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Watches a consumer, for traces, metrics and logs. Its methods are called by the threads of the handler. */
+/** Callbacks for the tracing, metrics and logging of a consumer. They run on the handler's threads. */
 @NullMarked
 public interface ConsumerObserver {
     /**
-     * Surrounds each call of the handler, inside its transaction if it has one. It must make the call once, and pass on its result or
-     * exception.
+     * Wraps each call of the handler, inside its transaction if it has one. An implementation must make the call once, and pass on its
+     * result or exception.
      *
      * @param messages one, unless the handler takes a list
      */
@@ -19,8 +19,8 @@ public interface ConsumerObserver {
     }
 
     /**
-     * Called when the server has confirmed that an outcome of the handler has made a dead letter. By default it logs a warning. A message
-     * that expires or reaches {@code maxDeliveries} never comes here.
+     * Called when the server has confirmed that an outcome of the handler has dead-lettered a message. By default it logs a warning. A
+     * message that expires or reaches {@code maxDeliveries} does not trigger this callback.
      *
      * @param reason the error of the dead letter
      * @param cause null if the handler has returned

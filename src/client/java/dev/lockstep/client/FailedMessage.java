@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id of the dead letter, not of its message
  * @param partition null if it does not exist any more
- * @param group that gave it up; {@link Ack#QUEUE_MODE} for consumers without a group
+ * @param group the group in which the message failed; {@link Ack#QUEUE_MODE} for consumers without a group
  * @param payload JSON's null if the token may not read payloads
  */
 @NullMarked

@@ -3,13 +3,13 @@ package dev.lockstep.client;
 import dev.lockstep.step.StepRefusedException;
 import org.jspecify.annotations.NullMarked;
 
-/** A step was refused because a queue has reached its {@code maxBacklog}. Nothing of it is written. Apply it again later. */
+/** Thrown when a step is rejected because a queue has reached its {@code maxBacklog}. Nothing was written, so retry later. */
 @NullMarked
 public class QueueFullException extends StepRefusedException {
     static final String CODE = "queue_full";
     private static final long serialVersionUID = 1;
 
-    /** For the client, and for what replaces it in tests. */
+    /** Creates the exception. The constructor is public so that test doubles can throw it. */
     public QueueFullException(String message) {
         super(CODE, message);
     }

@@ -10,7 +10,7 @@ import java.time.ZoneId;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** When a schedule runs. The server checks the values. */
+/** The timing of a recurring job. The server validates the values. */
 @NullMarked
 public final class Recurrence {
     private final ObjectNode fields;
@@ -19,32 +19,32 @@ public final class Recurrence {
         this.fields = fields;
     }
 
-    /** By a cron expression, such as {@code 30 2 * * MON-FRI}. */
+    /** Runs according to a cron expression, such as {@code 30 2 * * MON-FRI}. */
     public static Recurrence cron(String expression, ZoneId zone) {
         return new Recurrence(JsonNodeFactory.instance.objectNode().put("cron", expression).put("timeZone", zone.getId()));
     }
 
-    /** At an interval. */
+    /** Runs at a fixed interval. */
     public static Recurrence everySeconds(long seconds) {
         return new Recurrence(JsonNodeFactory.instance.objectNode().put("everySeconds", seconds));
     }
 
-    /** The same, with no run before this instant. */
+    /** Returns a copy with no run before this instant. */
     public Recurrence from(Instant start) {
         return new Recurrence(fields.deepCopy().put("from", start.toString()));
     }
 
-    /** The same, with no run after this instant. */
+    /** Returns a copy with no run after this instant. */
     public Recurrence until(Instant end) {
         return new Recurrence(fields.deepCopy().put("until", end.toString()));
     }
 
-    /** The same, but a run is left out while this group has not settled the message of the last one. Empty stands for no group. */
+    /** Returns a copy that skips a run while this group has not settled the previous run's message. An empty name means no group. */
     public Recurrence withoutOverlap(String group) {
         return new Recurrence(fields.deepCopy().put("overlap", false).put("consumerGroup", group));
     }
 
-    /** The same, but after a downtime so many of the missed runs are made up, instead of one. */
+    /** Returns a copy that catches up on this many missed runs after downtime. The default is one. */
     public Recurrence missed(int runs) {
         return new Recurrence(fields.deepCopy().put("missed", runs));
     }

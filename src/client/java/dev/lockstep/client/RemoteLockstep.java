@@ -21,20 +21,20 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a {@code LockstepClient} does. Let a service depend on this, so that its tests can replace the client. Methods other than
+ * The operations of a {@code LockstepClient}. Depend on this interface so that tests can replace the client. Methods other than
  * {@code apply}, those with a connection and those that consume throw a {@link CallFailedException}.
  */
 @NullMarked
 public interface RemoteLockstep extends Lockstep {
-    /** A consumer that runs. */
+    /** A running consumer. */
     interface Consuming extends AutoCloseable {
-        /** Takes no more messages, and waits until the handlers have ended. */
+        /** Stops consuming, and waits for running handlers to finish. */
         @Override
         void close();
 
         /**
-         * What keeps it from working at the moment, such as a refused token or a wrong database. It goes on trying. The failure of a
-         * handler is not one of these.
+         * Returns the error that currently prevents consuming, such as a rejected token or a wrong database. The consumer keeps retrying.
+         * Exceptions from the handler are not reported here.
          */
         default Optional<Exception> failure() {
             return Optional.empty();
@@ -51,13 +51,13 @@ public interface RemoteLockstep extends Lockstep {
      * Starts to handle the messages of a queue, each in a transaction of the application that also acks it.
      *
      * @param database Lockstep's database. Each message that is being handled takes one of its connections
-     * @throws IllegalArgumentException if the database has no Lockstep, or its user may not ack
+     * @throws IllegalArgumentException if the database has no Lockstep schema, or its user lacks permission to ack
      */
     default Consuming consume(Subscription subscription, DataSource database, TransactionalHandler handler) {
         return consume(subscription, Transactor.of(database), handler);
     }
 
-    /** The same with the transactions of a framework. */
+    /** Starts a consumer whose transactions are managed by a framework, through a {@link Transactor}. */
     default Consuming consume(Subscription subscription, Transactor transactions, TransactionalHandler handler) {
         throw new UnsupportedOperationException("consume");
     }
@@ -67,24 +67,27 @@ public interface RemoteLockstep extends Lockstep {
         return consumeLists(subscription, Transactor.of(database), handler);
     }
 
-    /** The same with the transactions of a framework. */
+    /** Starts a consumer whose transactions are managed by a framework, through a {@link Transactor}. */
     default Consuming consumeLists(Subscription subscription, Transactor transactions, TransactionalListHandler handler) {
         throw new UnsupportedOperationException("consumeLists");
     }
 
     /**
-     * Pushes a message in the open transaction of a connection to Lockstep's database. The message exists if and when that commits. The
-     * server is not called. The queue must exist, and a duplicate is dropped without notice.
+     * Pushes a message in the open transaction of a connection to Lockstep's database. The message is sent only if the transaction commits.
+     * The server is not called. The queue must exist, and a duplicate is dropped without notice.
      *
-     * @throws SQLException if the connection is in autocommit mode, or the database refuses the push. The latter aborts the transaction
-     * @throws SqlQueueFullException if that is because the queue or the storage is full
+     * @throws SQLException if the connection is in autocommit mode, or the database rejects the push. The latter aborts the transaction
+     * @throws SqlQueueFullException if the queue or the storage is full
      * @throws IllegalArgumentException if the message has a trace id, which SQL cannot carry
      */
     default void push(Connection connection, Push message) throws SQLException {
         throw new UnsupportedOperationException("push");
     }
 
-    /** The same in a trace. Consumers get its W3C {@code traceparent} with the message, unless that is null or malformed. */
+    /**
+     * Pushes a message in the connection's transaction, with a trace context. Consumers get the W3C {@code traceparent} with the message,
+     * unless that is null or malformed.
+     */
     default void push(Connection connection, Push message, @Nullable String traceparent) throws SQLException {
         push(connection, message);
     }
@@ -93,13 +96,13 @@ public interface RemoteLockstep extends Lockstep {
      * Sets or cancels a timer in the open transaction of a connection, as {@link #push(Connection, Push)} pushes.
      *
      * @return false if there was no timer to cancel
-     * @throws IllegalArgumentException if the payload is encrypted, or no text
+     * @throws IllegalArgumentException if the payload is encrypted, or is not text
      */
     default boolean timer(Connection connection, Timer timer) throws SQLException {
         throw new UnsupportedOperationException("timer");
     }
 
-    /** The same in a trace, which the timer's message keeps. */
+    /** Sets or cancels a timer in the connection's transaction, with a trace context for the timer's message. */
     default boolean timer(Connection connection, Timer timer, @Nullable String traceparent) throws SQLException {
         return timer(connection, timer);
     }
@@ -111,16 +114,17 @@ public interface RemoteLockstep extends Lockstep {
 
     /**
      * Leases messages of up to 64 partitions. Ack them in a step before the subscription's lease ends; nothing renews it. The concurrency
-     * and the back-off of the subscription play no part.
+     * and the back-off of the subscription are ignored.
      *
-     * @param most at least 1
-     * @param wait for the first message, 0 to 60 seconds
+     * @param most the maximum number of messages, at least 1
+     * @param wait how long to wait for the first message (long polling), 0 to 60 seconds
      */
     List<ReceivedMessage> pop(Subscription subscription, int most, Duration wait);
 
     /**
-     * Lets the lease of a message, and of those that were popped with it, end no sooner than in so many seconds. False if it has ended. A
-     * message that an open transaction has acked in SQL keeps its end, and so does its ordered partition: extend again after a rollback.
+     * Extends the lease of a message, and of those popped with it, to at least {@code seconds} from now. Returns false if the lease has
+     * ended. While an open transaction has acked a message in SQL, the lease on that message or its ordered partition is not extended, so
+     * extend again after a rollback.
      */
     boolean extendLease(ReceivedMessage message, int seconds);
 
@@ -142,23 +146,23 @@ public interface RemoteLockstep extends Lockstep {
     /** All schedules, by name. */
     List<ScheduleState> schedules();
 
-    /** Stops the runs of a schedule, or starts them again. */
+    /** Pauses or resumes a schedule. */
     ScheduleState pauseSchedule(String name, boolean paused);
 
     /** Deletes a schedule, if it exists. */
     void deleteSchedule(String name);
 
-    /** A page of the dead letters of a queue, the newest first. It has at most 1000, and fewer if their payloads are large. */
+    /** A page of the dead letters of a queue, the newest first. A page has at most 1000 entries, and fewer if their payloads are large. */
     List<FailedMessage> deadLetters(String queue, int limit, int offset);
 
-    /** Pushes the message of a dead letter again for the group that gave it up, and deletes the dead letter, if it still exists. */
+    /** Pushes the message of a dead letter again for the group in which it failed, and deletes the dead letter, if it still exists. */
     void replay(UUID deadLetter);
 
     /** Deletes a dead letter, if it exists. */
     void deleteDeadLetter(UUID deadLetter);
 
     /**
-     * A page of the delayed messages of a queue. It has at most 1000, and fewer if their payloads are large.
+     * A page of the delayed messages of a queue. A page has at most 1000 entries, and fewer if their payloads are large.
      *
      * @param after {@link DelayedMessages#next} of the page before; null for the first
      */
@@ -167,7 +171,7 @@ public interface RemoteLockstep extends Lockstep {
     }
 
     /**
-     * Makes a delayed message due now. False if it has been appended or cancelled. Like {@link #cancelDelayed}, the call is not repeated.
+     * Makes a delayed message due now. False if it has been appended or cancelled. Like {@link #cancelDelayed}, the call is not retried.
      */
     default boolean runDelayed(String queue, UUID messageId) {
         throw new UnsupportedOperationException("runDelayed");
@@ -175,7 +179,7 @@ public interface RemoteLockstep extends Lockstep {
 
     /**
      * Cancels a delayed message: it is never delivered, and its transactionId is free again. False if it has been appended or cancelled.
-     * The call is not repeated if it fails, because the repetition would say false of a message that the first call has cancelled.
+     * The call is not retried if it fails, because a retry would return false for a message that the first call has cancelled.
      */
     default boolean cancelDelayed(String queue, UUID messageId) {
         throw new UnsupportedOperationException("cancelDelayed");

@@ -8,10 +8,10 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A schedule as the server has it.
+ * The current state of a schedule on the server.
  *
  * @param description when it runs, in words
- * @param nextRuns the next ten; none while it is paused
+ * @param nextRuns the next ten run times; empty while the schedule is paused
  * @param lastError why the next run has failed so far
  */
 @NullMarked

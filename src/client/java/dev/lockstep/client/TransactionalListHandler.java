@@ -11,10 +11,10 @@ import org.jspecify.annotations.NullMarked;
 @FunctionalInterface
 public interface TransactionalListHandler {
     /**
-     * Handles messages that already wait: those of a work queue, or of one partition in their order. If a call for several has any other
-     * outcome than success, it is undone and repeated for each message alone, and that costs no attempt.
+     * Handles a batch of messages from a work queue, or from one partition in order. If a batch of several messages does not succeed, its
+     * transaction rolls back without counting an attempt, and each message is handled separately.
      *
-     * @param messages 1 to {@link Subscription#messagesPerTransaction}. A message that was delivered before comes alone
+     * @param messages 1 to {@link Subscription#messagesPerTransaction}. A redelivered message is never batched
      * @return as {@link TransactionalHandler#onMessage}, whose exceptions have the same effect too
      */
     HandlerResult onMessages(List<Message> messages, Transaction transaction) throws Exception;

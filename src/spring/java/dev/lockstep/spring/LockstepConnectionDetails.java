@@ -5,7 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.boot.autoconfigure.service.connection.ConnectionDetails;
 
-/** Says where the server is if the property {@code lockstep.url} does not. The test kit has such a bean for the server that it starts. */
+/**
+ * Supplies the server's address if the property {@code lockstep.url} is not set. The test kit provides such a bean for the server that it
+ * starts.
+ */
 @NullMarked
 @FunctionalInterface
 public interface LockstepConnectionDetails extends ConnectionDetails {

@@ -31,19 +31,22 @@ public @interface LockstepListener {
     /** Each group gets all messages of the queue. Without one, the listener shares them with all consumers that name no group. */
     String group() default "";
 
-    /** Whether a new group leaves out the messages that are already there. */
+    /** Whether a new group skips existing messages. */
     boolean fromNow() default false;
 
     /** The filter of the group, such as {@code headers.region = 'north'}. */
     String where() default "";
 
-    /** Messages at once: of a work queue, or each of another partition. */
+    /** The number of messages that are handled in parallel, at most one for each ordered partition. */
     String concurrency() default "";
 
-    /** The most messages that share a transaction. If one of them fails, each gets its own, and that costs the others no attempt. */
+    /**
+     * The maximum number of messages that share a transaction. If one fails, each is handled in its own transaction, and no attempt counts
+     * for the others.
+     */
     String messagesPerTransaction() default "";
 
-    /** Whether a busy listener leases messages before it has a thread for them: {@code true} or {@code false}. */
+    /** Whether a busy listener prefetches messages: {@code true} or {@code false}. */
     String leaseAhead() default "";
 
     /** Seconds until the messages of a crashed application are delivered again. */

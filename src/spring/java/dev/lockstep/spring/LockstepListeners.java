@@ -88,7 +88,7 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
         }
     }
 
-    /** Takes no more messages, and waits until the listeners have returned. A listener must not call it. */
+    /** Stops consuming, and waits for running listeners to return. Do not call this method from a listener. */
     @Override
     public void stop() {
         closeAll().join();
@@ -113,7 +113,7 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
         return isRunning;
     }
 
-    /** Interrupts the listeners that have not returned in the time that Spring gives a stop, and lets them roll back. */
+    /** Interrupts the listeners that have not returned within Spring's shutdown timeout, and lets them roll back. */
     @Override
     public void destroy() throws InterruptedException {
         declarations.close();

@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The properties {@code lockstep.*}. A misspelt one stops the start.
+ * The properties {@code lockstep.*}. An unknown property fails the startup.
  *
  * @param url Address of the server, or of several nodes of one database.
  * @param token Token for a server that requires one. It needs consume for listeners, and read-write to create or change a queue.
@@ -23,18 +23,18 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 public record LockstepProperties(@DefaultValue("http://localhost:6632") List<URI> url, @Nullable String token,
                                  @DefaultValue("lockstep") String schema, @DefaultValue Listener listener,
                                  @DefaultValue("true") boolean enabled) {
-    /** What Spring Boot binds. */
+    /** The constructor that Spring Boot binds. */
     @ConstructorBinding
     public LockstepProperties {
     }
 
-    /** Enabled. */
+    /** Creates properties with {@code enabled} set to true. */
     public LockstepProperties(List<URI> url, @Nullable String token, String schema, Listener listener) {
         this(url, token, schema, listener, true);
     }
 
     /**
-     * What a listener has unless its annotation says otherwise.
+     * Defaults for all listeners, which a listener's annotation can override.
      *
      * @param autoStartup Whether listeners start with the application.
      * @param concurrency Messages that a listener handles at once, 1 to 1000. Each takes a connection of the pool.
@@ -42,24 +42,24 @@ public record LockstepProperties(@DefaultValue("http://localhost:6632") List<URI
      * @param retryDelay Wait after the first failure of a message. It doubles with each further one.
      * @param maxRetryDelay Longest wait after a failure.
      * @param messagesPerTransaction Most messages that share a transaction, 1 to 1000. If one fails, each gets its own.
-     * @param leaseAhead Whether a busy listener leases messages before it has a thread for them.
+     * @param leaseAhead Whether a busy listener prefetches messages.
      */
     public record Listener(@DefaultValue("true") boolean autoStartup, @DefaultValue("1") int concurrency,
                            @DefaultValue("60") int leaseSeconds, @DefaultValue("1s") Duration retryDelay,
                            @DefaultValue("1m") Duration maxRetryDelay, @DefaultValue("1") int messagesPerTransaction,
                            @DefaultValue("true") boolean leaseAhead) {
-        /** What Spring Boot binds. */
+        /** The constructor that Spring Boot binds. */
         @ConstructorBinding
         public Listener {
         }
 
-        /** One message in each transaction, leased ahead. */
+        /** Creates settings with prefetching and one message per transaction. */
         public Listener(boolean autoStartup, int concurrency, int leaseSeconds, Duration retryDelay, Duration maxRetryDelay) {
             this(autoStartup, concurrency, leaseSeconds, retryDelay, maxRetryDelay, 1, true);
         }
     }
 
-    /** Without the token. */
+    /** Omits the token. */
     @Override
     public String toString() {
         return "LockstepProperties[url=" + url + ", schema=" + schema + ", listener=" + listener + ", enabled=" + enabled + "]";

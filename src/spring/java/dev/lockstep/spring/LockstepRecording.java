@@ -11,8 +11,9 @@ import org.springframework.context.annotation.Fallback;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
- * Does without a server: pushes go to the bean {@link RecordedPushes}, and no listener runs. {@code lockstep.enabled=false} imports it. A
- * slice test has no auto-configuration of the starter, and takes {@code @Import(LockstepRecording.class)}.
+ * Configures the starter for tests without a server: pushes go to the bean {@link RecordedPushes}, and no listener runs.
+ * {@code lockstep.enabled=false} imports this class. A slice test does not load the starter's auto-configuration, and needs
+ * {@code @Import(LockstepRecording.class)}.
  */
 @NullMarked
 public final class LockstepRecording {

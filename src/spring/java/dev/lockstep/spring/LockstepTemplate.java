@@ -16,9 +16,11 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.transaction.IllegalTransactionStateException;
 
 /**
- * Pushes messages in the current transaction, of JDBC or JPA. They exist if and when that commits. The server is not called.
+ * Pushes messages in the current JDBC or JPA transaction. The messages are sent only if the transaction commits. The template talks to the
+ * database, not to the server.
  *
- * <p>Listeners use the data source of the template too. An application with several defines this bean itself, with Lockstep's.
+ * <p>Listeners use the template's data source too. If the application has several data sources, define this bean with the one for
+ * Lockstep's database.
  */
 @NullMarked
 public class LockstepTemplate {
@@ -27,7 +29,7 @@ public class LockstepTemplate {
     private @Nullable RecordedPushes recorded;
     private Supplier<ObservationRegistry> observations = () -> ObservationRegistry.NOOP;
 
-    /** For a data source that connects to Lockstep's database. */
+    /** Creates a template on a data source that connects to Lockstep's database. */
     public LockstepTemplate(RemoteLockstep client, DataSource database, PayloadConverter payloads) {
         this.sql = new SqlPushes(client, database);
         this.payloads = payloads;
@@ -51,15 +53,15 @@ public class LockstepTemplate {
      *
      * @param payload what the {@link PayloadConverter} can write, or a {@link Json}
      * @throws IllegalTransactionStateException if no transaction is open on Lockstep's data source
-     * @throws org.springframework.dao.DataAccessException if the database refuses the push. Then the transaction cannot commit: if you
+     * @throws org.springframework.dao.DataAccessException if the database rejects the push. Then the transaction cannot commit: if you
      *     catch this, the commit throws an {@link org.springframework.transaction.UnexpectedRollbackException}
-     * @throws QueueFullDataAccessException if that is because the queue or the storage is full
+     * @throws QueueFullDataAccessException if the queue or the storage is full
      */
     public void push(String queue, Object payload) {
         push(queue, payload, UnaryOperator.identity());
     }
 
-    /** The same with options, such as {@code push -> push.partition(customer).delay(Duration.ofMinutes(5))}. */
+    /** Pushes a message with options, such as {@code push -> push.partition(customer).delay(Duration.ofMinutes(5))}. */
     public void push(String queue, Object payload, UnaryOperator<Push> options) {
         requireTransaction(queue);
         Push message = options.apply(Push.to(queue, json(payload)));
@@ -75,7 +77,7 @@ public class LockstepTemplate {
 
     /**
      * Sets or cancels a timer in the current transaction, with the exceptions of {@link #push}. Pass its payload through {@link #json}, so
-     * that it is written as that of a push.
+     * that the application's converter serializes it.
      *
      * @return false if there was no timer to cancel
      */

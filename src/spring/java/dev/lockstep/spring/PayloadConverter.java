@@ -4,7 +4,7 @@ import java.lang.reflect.Type;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the payloads of the template and of listeners. Without a bean of this type, the application's Jackson mapper does that. */
+/** Converts the payloads of the template and of listeners. Without a bean of this type, the application's Jackson mapper is used. */
 @NullMarked
 public interface PayloadConverter {
     /** Returns the value as JSON text. */

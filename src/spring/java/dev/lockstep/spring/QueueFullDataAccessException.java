@@ -4,7 +4,7 @@ import java.sql.SQLException;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.jdbc.UncategorizedSQLException;
 
-/** A queue has reached its {@code maxBacklog}, or the storage is full. The transaction cannot commit; repeat it later. */
+/** Thrown when a queue has reached its {@code maxBacklog}, or the storage is full. The transaction cannot commit; retry it later. */
 @NullMarked
 public final class QueueFullDataAccessException extends UncategorizedSQLException {
     private static final long serialVersionUID = 1;

@@ -14,9 +14,8 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * What the {@link LockstepTemplate} would have pushed, and its timers, with {@code lockstep.enabled=false} or
- * {@link LockstepRecording}. Each is here at once, and is gone if its transaction rolls back.
- * The last {@value #MOST} are kept.
+ * Records the pushes and timers of the {@link LockstepTemplate} in tests with {@code lockstep.enabled=false} or {@link LockstepRecording}.
+ * An entry appears immediately, and is removed if its transaction rolls back. The last {@value #MOST} entries are kept.
  */
 @NullMarked
 public final class RecordedPushes {
@@ -57,7 +56,7 @@ public final class RecordedPushes {
         return pushes.stream().map(one -> one.operation).filter(kind::isInstance).map(kind::cast);
     }
 
-    /** Their payloads, as a listener would get them. */
+    /** Returns the payloads that were pushed to a queue, as a listener would get them. */
     public <T> List<T> payloads(String queue, Class<T> type) {
         return to(queue).stream().map(message -> read(message, type)).toList();
     }
@@ -77,7 +76,7 @@ public final class RecordedPushes {
         return last.values().stream().filter(Timer.Schedule.class::isInstance).map(Timer.Schedule.class::cast).toList();
     }
 
-    /** Forgets all pushes and timers. Tests that share an application share its pushes too. */
+    /** Clears all pushes and timers. Tests that share an application context share its pushes too. */
     public synchronized void clear() {
         pushes.clear();
     }

@@ -18,14 +18,14 @@ import org.postgresql.ds.PGSimpleDataSource;
  * static final EmbeddedLockstep LOCKSTEP = new EmbeddedLockstep();
  * }</pre>
  *
- * <p>All instances in a JVM are the same server. It starts before the first test class, or with the first call of a method. It outlives the
- * shutdown hooks, so that an application can stop gracefully. Then it stops, and its files are deleted, also if the JVM was killed.
+ * <p>All instances in a JVM share one server. It starts before the first test class, or with the first call of a method. It outlives the
+ * shutdown hooks, so that an application can stop gracefully. Then it stops, and its files are deleted, even if the JVM was killed.
  *
  * <p>The class path resource {@code embedded-lockstep.properties} may give the server settings, by the names of their variables.
  */
 @NullMarked
 public final class EmbeddedLockstep implements BeforeAllCallback {
-    /** Starts nothing yet. */
+    /** Creates the extension without starting the server. */
     public EmbeddedLockstep() {}
 
     @Override
@@ -38,7 +38,7 @@ public final class EmbeddedLockstep implements BeforeAllCallback {
         return server().url();
     }
 
-    /** Lockstep's database, which may hold the application's tables too. It has no pool. */
+    /** Returns an unpooled data source for Lockstep's database, which may also hold the application's tables. */
     public DataSource dataSource() {
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setUrl(jdbcUrl());

@@ -9,8 +9,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is wrong with the applications of this server. Lockstep shows each fault as urgent until its owner withdraws it. For libraries that
- * run code of applications, as the resource adapter does; they may call it before Lockstep has started.
+ * A registry of configuration problems in the applications on this server. Lockstep shows each fault as urgent until its owner withdraws
+ * it. For libraries that run code of applications, as the resource adapter does; they may call it before Lockstep has started.
  */
 @NullMarked
 public final class ApplicationFaults {
@@ -49,12 +49,12 @@ public final class ApplicationFaults {
         FAULTS.remove(owner);
     }
 
-    /** Those that have a fault now. */
+    /** Returns the owners that currently have a fault. */
     public static synchronized Set<Object> owners() {
         return Set.copyOf(FAULTS.keySet());
     }
 
-    /** All faults, each once. */
+    /** Returns all distinct faults. */
     public static synchronized List<Fault> all() {
         return FAULTS.values().stream().flatMap(List::stream).distinct().toList();
     }

@@ -30,7 +30,7 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /**
- * Tells what follows from the data sources of an application's persistence units and beans: in the log, and as
+ * Checks the data sources of an application's persistence units and beans, and reports problems in the log and as
  * {@linkplain ApplicationFaults faults}. For libraries that bring messages into an application's transactions.
  */
 @NullMarked
@@ -56,7 +56,7 @@ public final class DataSourceAdvice {
      * Reports each second data source that the calling application declares. Must run in its context.
      *
      * @param owner of the faults
-     * @param classes are read beside the application's CDI beans and session beans
+     * @param classes classes to inspect in addition to the application's CDI beans and session beans
      * @return the name of the application
      */
     public static String inspect(Object owner, Set<Class<?>> classes) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Tells why a class with {@link QueueHandler} gets no messages. For Lockstep only. */
+/** Diagnoses why a class with {@link QueueHandler} receives no messages. For internal use. */
 @NullMarked
 public final class HandlerClasses {
     private HandlerClasses() {
@@ -24,7 +24,7 @@ public final class HandlerClasses {
             && !type.isAnnotationPresent(Alternative.class) && HandlerHost.handlerTypes().stream().noneMatch(type::isAssignableFrom);
     }
 
-    /** What is wrong with a class that is left out, and the remedy; empty if the class itself is right. */
+    /** Describes the defect of an unregistered handler class and how to fix it; empty if the class itself is valid. */
     public static Optional<String> fault(Class<?> type) {
         if (!MessageHandler.class.isAssignableFrom(type)) {
             return Optional.of(notRunning(type, "it must implement MessageHandler"));
@@ -33,13 +33,13 @@ public final class HandlerClasses {
             : Optional.of(notRunning(type, "it has no scope, so it is no CDI bean. Add @ApplicationScoped or @Dependent"));
     }
 
-    /** For a class that is left out, and has no {@link #fault}. */
+    /** Returns the explanation for an unregistered handler class that has no {@link #fault}. */
     public static String notFound(Class<?> type) {
         return notRunning(type, "no bean of it was found. It needs a constructor that CDI can call, and beans.xml must not exclude it. "
             + "Outside a WAR, its module also needs an @ApplicationScoped class that extends HandlerDeployment");
     }
 
-    /** The sentence for the log. */
+    /** Formats the log message for a handler that is not running. */
     public static String notRunning(Class<?> type, String why) {
         return "The handler " + type.getName() + " does not run: " + why;
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Declares a queue, on any bean of a deployment. Before its handlers start, the queue is created if it is missing, and gets these options.
- * Its other options stay as they are. An unknown option or a wrong value stops the deployment.
+ * Its other options stay as they are. An unknown option or an invalid value fails the deployment.
  * <pre>
  * &#64;QueueDefinition(name = "thumbnails", options = {"ordered=false", "retryLimit=10"})
  * </pre>
@@ -24,10 +24,10 @@ public @interface QueueDefinition {
     /** The queue. */
     String name();
 
-    /** Options of {@code POST /api/v1/configure}, each as {@code name=value}. A value is JSON; a text needs no quotes. */
+    /** Options of {@code POST /api/v1/configure}, each as {@code name=value}. A value is JSON; a string needs no quotes. */
     String[] options() default {};
 
-    /** Several queues on one class. */
+    /** The container for repeated annotations. */
     @Documented
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.TYPE)
