@@ -13,8 +13,8 @@ import java.util.Set;
 
 /** Transactional handlers beside another system, or beside themselves: by turns, on one PostgreSQL. */
 record JobScenario(String name, Side product, String against, Side other) implements Scenario {
-    private static final String SCHEDULER = "db-scheduler";
-    private static final String ARTEMIS = "Artemis with XA";
+    static final String SCHEDULER = "db-scheduler";
+    static final String ARTEMIS = "Artemis with XA";
     /** The systems whose code the JVM has compiled. */
     private static final Set<List<Object>> WARM = new HashSet<>();
     /** By the folder of their build. */

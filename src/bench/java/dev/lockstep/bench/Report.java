@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The results as a table for people and as JSON for programs. */
@@ -46,10 +47,16 @@ final class Report {
         return new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(results);
     }
 
-    /** Writes {@code results.json}, and {@code report.md} with a head line and the table. */
+    /** Writes {@code results.json}, {@code report.md} with a head line and the table, and {@code peers.svg} if peers were measured. */
     static void write(Path folder, String head, List<Result> results) throws IOException {
         Files.createDirectories(folder);
         Files.writeString(folder.resolve("results.json"), json(results));
         Files.writeString(folder.resolve("report.md"), head + "\n\n" + table(results) + "\n");
+        Optional<String> chart = PeerChart.svg(results);
+        if (chart.isPresent()) {
+            Files.writeString(folder.resolve("peers.svg"), chart.get());
+        } else {
+            Files.deleteIfExists(folder.resolve("peers.svg"));
+        }
     }
 }
