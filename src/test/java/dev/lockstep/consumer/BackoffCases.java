@@ -1,0 +1,22 @@
+package dev.lockstep.consumer;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** How long a failed message waits. */
+public interface BackoffCases extends Cases {
+    @Test
+    default void theDelayDoublesWithEachFailureUnlessTheJobSetsIt() {
+        variants().together(run -> run.retryLimit(5).start(), run -> {
+            String first = run.has(Trait.RESULTS) ? "clock; retry:500 | " : "clock; throw | ";
+            run.push(first + "clock; throw | ".repeat(4) + "clock").assertCommitted("0@6");
+            List<Long> times = run.notes("clock").stream().map(note -> Long.valueOf(note.split(" ")[1])).toList();
+            for (int failures = 1; failures <= 5; failures++) {
+                long least = failures == 1 && run.has(Trait.RESULTS) ? 500 : Driver.FIRST_DELAY.toMillis() << (failures - 1);
+                assertTrue(times.get(failures) - times.get(failures - 1) >= least, "after failure " + failures + " of " + times);
+            }
+        });
+    }
+}

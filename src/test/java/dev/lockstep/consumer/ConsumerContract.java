@@ -1,0 +1,11 @@
+package dev.lockstep.consumer;
+
+/** What every consumer promises, with or without prefetching and shared transactions. A test class supplies the {@link Driver}s. */
+public interface ConsumerContract extends
+    AttemptCases,
+    BackoffCases,
+    CallbackCases,
+    OrderCases,
+    OutcomeCases,
+    StopCases {
+}

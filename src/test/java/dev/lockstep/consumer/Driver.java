@@ -1,0 +1,60 @@
+package dev.lockstep.consumer;
+
+import dev.lockstep.client.Subscription;
+import dev.lockstep.consumer.job.Job;
+import dev.lockstep.consumer.job.Journal;
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.TestDatabase;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+
+/** Runs the suite's jobs on one kind of consumer. Different variants are used at the same time, but each by one case at a time. */
+public interface Driver {
+    int MESSAGES_PER_TRANSACTION = 16;
+    /** The back-off of every consumer begins with this delay, and doubles up to {@link #MAX_DELAY}. */
+    Duration FIRST_DELAY = Duration.ofMillis(20);
+    Duration MAX_DELAY = Duration.ofHours(1);
+
+    /**
+     * What a case asks of a consumer.
+     *
+     * @param concurrency a consumer that cannot change it uses 1
+     * @param leaseSeconds also set as the {@code leaseTime} of the queue
+     */
+    record Settings(String queue, String group, int concurrency, int leaseSeconds) {
+        /** For consumers that are built on the Java client. */
+        public Subscription subscription(Variant variant) {
+            return new Subscription(queue, group, true, concurrency, leaseSeconds).backoff(FIRST_DELAY, MAX_DELAY)
+                .leaseAhead(variant.has(Trait.PREFETCH)).messagesPerTransaction(variant.messagesPerTransaction());
+        }
+    }
+
+    List<Variant> variants();
+
+    /** Starts a consumer that passes each message to {@link Job#run}. Closing it is a graceful stop, and returns when that is complete. */
+    AutoCloseable start(Variant variant, Settings settings) throws Exception;
+
+    /** A consumer whose queue is fixed returns the same name for each case. */
+    default String queue(Variant variant) {
+        return Broker.unique("consumer");
+    }
+
+    /** Empty for none. */
+    default String group(Variant variant) {
+        return "g";
+    }
+
+    /** Calls {@link Journal#execute} in the JVM of the jobs. It must work without the database. */
+    default String journal(String run, String command) {
+        return Journal.execute(run, command);
+    }
+
+    default URI server() {
+        return URI.create("http://localhost:" + Integer.getInteger("test.http.port"));
+    }
+
+    default TestDatabase database() {
+        return TestDatabase.ofTestServer();
+    }
+}

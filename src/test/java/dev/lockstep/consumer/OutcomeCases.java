@@ -1,0 +1,33 @@
+package dev.lockstep.consumer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What becomes of a message and of its job's work. */
+public interface OutcomeCases extends Cases {
+    @Test
+    default void aFailureIsUndoneAndRetriedUpToTheLimit() {
+        variants().each(run -> {
+            run.startWarm().push("ok", "throw", "ok", "throw | ok", "error", "final | ok", "ok");
+            run.assertCommitted("0@1", "2@1", "3@2", "6@1");
+            run.assertDead(Map.of(1, "the bank is down", 4, "an error", 5, "FinalException"));
+            assertEquals(List.of("1@2", "3@2", "4@2"), run.calls().stream().filter(call -> !call.endsWith("@1")).sorted().toList());
+            assertTrue(run.has(Trait.SHARED) || run.calls().size() == 10, () -> run.calls().toString());
+        });
+    }
+
+    @Test
+    default void aResultDecidesTheOutcomeOfItsOwnMessage() {
+        variants().with(Trait.RESULTS).each(run -> {
+            run.startWarm().push("ok", "dead:no such customer | ok", "retry:0 | ok", "ok", "retry:0", "null", "retry:-1 | ok", "ok");
+            run.assertCommitted("0@1", "2@2", "3@1", "7@1");
+            run.assertDead(Map.of(1, "no such customer", 4, "", 5, "no result", 6, "a delay is"));
+            assertEquals(List.of("2@2", "4@2", "5@2"), run.calls().stream().filter(call -> !call.endsWith("@1")).sorted().toList());
+            assertTrue(run.has(Trait.SHARED) || run.calls().size() == 11, () -> run.calls().toString());
+        });
+    }
+}

@@ -1,0 +1,40 @@
+package dev.lockstep.consumer;
+
+import dev.lockstep.spring.SpringDriver;
+import dev.lockstep.testing.LockstepArchive;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+
+/** The contract for the consumers outside the server: the Java client and Spring listeners. */
+@ArquillianTest
+@RunAsClient
+class RemoteConsumersIT implements ConsumerContract {
+    private static ClientDriver client;
+    private static SpringDriver spring;
+
+    @Deployment(testable = false)
+    static WebArchive war() {
+        return LockstepArchive.with();
+    }
+
+    @BeforeAll
+    static void start() {
+        client = new ClientDriver();
+        spring = new SpringDriver();
+    }
+
+    @AfterAll
+    static void stop() {
+        client.close();
+        spring.close();
+    }
+
+    @Override
+    public Variants variants() {
+        return Variants.of(client, spring);
+    }
+}

@@ -1,0 +1,214 @@
+package dev.lockstep.consumer;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.client.FailedMessage;
+import dev.lockstep.client.LockstepClient;
+import dev.lockstep.client.ReceivedMessage;
+import dev.lockstep.client.Subscription;
+import dev.lockstep.consumer.job.Job;
+import dev.lockstep.step.Push;
+import dev.lockstep.step.Step;
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.Http;
+import dev.lockstep.testing.TestDatabase;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** One case on one variant: its queue, its consumer and what its jobs did. Jobs are numbered from 0 in the order of their pushes. */
+public final class Run implements AutoCloseable {
+    private static final Map<URI, LockstepClient> CLIENTS = new ConcurrentHashMap<>();
+    /** The number of the jobs that only keep the consumer busy. Results leave them out. */
+    private static final int FILLER = -1;
+
+    final String id = Broker.unique("run");
+    final Driver driver;
+    final Variant variant;
+    final LockstepClient client;
+    final TestDatabase database;
+    final String queue;
+    final String group;
+    private int concurrency = 1;
+    private int partitions = 1;
+    /** Longer than any wait, so that a lease that is left behind fails the case. */
+    private int leaseSeconds = 300;
+    private int pushed;
+    private AutoCloseable consumer;
+
+    Run(Driver driver, Variant variant) {
+        this.driver = driver;
+        this.variant = variant;
+        client = CLIENTS.computeIfAbsent(driver.server(), LockstepClient::new);
+        database = driver.database();
+        queue = driver.queue(variant);
+        group = driver.group(variant);
+        client.configure(queue, Map.of("ordered", has(Trait.ORDERED), "retryLimit", 1, "leaseTime", leaseSeconds));
+    }
+
+    boolean has(Trait trait) {
+        return variant.has(trait);
+    }
+
+    /** Instead of 1. */
+    Run retryLimit(int retries) {
+        client.configure(queue, Map.of("retryLimit", retries));
+        return this;
+    }
+
+    Run leaseSeconds(int seconds) {
+        leaseSeconds = seconds;
+        client.configure(queue, Map.of("leaseTime", seconds));
+        return this;
+    }
+
+    Run concurrency(int threads) {
+        concurrency = threads;
+        return this;
+    }
+
+    /** On an ordered queue, job n goes to partition n modulo this count. */
+    Run partitions(int count) {
+        partitions = count;
+        return this;
+    }
+
+    Run start() throws Exception {
+        consumer = driver.start(variant, new Driver.Settings(queue, group, concurrency, leaseSeconds));
+        return this;
+    }
+
+    /** Starts, and feeds the consumer so that it begins to prefetch and to share transactions. An overloaded machine may prevent both. */
+    Run startWarm() throws Exception {
+        start();
+        int rounds = has(Trait.SHARED) ? 3 : has(Trait.PREFETCH) ? 1 : 0;
+        while (rounds > 0 && !feed()) {
+            rounds--;
+        }
+        return this;
+    }
+
+    /** For a case that means nothing unless transactions are shared, if the variant does that. */
+    Run startSharing() throws Exception {
+        start();
+        await("a shared transaction").until(() -> !has(Trait.SHARED) || feed());
+        return this;
+    }
+
+    /** Returns whether messages have shared a transaction. */
+    private boolean feed() {
+        return push(IntStream.range(0, 6).mapToObj(i -> message(FILLER, "ok"))).awaitSettled().largestTransaction() > 1;
+    }
+
+    void stop() throws Exception {
+        if (consumer != null) {
+            consumer.close();
+            consumer = null;
+        }
+    }
+
+    /** Pushes a {@link Job} for each script, in one transaction. */
+    Run push(String... scripts) {
+        return push(scripts.length, i -> scripts[i]);
+    }
+
+    Run push(int count, IntFunction<String> script) {
+        return push(IntStream.range(0, count).mapToObj(i -> message(pushed++, script.apply(i))));
+    }
+
+    private Run push(Stream<Push> messages) {
+        Step step = new Step();
+        messages.forEach(step::push);
+        client.apply(step);
+        return this;
+    }
+
+    private Push message(int number, String script) {
+        return Push.to(queue, id + " " + number + " " + script)
+            .partition(has(Trait.ORDERED) ? "p" + Math.floorMod(number, partitions) : null);
+    }
+
+    /** Leases what another consumer of the group would get now. */
+    List<ReceivedMessage> pop() {
+        return client.pop(Subscription.to(queue, group), 1000, Duration.ZERO);
+    }
+
+    long pending() {
+        return Http.to(driver.server().getPort()).get("/api/v1/resources/queues/" + queue + "/depth"
+            + (group.isEmpty() ? "" : "?group=" + group)).json().get("pending").asLong();
+    }
+
+    /** Waits until each message is completed or dead. */
+    Run awaitSettled() {
+        await().untilAsserted(() -> assertEquals(0, pending(), () -> "pending after the calls " + calls()));
+        return this;
+    }
+
+    /** The committed calls as {@code job@attempt}, in the order in which they wrote. */
+    List<String> committed() {
+        return database.texts("select job || '@' || attempt from public.consumer_row where run = ? and job >= 0 order by place", id);
+    }
+
+    List<Integer> committedJobs() {
+        return committed().stream().map(call -> Integer.valueOf(call.split("@")[0])).toList();
+    }
+
+    /** Waits until all is settled, and compares the committed calls. Their order matters only on a single ordered partition. */
+    void assertCommitted(String... calls) {
+        awaitSettled();
+        if (has(Trait.ORDERED) && partitions == 1) {
+            assertEquals(List.of(calls), committed());
+        } else {
+            assertEquals(Stream.of(calls).sorted().toList(), committed().stream().sorted().toList());
+        }
+    }
+
+    /** The most messages that were committed together. */
+    long largestTransaction() {
+        return database.number("select coalesce(max(n), 0) from (select count(*) n from public.consumer_row where run = ?"
+            + " group by writer) t", id);
+    }
+
+    /** Exactly these jobs are dead letters, and the error of each contains its text. */
+    void assertDead(Map<Integer, String> expected) {
+        Map<Integer, String> errors = client.deadLetters(queue, 1000, 0).stream().filter(dead -> dead.payload().text().contains(id + " "))
+            .collect(Collectors.toMap(dead -> Integer.valueOf(dead.payload().text().split(" ")[1]), FailedMessage::error));
+        assertEquals(expected.keySet(), errors.keySet(), errors::toString);
+        expected.forEach((job, text) -> assertTrue(errors.get(job).contains(text), errors::toString));
+    }
+
+    /** All calls as {@code job@attempt}, committed or not. */
+    List<String> calls() {
+        return notes("call");
+    }
+
+    /** The notes of one kind. Each begins with the number of its job. */
+    List<String> notes(String kind) {
+        return driver.journal(id, "read").lines().filter(note -> note.startsWith(kind + " ") && !note.startsWith(kind + " " + FILLER))
+            .map(note -> note.substring(kind.length() + 1)).toList();
+    }
+
+    /** Waits until a job has reached the word {@code gate}. */
+    void awaitGate() {
+        await("a job at the gate").until(() -> !notes("gate").isEmpty());
+    }
+
+    void openGate() {
+        driver.journal(id, "open");
+    }
+
+    @Override
+    public void close() {
+        openGate();
+        assertDoesNotThrow(this::stop);
+    }
+}

@@ -1,0 +1,33 @@
+package dev.lockstep.consumer;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** One configuration of a consumer. */
+public record Variant(Set<Trait> traits) {
+    public static Variant of(Trait... traits) {
+        return new Variant(Set.of()).with(traits);
+    }
+
+    public Variant with(Trait... more) {
+        Set<Trait> all = EnumSet.noneOf(Trait.class);
+        all.addAll(traits);
+        all.addAll(List.of(more));
+        return new Variant(all);
+    }
+
+    /** Each of these on a work queue and on an ordered queue. */
+    public static List<Variant> onBothQueues(Variant... variants) {
+        return Stream.of(variants).flatMap(one -> Stream.of(one, one.with(Trait.ORDERED))).toList();
+    }
+
+    public boolean has(Trait trait) {
+        return traits.contains(trait);
+    }
+
+    public int messagesPerTransaction() {
+        return has(Trait.SHARED) ? Driver.MESSAGES_PER_TRANSACTION : 1;
+    }
+}

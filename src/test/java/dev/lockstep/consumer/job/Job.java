@@ -1,0 +1,120 @@
+package dev.lockstep.consumer.job;
+
+import dev.lockstep.worker.spi.DeadLettered;
+import dev.lockstep.worker.spi.HandlerResult;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * One call of a scripted job, in the JVM of the tests or in the server. The text of its message is {@code <run> <number> <script>}.
+ *
+ * <p>A script has a part for each attempt, and the last part also serves all further attempts. For example, {@code gate; throw | ok} waits
+ * and fails at first, and then succeeds. Each job also writes a {@link JobRow}.
+ */
+public record Job(String run, int number, JobContext context) {
+    /** A failure that another attempt would repeat. */
+    @DeadLettered
+    public static final class FinalException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    /** Runs the job of a message. */
+    public static HandlerResult run(String text, JobContext context) throws Exception {
+        String[] fields = text.split(" ", 3);
+        String[] attempts = fields[2].split(" \\| ");
+        return new Job(fields[0], Integer.parseInt(fields[1]), context).follow(attempts[Math.min(context.attempt(), attempts.length) - 1]);
+    }
+
+    private HandlerResult follow(String script) throws Exception {
+        note("call", "@" + context.attempt());
+        if (context.isTransactional()) {
+            writeRow();
+        }
+        for (String command : script.split("; ")) {
+            String[] parts = command.split(":", 2);
+            HandlerResult result = execute(parts[0], parts.length > 1 ? parts[1] : "");
+            if (result == null || result.kind() != HandlerResult.Kind.COMPLETED) {
+                return result;
+            }
+        }
+        if (!context.isTransactional()) {
+            writeRow();
+        }
+        return HandlerResult.completed();
+    }
+
+    private HandlerResult execute(String word, String argument) throws Exception {
+        return switch (word) {
+            case "throw" -> throw new IOException("the bank is down");
+            case "error" -> throw new AssertionError("an error");
+            case "final" -> throw new FinalException();
+            case "null" -> null;
+            case "dead" -> HandlerResult.deadLetter(argument);
+            case "retry" -> new HandlerResult(HandlerResult.Kind.RETRY, Duration.ofMillis(Long.parseLong(argument)), null);
+            case "abandonOnce" -> isFirst(word) ? HandlerResult.abandon("not now") : HandlerResult.completed();
+            default -> {
+                act(word, argument);
+                yield HandlerResult.completed();
+            }
+        };
+    }
+
+    private void act(String word, String argument) throws Exception {
+        switch (word) {
+            case "ok" -> { }
+            case "gate" -> {
+                note("gate", "");
+                Journal.of(run).awaitGate();
+            }
+            case "work" -> new CountDownLatch(1).await(Long.parseLong(argument), TimeUnit.MILLISECONDS);
+            case "clock" -> note("clock", "@" + context.attempt() + " " + System.currentTimeMillis());
+            case "throwOnce" -> {
+                if (isFirst(word)) {
+                    throw new IOException("the bank was down");
+                }
+            }
+            case "sql" -> context.withConnection(statement(argument));
+            case "newTransaction" -> context.inNewTransaction(statement(argument));
+            case "callbacks" -> context.synchronize(() -> note("beforeCommit", ""), () -> note("afterCommit", ""),
+                () -> note("afterRollback", ""));
+            case "failBeforeCommit" -> context.synchronize(Job::failInCallback, () -> { }, () -> { });
+            case "failAfterCommit" -> context.synchronize(() -> { }, Job::failInCallback, () -> { });
+            default -> throw new IllegalArgumentException("unknown word " + word);
+        }
+    }
+
+    private static void failInCallback() {
+        throw new IllegalStateException("the callback fails");
+    }
+
+    private boolean isFirst(String word) {
+        boolean isFirst = !Journal.of(run).contains(word + " " + number);
+        note(word, "");
+        return isFirst;
+    }
+
+    void note(String kind, String suffix) {
+        Journal.of(run).add(kind + " " + number + suffix);
+    }
+
+    private void writeRow() throws SQLException {
+        if (context.entities().isPresent()) {
+            context.entities().get().persist(new JobRow(run, number, context.attempt()));
+        } else {
+            context.withConnection(statement(
+                "insert into public.consumer_row (run, job, attempt) values ('" + run + "', " + number + ", " + context.attempt() + ")"));
+        }
+    }
+
+    static JobContext.SqlWork statement(String sql) {
+        return connection -> {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute(sql);
+            }
+        };
+    }
+}

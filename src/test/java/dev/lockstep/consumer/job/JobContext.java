@@ -1,0 +1,36 @@
+package dev.lockstep.consumer.job;
+
+import jakarta.persistence.EntityManager;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/** What a consumer offers to one call of a {@link Job}. */
+public interface JobContext {
+    /** Work on a connection, which it must not close. */
+    interface SqlWork {
+        void run(Connection connection) throws SQLException;
+    }
+
+    /** The delivery attempt, from 1. */
+    int attempt();
+
+    /** Whether the call runs in the transaction of its ack. */
+    boolean isTransactional();
+
+    /** Runs in the transaction of the call, or with autocommit if it has none. */
+    void withConnection(SqlWork work) throws SQLException;
+
+    /** Runs and commits on another connection, as {@code REQUIRES_NEW} does. */
+    void inNewTransaction(SqlWork work) throws SQLException;
+
+    /** Empty in a variant with JDBC. */
+    default Optional<EntityManager> entities() {
+        return Optional.empty();
+    }
+
+    /** Registers a synchronization with the transaction. */
+    default void synchronize(Runnable beforeCommit, Runnable afterCommit, Runnable afterRollback) {
+        throw new UnsupportedOperationException("this consumer has no transaction callbacks");
+    }
+}

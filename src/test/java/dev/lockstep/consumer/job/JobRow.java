@@ -1,0 +1,31 @@
+package dev.lockstep.consumer.job;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.util.UUID;
+
+/** The row that each job writes. The table shows which calls were committed, in which order, and in which transactions. */
+@Entity
+@Table(name = "consumer_row", schema = "public")
+public class JobRow {
+    public static final String TABLE = """
+        create table if not exists public.consumer_row (id uuid, run text, job int, attempt int, place bigserial,
+            writer xid8 default pg_current_xact_id(), unique (run, place))""";
+
+    @Id
+    private UUID id;
+    private String run;
+    private int job;
+    private int attempt;
+
+    protected JobRow() {
+    }
+
+    JobRow(String run, int job, int attempt) {
+        this.id = UUID.randomUUID();
+        this.run = run;
+        this.job = job;
+        this.attempt = attempt;
+    }
+}

@@ -1,0 +1,162 @@
+package dev.lockstep.spring;
+
+import dev.lockstep.client.LockstepClient;
+import dev.lockstep.client.Subscription;
+import dev.lockstep.client.TransactionalHandler.Transaction;
+import dev.lockstep.consumer.Driver;
+import dev.lockstep.consumer.Trait;
+import dev.lockstep.consumer.Variant;
+import dev.lockstep.consumer.job.Job;
+import dev.lockstep.consumer.job.JobContext;
+import dev.lockstep.consumer.job.JobRow;
+import dev.lockstep.spring.ListenerDiscovery.Listener;
+import dev.lockstep.worker.spi.HandlerResult;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.PersistenceContext;
+import java.sql.Connection;
+import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Spring listeners for the consumer suite. All variants share one application context. Its listeners do not start by themselves: each run
+ * starts a copy of one on its own queue.
+ */
+public final class SpringDriver implements Driver, AutoCloseable {
+    private final ConfigurableApplicationContext context = new Application().withJpa().with("lockstep.listener.auto-startup", false)
+        .with("spring.datasource.hikari.maximum-pool-size", 20).with("spring.datasource.hikari.auto-commit", true)
+        .start(Managers.class, Jobs.class);
+
+    @Override
+    public List<Variant> variants() {
+        Variant plain = Variant.of(Trait.TRANSACTIONAL, Trait.RESULTS, Trait.CALLBACKS);
+        Variant quick = plain.with(Trait.PREFETCH, Trait.SHARED);
+        return Variant.onBothQueues(plain.with(Trait.PREFETCH), quick, plain.with(Trait.JPA), quick.with(Trait.JPA));
+    }
+
+    @Override
+    public AutoCloseable start(Variant variant, Settings settings) {
+        Listener declared = listener((variant.has(Trait.JPA) ? "jpa" : "jdbc") + (variant.has(Trait.SHARED) ? "Shared" : ""));
+        Subscription subscription = settings.subscription(variant).observer(declared.subscription().observer());
+        return new Listener(declared.name(), subscription, declared.transactions(), declared.handler())
+            .start(context.getBean(LockstepClient.class));
+    }
+
+    private Listener listener(String method) {
+        List<?> all = (List<?>) ReflectionTestUtils.getField(context.getBean(LockstepListeners.class), "listeners");
+        return all.stream().map(Listener.class::cast).filter(one -> one.name().endsWith("." + method)).findFirst().orElseThrow();
+    }
+
+    @Override
+    public void close() {
+        context.close();
+    }
+
+    @AutoConfigurationPackage(basePackageClasses = JobRow.class)
+    static class Managers {
+        @Bean
+        PlatformTransactionManager jdbc(DataSource database) {
+            return new JdbcTransactionManager(database);
+        }
+
+        @Bean
+        PlatformTransactionManager jpa(EntityManagerFactory factory) {
+            return new JpaTransactionManager(factory);
+        }
+    }
+
+    static class Jobs {
+        @Autowired
+        private JdbcTemplate sql;
+        @Autowired
+        private PlatformTransactionManager jdbc;
+        @Autowired
+        private PlatformTransactionManager jpa;
+        @PersistenceContext
+        private EntityManager entities;
+
+        @LockstepListener(queue = "unused")
+        @Transactional("jdbc")
+        public HandlerResult jdbc(String text, Transaction transaction) throws Exception {
+            return Job.run(text, new Call(transaction.attempt(), sql, jdbc, Optional.empty()));
+        }
+
+        @LockstepListener(queue = "unused", messagesPerTransaction = "16")
+        @Transactional("jdbc")
+        public HandlerResult jdbcShared(String text, Transaction transaction) throws Exception {
+            return Job.run(text, new Call(transaction.attempt(), sql, jdbc, Optional.empty()));
+        }
+
+        @LockstepListener(queue = "unused")
+        @Transactional("jpa")
+        public HandlerResult jpa(String text, Transaction transaction) throws Exception {
+            return Job.run(text, new Call(transaction.attempt(), sql, jpa, Optional.of(entities)));
+        }
+
+        @LockstepListener(queue = "unused", messagesPerTransaction = "16")
+        @Transactional("jpa")
+        public HandlerResult jpaShared(String text, Transaction transaction) throws Exception {
+            return Job.run(text, new Call(transaction.attempt(), sql, jpa, Optional.of(entities)));
+        }
+    }
+
+    private record Call(int attempt, JdbcTemplate sql, PlatformTransactionManager manager, Optional<EntityManager> entities)
+        implements JobContext {
+        @Override
+        public boolean isTransactional() {
+            return TransactionSynchronizationManager.isActualTransactionActive();
+        }
+
+        @Override
+        public void withConnection(SqlWork work) {
+            sql.execute((Connection connection) -> {
+                work.run(connection);
+                return null;
+            });
+        }
+
+        @Override
+        public void inNewTransaction(SqlWork work) {
+            new TransactionTemplate(manager, new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_REQUIRES_NEW))
+                .executeWithoutResult(status -> withConnection(work));
+        }
+
+        @Override
+        public void synchronize(Runnable beforeCommit, Runnable afterCommit, Runnable afterRollback) {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                    beforeCommit.run();
+                }
+
+                @Override
+                public void afterCommit() {
+                    afterCommit.run();
+                }
+
+                @Override
+                public void afterCompletion(int status) {
+                    if (status != STATUS_COMMITTED) {
+                        afterRollback.run();
+                    }
+                }
+            });
+        }
+    }
+}
