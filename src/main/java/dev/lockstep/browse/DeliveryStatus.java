@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public record DeliveryStatus(String consumerGroup, DeliveryStatus.State state, String partitionId, String partition, long offset,
-    String transactionId,
-    String createdAt, int priority, long deliveries, @Nullable String leaseExpiresAt, @Nullable String nextAttemptAt,
+    String transactionId, String createdAt, int priority, long deliveries, @Nullable String leaseExpiresAt, @Nullable String nextAttemptAt,
     @Nullable LastError lastError, boolean expired, boolean inOrder, boolean next, boolean conflation,
     @QuotesValues @Nullable String where) {
 
@@ -44,7 +43,6 @@ public record DeliveryStatus(String consumerGroup, DeliveryStatus.State state, S
 
     DeliveryStatus excluded() {
         return new DeliveryStatus(consumerGroup, State.EXCLUDED, partitionId, partition, offset, transactionId, createdAt, priority, 0,
-            null,
-            null, null, expired, inOrder, false, conflation, where);
+            null, null, null, expired, inOrder, false, conflation, where);
     }
 }

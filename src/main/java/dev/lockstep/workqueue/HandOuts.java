@@ -150,8 +150,8 @@ public class HandOuts {
             Locked filtered = locked.get().matching(found);
             long ready = filtered.state().items().stream()
                 .filter(item -> item.isWanted() && !item.isExpired() && item.priority() >= HandOutDecision.USUAL_PRIORITY).count();
-            if (ready >= wanted || filtered.state()
-                .hasAllNext() || most >= MessageSkipper.MAX_PAGE || judge.cost() >= MessageSkipper.MAX_COST) {
+            if (ready >= wanted || filtered.state().hasAllNext()
+                || most >= MessageSkipper.MAX_PAGE || judge.cost() >= MessageSkipper.MAX_COST) {
                 return Optional.of(filtered);
             }
         }

@@ -17,6 +17,7 @@ import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.TestQueue;
 import jakarta.annotation.Resource;
 import jakarta.ejb.EJBTransactionRolledbackException;
 import jakarta.inject.Inject;
@@ -24,12 +25,14 @@ import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.UserTransaction;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -170,6 +173,30 @@ class JavaCallerIT {
         lockstep.apply(wholeStep());
         transaction.rollback();
         assertNothingIsThere();
+    }
+
+    /** The transaction's snapshot does not show that somebody else has applied the same step since. */
+    @Test
+    void appliesNothingTwiceAtRepeatableRead() throws Exception {
+        long version = lockstep.apply(new Step().put(OF_KEYS, key, 1, Expiry.NEVER).push(queue, 0)).written(0).version();
+        List<Step> steps = new ArrayList<>(List.of(new Step().push(Push.to(queue, 1).transactionId("t")),
+            new Step().push(Push.to(queue, 1).partition("new").transactionId("t")), new Step().once(OF_KEYS, key + "-once", Expiry.NEVER),
+            new Step().key(KeyOperation.put(OF_KEYS, key, 2, Expiry.NEVER).expect(version).required())));
+        for (boolean isOrdered : List.of(true, false)) {
+            TestQueue source = new TestQueue("ordered", isOrdered);
+            source.push(0);
+            JsonNode taken = source.one("consumerGroup", "g", "subscriptionMode", "all");
+            steps.add(new Step().push(source.name() + "-out", 1).ack(
+                Ack.of(taken.get("transactionId").asText(), taken.get("partitionId").asLong(), "g", taken.get("leaseId").asText())));
+        }
+        for (Step step : steps) {
+            String json = new String(step.toJson(), StandardCharsets.UTF_8);
+            transaction.begin();
+            own("set transaction isolation level repeatable read; select 1");
+            assertTrue(broker.http().post("/api/v1/transaction", new Json(json).tree()).json().get("success").asBoolean(), json);
+            assertTrue(assertThrows(StepFailedException.class, () -> lockstep.apply(step), json).isRetryable(), json);
+            assertThrows(RollbackException.class, transaction::commit);
+        }
     }
 
     @Test

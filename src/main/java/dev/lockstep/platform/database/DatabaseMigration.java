@@ -38,6 +38,8 @@ public class DatabaseMigration {
     @Inject
     private Citus citus;
     @Inject
+    private IsolationLevel isolation;
+    @Inject
     private PayloadCipher cipher;
     @Inject
     private UnopenedData unopened;
@@ -55,6 +57,7 @@ public class DatabaseMigration {
         // before anything is migrated, because an invalid key stops the start
         boolean hasSeveralKeys = cipher.hasSeveralKeys();
         Cell.all().forEach(cell -> cell.run(() -> migrate(cell, limit, hasSeveralKeys)));
+        isolation.detectPooler(database);
         SessionDefaults.warnIfMissing(database, settings.number(Setting.STATEMENT_TIMEOUT_MS));
     }
 

@@ -5,13 +5,18 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
 
 /**
  * Keeps Flyway from changing sessions. It sets {@code search_path} and the role in one transaction and restores them in another, and has no
- * option against that. Behind a pooler these are different sessions, so other clients would inherit the settings.
+ * option against that. Behind a pooler these are different sessions, so other clients would inherit the settings. For the same
+ * reason, each of its transactions sets the {@link IsolationLevel}.
  */
 @NullMarked
 final class FlywayConnections {
@@ -30,8 +35,15 @@ final class FlywayConnections {
         });
     }
 
-    private static Connection withLocalSettings(Connection connection) {
+    private static Connection withLocalSettings(Connection connection) throws SQLException {
+        BaseConnection driver = connection.unwrap(BaseConnection.class);
         return proxy(Connection.class, (self, method, arguments) -> {
+            if (method.getName().endsWith("Statement") && !connection.getAutoCommit()
+                && driver.getTransactionState() == TransactionState.IDLE) {
+                try (Statement first = connection.createStatement()) {
+                    first.execute(IsolationLevel.SET);
+                }
+            }
             if (method.getName().equals("prepareStatement") && arguments[0] instanceof String sql) {
                 arguments[0] = sql.equals(SET_PATH) ? SET_LOCAL_PATH : sql.startsWith(RESTORE_ROLE) ? "select" : sql;
             }

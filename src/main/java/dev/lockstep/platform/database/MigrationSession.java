@@ -42,7 +42,7 @@ final class MigrationSession {
             try (ending) {
                 connection.setNetworkTimeout(Runnable::run, 0);
                 MigrationSession session = new MigrationSession(connection);
-                session.execute(BEGIN);
+                session.execute(IsolationLevel.SET + ";" + BEGIN);
                 T result = work.apply(session);
                 connection.commit();
                 return result;

@@ -29,6 +29,7 @@ public final class Pipeline {
     private final List<Result<?>> results = new ArrayList<>();
     private boolean isFollowed;
     private boolean readsTables;
+    private boolean setsIsolationLevel;
     private Duration lockTimeout = Duration.ZERO;
 
     private record Result<T>(String sql, Object[] values, Rows<T> rows, RowReader<T> reader) {
@@ -83,6 +84,11 @@ public final class Pipeline {
         // Citus passes this on to its workers, but not set_config
         update("set local lock_timeout = " + limit.toMillis());
         lockTimeout = limit;
+    }
+
+    /** Puts {@link IsolationLevel#SET} in front of all statements, also of the planner's. */
+    void setIsolationLevel() {
+        setsIsolationLevel = true;
     }
 
     /** What {@link #waitAtMost} has set, or zero. */
@@ -156,6 +162,9 @@ public final class Pipeline {
 
     private Pipeline framed(Planner.Frame frame) {
         Pipeline framed = another();
+        if (setsIsolationLevel) {
+            framed.command(IsolationLevel.SET);
+        }
         frame.before().ifPresent(framed::command);
         results.forEach(framed::add);
         frame.after().ifPresent(framed::command);

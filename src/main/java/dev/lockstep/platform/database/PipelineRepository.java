@@ -6,6 +6,7 @@ import jakarta.annotation.Resource;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
+import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -29,6 +30,8 @@ public abstract class PipelineRepository {
     EntityManager unguarded;
     @Inject
     private MoveGuard guard;
+    @Inject
+    private IsolationLevel isolation;
     @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
     private TransactionSynchronizationRegistry transaction;
 
@@ -96,7 +99,17 @@ public abstract class PipelineRepository {
         return LockWait.timeout() != null && transaction.getResource(LockWait.class) == null;
     }
 
+    /** A transaction that an application has begun keeps the application's level. */
+    private boolean lacksIsolationLevel() {
+        return isolation.isSetPerTransaction() && transaction.getTransactionStatus() == Status.STATUS_ACTIVE
+            && transaction.getResource(IsolationLevel.class) == null && !planner.isShared();
+    }
+
     private void send(Pipeline pipeline) {
+        if (lacksIsolationLevel()) {
+            transaction.putResource(IsolationLevel.class, true);
+            pipeline.setIsolationLevel();
+        }
         if (lacksLockTimeout()) {
             transaction.putResource(LockWait.class, true);
             Pipeline limit = new Pipeline();
@@ -118,7 +131,7 @@ public abstract class PipelineRepository {
     private Object callGuarded(Method method, Object[] arguments) throws Throwable {
         if (guard.isMissing()) {
             send(guard.take());
-        } else if (lacksLockTimeout() && LockWait.mayLockEntities()) {
+        } else if (lacksLockTimeout() && LockWait.mayLockEntities() || lacksIsolationLevel()) {
             send(Pipeline.ofCommand("select"));
         }
         try {

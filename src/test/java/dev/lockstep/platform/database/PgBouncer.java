@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.lockstep.testing.FreePorts;
+import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The machine's PgBouncer in front of one database. A test that needs it is skipped if it is not installed. */
 final class PgBouncer implements AutoCloseable {
@@ -71,6 +73,11 @@ final class PgBouncer implements AutoCloseable {
     /** The database through the pooler, without prepared statements. */
     TestDatabase pooled() {
         return TestDatabase.at(url() + "?prepareThreshold=0");
+    }
+
+    void runInEachSession(String sql) {
+        IntStream.range(0, SESSIONS).mapToObj(i -> SqlSession.open(pooled()).run(sql)).toList()
+            .forEach(session -> session.commit().close());
     }
 
     /** Opens all sessions of the pool, and returns what clients have left in them, apart from the settings that PgBouncer tracks. */

@@ -54,13 +54,14 @@ class PgBouncerIT {
             try {
                 await("see " + log).atMost(Duration.ofMinutes(5)).failFast(() -> !launcher.isAlive())
                     .ignoreException(UncheckedIOException.class).until(() -> Http.to(port).get("/health").status() == 200);
-                assertEquals(Map.of("200 true", STEPS), steps(Http.to(port)));
+                assertEquals(Map.of("200 true", STEPS), steps(Http.to(port), "pooled"));
                 acksAndPushesInSql(Http.to(port), pooler.pooled());
                 assertEquals(0, database.number("select count(*) from pg_stat_activity where datname = current_database() "
                     + "and query = 'select pg_notify($1, $2)'"));
                 assertEquals(List.of(), pooler.leftovers());
                 assertTrue(Files.readString(log).contains(": alter role postgres set statement_timeout = 29000; "
                     + "alter role postgres set idle_in_transaction_session_timeout = 120000;"), "see " + log);
+                readsCommittedDataWhateverTheSessionsDefaultIs(Http.to(port), pooler, database);
             } finally {
                 launcher.destroy();
                 launcher.waitFor();
@@ -85,8 +86,23 @@ class PgBouncerIT {
         try (PgBouncer pooler = new PgBouncer(database, "ignore_startup_parameters = options", "max_prepared_statements = 500");
                 ServerProcess server = ServerProcess.named("pgbouncer-prepared").on(pooler.pooled())) {
             server.with("LOCKSTEP_NOTIFICATIONS", "false").start();
-            assertEquals(Map.of("200 true", STEPS), steps(server.http()));
+            assertEquals(Map.of("200 true", STEPS), steps(server.http(), "pooled"));
         }
+    }
+
+    private static void readsCommittedDataWhateverTheSessionsDefaultIs(Http http, PgBouncer pooler, TestDatabase database) {
+        database.execute("""
+            create table levels (level text);
+            create function note_level() returns trigger language plpgsql
+                as $$ begin insert into public.levels values (current_setting('transaction_isolation')); return null; end $$""");
+        List.of("queue", "message", "cursor", "kv").forEach(table ->
+            database.execute("create trigger noted after insert or update on lockstep." + table + " execute function note_level()"));
+        pooler.runInEachSession("set default_transaction_isolation = 'repeatable read'");
+
+        assertEquals(200, http.post("/api/v1/configure", Map.of("queue", "strict", "options", Map.of("leaseTime", 77))).status());
+        assertEquals(Map.of("200 true", STEPS), steps(http, "strict"));
+        assertEquals(STEPS, new Broker(http).drain("strict").size());
+        assertEquals(List.of("read committed"), database.texts("select distinct level from levels"));
     }
 
     private static void acksAndPushesInSql(Http http, TestDatabase pooled) {
@@ -105,12 +121,12 @@ class PgBouncerIT {
     }
 
     /** Applies the steps in parallel and counts their results. */
-    private static Map<String, Integer> steps(Http http) {
+    private static Map<String, Integer> steps(Http http, String queue) {
         Broker broker = new Broker(http);
         ExecutorService clients = Executors.newFixedThreadPool(20);
         try {
             List<CompletableFuture<Response>> responses = IntStream.range(0, STEPS).mapToObj(i -> CompletableFuture.supplyAsync(
-                () -> broker.commit(new StepRequest().push("pooled", "p" + i % 30, "t" + i, i).put("pooled", "k" + i, i)), clients)).toList();
+                () -> broker.commit(new StepRequest().push(queue, "p" + i % 30, "t" + i, i).put(queue, "k" + i, i)), clients)).toList();
             Map<String, Integer> results = new TreeMap<>();
             responses.forEach(response -> results.merge(response.join().status() + " " + response.join().json().get("success").asText(),
                 1, Integer::sum));

@@ -65,6 +65,22 @@ class PooledUpgradeIT {
     }
 
     @Test
+    void migrationsReadCommittedDataWhateverTheSessionsDefaultIs() {
+        database.execute("""
+            create table levels (level text);
+            create function note_level() returns event_trigger language plpgsql
+                as $$ begin insert into public.levels values (current_setting('transaction_isolation')); end $$;
+            create event trigger noted on ddl_command_end when tag in ('ALTER TABLE') execute function note_level()""");
+        pooler.runInEachSession("set default_transaction_isolation = 'repeatable read'");
+
+        new SchemaMigration(pooler.pooled().dataSource(), new Schema("second_cell"), "a test's database").run(Duration.ofSeconds(60));
+
+        assertEquals(List.of("read committed"), database.texts("select distinct level from levels"));
+        assertEquals(List.of("read committed"),
+            MigrationSession.call(pooler.pooled().dataSource(), session -> session.texts("show transaction_isolation")));
+    }
+
+    @Test
     void anIndexBuildOutlastsTheLimitsAndRestoresThem() throws SQLException {
         database.execute("alter database pooled_upgrade set statement_timeout = '3s'");
         assertEquals(List.of(), pooler.leftovers());
