@@ -63,7 +63,7 @@ public final class ReadinessIndex {
         this.tenant = tenant;
         this.target = target;
         this.group = group;
-        this.refill = new Refill(target, group);
+        this.refill = new Refill(target, group, Uptime::now);
         this.partitions = new KnownPartitions(group, paused, maxPartitions, refill, gates);
         this.reports = new Reports(target, group, partitions, gates, refill);
     }

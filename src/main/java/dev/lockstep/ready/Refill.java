@@ -1,7 +1,6 @@
 package dev.lockstep.ready;
 
 import dev.lockstep.claim.PopTarget;
-import dev.lockstep.limit.Uptime;
 import dev.lockstep.platform.wake.GroupDeleted;
 import dev.lockstep.ready.ReadinessRepository.Page;
 import dev.lockstep.ready.ReadinessRepository.Queue;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * How far a readiness index has read its queues, and when it has to read them again. A pass reads all partitions, page by page. The next
@@ -31,6 +31,7 @@ public final class Refill {
 
     private final PopTarget target;
     private final String group;
+    private final LongSupplier clock;
     /** The queues of the target by id, as they were last listed. */
     private final Map<Long, Queue> queues = new HashMap<>();
     /** Queues that events named and that did not belong to the target. */
@@ -49,7 +50,8 @@ public final class Refill {
     private long pauseEndsAt;
     private CompletableFuture<Void> step;
 
-    Refill(PopTarget target, String group) {
+    Refill(PopTarget target, String group, LongSupplier clock) {
+        this.clock = clock;
         this.target = target;
         this.group = group;
     }
@@ -92,12 +94,12 @@ public final class Refill {
 
     /** Whether a pop needs the next step before it can say what is ready. @param isEmpty whether nothing is known to be ready */
     synchronized boolean isNeeded(boolean isEmpty) {
-        return !listed || !registered || isEmpty && (!unread.isEmpty() || Uptime.now() >= pauseEndsAt);
+        return !listed || !registered || isEmpty && (!unread.isEmpty() || clock.getAsLong() >= pauseEndsAt);
     }
 
     /** Whether the next step is due though no pop needs it. @param waits whether pops wait */
     synchronized boolean isDue(boolean waits) {
-        long now = Uptime.now();
+        long now = clock.getAsLong();
         return step == null && (listed || waits)
             && (!listed || !registered && waits || !unread.isEmpty() || now >= pauseEndsAt && now - beganAt >= PASS_INTERVAL_NANOS);
     }
@@ -130,7 +132,7 @@ public final class Refill {
             tookNanos += nanos;
             if (listed && unread.isEmpty()) {
                 complete = true;
-                pauseEndsAt = Uptime.now() + Math.max(MIN_PAUSE_NANOS, PAUSE_FACTOR * Math.min(lastPassNanos, tookNanos));
+                pauseEndsAt = clock.getAsLong() + Math.max(MIN_PAUSE_NANOS, PAUSE_FACTOR * Math.min(lastPassNanos, tookNanos));
                 lastPassNanos = tookNanos;
             }
         }
@@ -174,7 +176,7 @@ public final class Refill {
     }
 
     private void beginPass(Collection<Queue> all) {
-        beganAt = Uptime.now();
+        beganAt = clock.getAsLong();
         tookNanos = 0;
         all.forEach(this::addUnread);
     }

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.Leases;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.StepRequest;
-import dev.lockstep.testing.TestDatabase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,13 +43,6 @@ class DeliveryCapIT {
         return Broker.messages(broker.pop(queue, POP + batch));
     }
 
-    private void expireLeases() {
-        TestDatabase.ofTestServer().execute("""
-            update lockstep.cursor c set lease_until = clock_timestamp()
-            from lockstep.partition p join lockstep.queue q on q.id = p.queue_id
-            where p.id = c.partition_id and q.name = ? and c.lease_until > clock_timestamp()""", queue);
-    }
-
     private static List<String> names(List<JsonNode> messages) {
         return messages.stream().map(message -> message.get("transactionId").textValue()).toList();
     }
@@ -69,13 +62,13 @@ class DeliveryCapIT {
     void aMessageWithoutAnyAckBecomesADeadLetterAtTheLimitAndNotBefore() {
         prepare(2, 2);
         pop(1);
-        expireLeases();
+        Leases.end(queue);
         JsonNode again = pop(1).get(0);
         assertEquals("m0", again.get("transactionId").textValue());
         assertEquals("1 of 2", group(again).get("expired") + " of " + group(again).get("maxDeliveries"));
         assertEquals(List.of(), deadLetters());
 
-        expireLeases();
+        Leases.end(queue);
         JsonNode next = pop(1).get(0);
         assertEquals("m1", next.get("transactionId").textValue());
         assertEquals(List.of("m0 1 Deliveries without an ack: 2. The consumer crashed, or its lease expired"), deadLetters());
@@ -98,7 +91,7 @@ class DeliveryCapIT {
     void noMessageOfABatchIsToBlame() {
         prepare(1, 4);
         assertEquals(4, pop(10).size());
-        expireLeases();
+        Leases.end(queue);
         for (int i = 0; i < 4; i++) {
             List<JsonNode> alone = pop(10);
             assertEquals(List.of("m" + i), names(alone));
@@ -114,10 +107,10 @@ class DeliveryCapIT {
         assertEquals(3, Broker.messages(broker.pop(queue, POP + "10&partitions=5")).size());
 
         List<String> delivered = new ArrayList<>();
-        expireLeases();
+        Leases.end(queue);
         Awaitility.await().pollInSameThread().until(() -> {
             if (delivered.size() == 3) {
-                expireLeases();
+                Leases.end(queue);
             }
             List<JsonNode> alone = Broker.messages(broker.pop(queue, "consumerGroup=g&leaseSeconds=600&batch=10&partitions=5"));
             assertTrue(alone.size() <= 1, alone.toString());
@@ -137,7 +130,7 @@ class DeliveryCapIT {
             () -> broker.http().post("/api/v1/consumer-groups/g/queues/" + queue + "/seek", Map.of("timestamp", "2000-01-01T00:00:00Z")),
             () -> broker.commit(new StepRequest().position(queue, "g", "p", 0)))) {
             pop(4);
-            expireLeases();
+            Leases.end(queue);
             assertEquals(List.of("m0"), names(pop(4)));
             moveBack.run();
             JsonNode first = pop(1).get(0);
@@ -156,7 +149,7 @@ class DeliveryCapIT {
         broker.push(queue, "other", "o", 0);
         JsonNode other = pop(1).get(0);
         assertEquals("o", other.get("transactionId").textValue());
-        expireLeases();
+        Leases.end(queue);
         List<String> popped = new ArrayList<>();
         Map<String, Object> step = Map.of("pop", Map.of("queue", queue, "partition", "p", "consumerGroup", "g"),
             "kv", List.of(Map.of("op", "put", "ns", queue, "key", "k", "value", 1, "ttlSeconds", 60)));
@@ -175,7 +168,7 @@ class DeliveryCapIT {
         prepare(1, 2);
         broker.http().post("/api/v1/configure", Map.of("queue", queue, "options", Map.of("deadLetterQueue", false)));
         pop(1);
-        expireLeases();
+        Leases.end(queue);
         assertEquals(List.of("m1"), names(pop(1)));
         assertEquals(List.of(), deadLetters());
     }

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.Leases;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 
 /** A test with an application's connection to the database of the shared server. */
@@ -35,12 +37,7 @@ abstract class SqlCase {
         String state = "LK002";
         String end = "";
         for (int millis = 250; state.equals("LK002") && millis < 30_000; millis *= 2) {
-            end = database.text("""
-                with t as (select ?::bigint as id, clock_timestamp() + ? * interval '1 millisecond' as at),
-                c as (update lockstep.cursor set lease_until = case when lease_until is not null then t.at end,
-                    next_due = case when next_due is not null then t.at end from t where partition_id = t.id),
-                o as (update lockstep.open_message set due_at = t.at from t where partition_id = t.id and lease_id is not null)
-                select at::text from t""", message.get("partitionId").asText(), millis);
+            end = Leases.endIn(message.get("queue").asText(), Duration.ofMillis(millis));
             state = sql.attempt(ack, message.get("receipt").asText());
         }
         assertEquals(SqlSession.OK, state);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http.Response;
+import dev.lockstep.testing.Leases;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.StepRequest;
@@ -136,8 +137,7 @@ class LimitsIT {
         List<JsonNode> taken = messages("g", "&batch=1&leaseSeconds=600");
         assertEquals(1, taken.size());
         assertEquals(204, pop("g", "&batch=1").status());
-        TestDatabase.ofTestServer().execute("update lockstep.cursor set lease_until = clock_timestamp() where partition_id = ?",
-            taken.get(0).get("partitionId").asLong());
+        Leases.end(queue);
         assertEquals(1, messages("g", "&batch=2&partitions=2" + WAIT).size());
     }
 

@@ -2,7 +2,6 @@ package dev.lockstep.ready;
 
 import static dev.lockstep.claim.DeliverySamples.G;
 import static dev.lockstep.claim.DeliverySamples.NOW;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -27,7 +26,8 @@ class RefillTest {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
     private static final long HOUR = Duration.ofHours(1).toNanos();
 
-    private Refill refill = new Refill(PopTarget.queue("a"), G);
+    private long now = HOUR;
+    private Refill refill = new Refill(PopTarget.queue("a"), G, () -> now);
 
     private void list(Queue... queues) {
         refill.list(List.of(queues), refill.changes());
@@ -85,17 +85,17 @@ class RefillTest {
         list(A);
         pass(0);
         pass(HOUR);
-        await().until(() -> refill.isNeeded(true));
+        now += SECOND / 100;
+        assertTrue(refill.isNeeded(true));
     }
 
     @Test
     void beginsAPassWithinASecondThoughNoPopNeedsIt() {
         list(A);
-        long before = System.nanoTime();
         pass(0);
-        long after = System.nanoTime();
-        assertFalse(refill.isDue(true) && System.nanoTime() - before < SECOND / 2);
-        await().pollInterval(Duration.ofMillis(10)).until(() -> System.nanoTime() - after >= SECOND);
+        now += SECOND / 2;
+        assertFalse(refill.isDue(true));
+        now += SECOND / 2;
         assertTrue(refill.isDue(false));
     }
 
@@ -137,7 +137,7 @@ class RefillTest {
 
     @Test
     void listsTheQueuesOfADiscoveryForEachPass() {
-        refill = new Refill(PopTarget.discovery("ns", ""), G);
+        refill = new Refill(PopTarget.discovery("ns", ""), G, () -> now);
         list(A);
         pass(0);
         assertTrue(refill.mustList(false));
@@ -147,7 +147,7 @@ class RefillTest {
 
     @Test
     void readsANewQueueOfADiscoveryInThePassThatIsUnderWay() {
-        refill = new Refill(PopTarget.discovery("ns", ""), G);
+        refill = new Refill(PopTarget.discovery("ns", ""), G, () -> now);
         list(A);
         refill.noteUnknownQueue(2);
         assertTrue(refill.isNeeded(false));
@@ -161,7 +161,7 @@ class RefillTest {
 
     @Test
     void readsOnePartitionIfItIsPinned() {
-        refill = new Refill(PopTarget.partition("a", "p"), G);
+        refill = new Refill(PopTarget.partition("a", "p"), G, () -> now);
         list(A);
         Section section = refill.next(64).get(0);
         assertEquals(new Section(1, G, "p", 1), section);

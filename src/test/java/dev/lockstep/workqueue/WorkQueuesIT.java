@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
+import dev.lockstep.testing.Leases;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
@@ -113,9 +114,7 @@ class WorkQueuesIT {
         assertTrue(ack(late.get(2), "completed"));
         assertTrue(ack(late.get(2), "completed"), "a repetition");
         assertEquals(2, depth());
-        long partition = late.get(0).get("partitionId").asLong();
-        database.execute("update lockstep.cursor set next_due = now() where partition_id = ?;"
-            + " update lockstep.open_message set due_at = now() where partition_id = ?", partition, partition);
+        Leases.end(queue);
         List<JsonNode> again = pop("wait=true");
         assertEquals(List.of(0, 1), data(again));
         assertEquals(2, again.get(0).get("deliveryAttempt").asInt());
