@@ -18,6 +18,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -75,9 +76,7 @@ class ConcurrentQueueChangesIT {
             Random random = new Random(caller);
             for (int i = 0; i < ROUNDS; i++) {
                 Response response = disturb(queue, caller, random);
-                // a failure report waits only briefly for a locked cursor, and a deletion on a slow machine holds it longer
-                boolean metALock = caller > 9 && response.json().path("code").asText().equals("retry");
-                assertTrue(response.status() < 500 || metALock, response.status() + " " + response.text());
+                assertTrue(response.status() < 500, response.status() + " " + response.text());
             }
             return null;
         });
@@ -188,8 +187,19 @@ class ConcurrentQueueChangesIT {
             return pop;
         }
         JsonNode last = messages.get(messages.size() - 1);
-        return random.nextBoolean() ? broker.ack(last, random.nextBoolean() ? "completed" : "dlq")
-                : broker.commit(new StepRequest().ack(last).push(queue, "p3", null, "of a step"));
+        return switch (random.nextInt(4)) {
+            case 0 -> broker.ack(last, "completed");
+            case 1 -> reportFailure(last).orElse(pop);
+            default -> broker.commit(new StepRequest().ack(last).push(queue, "p3", null, "of a step"));
+        };
+    }
+
+    /** Empty if the report met the deletion of its cursor. It waits for that no longer than for an ack in SQL, whose lock is the same. */
+    private Optional<Response> reportFailure(JsonNode message) {
+        Response response = broker.ack(message, "dlq");
+        boolean metTheDeletion = response.json().path("code").asText().equals("retry") && database.texts(
+            "select 1 from lockstep.cursor where partition_id = ? for key share", message.get("partitionId").asLong()).isEmpty();
+        return metTheDeletion ? Optional.empty() : Optional.of(response);
     }
 
     private Response delete(String queue) {

@@ -167,9 +167,7 @@ class DelayedMessagesIT {
     void theSearchFindsThemByBothIds() {
         String id = delay("p", queue + "-m", 1, HOUR);
         for (String text : List.of(id, queue + "-m")) {
-            // a search that takes long leaves something out
-            JsonNode found = Awaitility.await()
-                .until(() -> http.get("/api/v1/search?q=" + text).json(), all -> all.get("complete").asBoolean());
+            JsonNode found = http.get("/api/v1/search?q=" + text).json();
             assertEquals(List.of(id), found.get("delayed").findValuesAsText("messageId"));
         }
         assertEquals(List.of(id), http.get(delayed + "?id=" + id).json().findValuesAsText("id"));

@@ -88,7 +88,7 @@ class TimerFiringIT {
         print("single timers, popped", visible);
         assertTrue(quantile(lateness, 0) >= 0, "no timer fires early");
         assertTrue(quantile(lateness, 0.5) < 250, () -> "half of the timers within " + quantile(lateness, 0.5) + " ms");
-        assertTrue(quantile(lateness, 0.95) < 1500, () -> "nearly all timers within " + quantile(lateness, 0.95) + " ms");
+        assertTrue(quantile(lateness, 0.99) < 1500, () -> "nearly all timers within " + quantile(lateness, 0.99) + " ms");
     }
 
     @Test
