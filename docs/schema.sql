@@ -785,14 +785,32 @@ CREATE OR REPLACE FUNCTION lockstep.ack(receipt text)
  SET jit TO 'off'
 AS $function$
 declare
+    part text[] := case when ascii(receipt) <> ascii('{') and current_setting('citus.version', true) is null
+        then string_to_array(receipt, '.') end;
+    is_single boolean;
+    nothing text;
+begin
+    begin
+        is_single := "lockstep".is_receipt(part);
+    exception when data_exception then
+        null;
+    end;
+    nothing := case when is_single
+        then "lockstep".complete_leased(part[1]::uuid, part[2]::bigint, array_to_string(part[6:], '.'), array[part[3]::bigint],
+            array[part[4]::bigint])
+        else "lockstep".ack_batch(receipt) end;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.ack_batch(receipt text)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+declare
     receipts text[];
     part text[];
-    token uuid;
-    in_partition bigint;
-    in_group text;
+    lease text[];
     previous bigint[];
     offsets bigint[];
-    lease text[];
     is_whole boolean;
     nothing text;
 begin
@@ -812,22 +830,16 @@ begin
     foreach receipt in array coalesce(receipts, array[receipt]) loop
         part := string_to_array(receipt, '.');
         -- those of one lease and partition that follow each other are completed together
-        if lease is not null then
-            if lease <> part[1:2] || part[6:] then
-                nothing := "lockstep".complete_leased(token, in_partition, in_group, previous, offsets);
+        if lease is distinct from part[1:2] || part[6:] then
+            if lease is not null and part is not null then
+                nothing := "lockstep".complete_leased(lease[1]::uuid, lease[2]::bigint, array_to_string(lease[3:], '.'), previous, offsets);
                 previous := null;
                 offsets := null;
             end if;
+            lease := part[1:2] || part[6:];
         end if;
-        -- a regular expression would take a fifth of the time
         begin
-            token := part[1];
-            in_partition := part[2];
-            in_group := array_to_string(part[6:], '.');
-            previous := previous || part[3]::bigint;
-            offsets := offsets || part[4]::bigint;
-            is_whole := cardinality(part) > 5 and part[5]::bigint = (7 * (in_partition % 9973) + 11 * ((part[3]::bigint + 1) % 9973)
-                + 13 * (part[4]::bigint % 9973) + octet_length(in_group)) % 9973;
+            is_whole := "lockstep".is_receipt(part);
         exception when data_exception then
             is_whole := false;
         end;
@@ -835,10 +847,10 @@ begin
             raise exception 'this is not the whole receipt of a popped message' using errcode = '22023',
                 hint = 'Pass the field receipt. For several, pass the text of an array: array[first, second]::text.';
         end if;
-        exit when receipts is null;
-        lease := part[1:2] || part[6:];
+        previous := previous || part[3]::bigint;
+        offsets := offsets || part[4]::bigint;
     end loop;
-    nothing := "lockstep".complete_leased(token, in_partition, in_group, previous, offsets);
+    nothing := "lockstep".complete_leased(lease[1]::uuid, lease[2]::bigint, array_to_string(lease[3:], '.'), previous, offsets);
 end $function$;
 
 CREATE OR REPLACE FUNCTION lockstep.ack_gate(queue text, consumer_group text)
@@ -1076,16 +1088,77 @@ begin
     return found;
 end $function$;
 
+CREATE OR REPLACE FUNCTION lockstep.complete_in_order(token uuid, in_partition bigint, in_group text, previous bigint[], offsets bigint[])
+ RETURNS integer
+ LANGUAGE plpgsql
+AS $function$
+declare
+    held record;
+    keeps_lease boolean;
+    settled int := 0;
+begin
+    select c.ctid as place, c.xmin as writer, c.committed, c.total_consumed, c.attempt_offset, c.lease_start, c.lease_end, c.lease_until,
+        c.lease_matches
+    into held
+    from "lockstep".cursor c
+    where c.partition_id = in_partition and c.consumer_group = in_group and c.lease_id = token
+    order by c.era desc limit 1
+    for update;
+    if (held.lease_until > clock_timestamp()) is not true then
+        if held.lease_until is null then
+            return null;
+        -- After an earlier ack of this transaction, nobody could extend the lease or take it over. A writer that is still running and
+        -- whose row is visible is a subtransaction of this one.
+        elsif held.writer <> pg_current_xact_id()::xid and not "lockstep".is_held_by(held.writer) then
+            return 0;
+        end if;
+    end if;
+    for i in 1..cardinality(offsets) loop
+        exit when offsets[i] <= held.committed or offsets[i] > held.lease_end;
+        -- a later ack must not settle a message whose own transaction has rolled back
+        if held.committed < previous[i] then
+            raise exception 'an earlier message of the lease is not settled' using errcode = 'LK004',
+                hint = 'Ack the messages of an ordered partition in their order.';
+        end if;
+        keeps_lease := offsets[i] < held.lease_end;
+        held.total_consumed := held.total_consumed + case when cardinality(held.lease_matches) > 0
+            then greatest(0, held.lease_start - held.committed) + (offsets[i] > held.lease_start)::int
+            else offsets[i] - held.committed end;
+        -- with a filter, up to just before the next match
+        held.committed := coalesce(held.lease_matches[array_position(held.lease_matches, offsets[i]) + 1] - 1, offsets[i]);
+        held.attempt_offset := case when keeps_lease then held.committed + 1 else held.attempt_offset end;
+        settled := i;
+    end loop;
+    if settled = cardinality(offsets) then
+        if keeps_lease then
+            update "lockstep".cursor c
+            set committed = held.committed, total_consumed = held.total_consumed, attempt_offset = held.attempt_offset,
+                last_consumed_at = statement_timestamp(), not_before = null
+            where c.ctid = held.place;
+        else
+            update "lockstep".cursor c
+            set committed = held.committed, total_consumed = held.total_consumed, attempt_offset = held.attempt_offset,
+                last_consumed_at = statement_timestamp(), not_before = null, retries_used = 0,
+                released_lease_id = token, released_from = c.lease_start, released_to = c.lease_end,
+                lease_id = null, lease_start = null, lease_end = null, lease_until = null
+            where c.ctid = held.place;
+        end if;
+        if not found then
+            raise exception 'the cursor has changed under its lock' using errcode = '40001';
+        end if;
+    end if;
+    return settled;
+end $function$;
+
 CREATE OR REPLACE FUNCTION lockstep.complete_leased(token uuid, in_partition bigint, in_group text, previous bigint[], offsets bigint[])
  RETURNS void
  LANGUAGE plpgsql
 AS $function$
 declare
     in_queue bigint;
-    held record;
-    keeps_lease boolean;
-    settled int := 0;
-    until timestamptz;
+    settled int;
+    message bigint;
+    is_live boolean;
     acked text;
 begin
     select q.id, pg_advisory_xact_lock_shared("lockstep".ack_gate(q.name, null)),
@@ -1093,76 +1166,35 @@ begin
     into in_queue
     from "lockstep".queue q
     where q.id = (select p.queue_id from "lockstep".partition p where p.id = in_partition order by p.era desc limit 1)
-        and q.tenant = '00000000-0000-0000-0000-000000000001';
+        -- with =, a plan that was made for few queues could read all those of the tenant
+        and q.tenant is not distinct from '00000000-0000-0000-0000-000000000001';
     -- a token of version 7 was given for open messages; any other goes to them if its queue becomes a work queue
-    if in_queue is not null and substr(token::text, 15, 1) <> '7' then
-        select c.ctid as place, c.committed, c.total_consumed, c.attempt_offset, c.lease_start, c.lease_end, c.lease_until, c.lease_matches
-        into held
-        from "lockstep".cursor c
-        where c.partition_id = in_partition and c.consumer_group = in_group and c.lease_id = token
-        order by c.era desc limit 1
-        for update;
-        until := held.lease_until;
-    end if;
-    if until > clock_timestamp() then
-        for i in 1..cardinality(offsets) loop
-            exit when offsets[i] <= held.committed or offsets[i] > held.lease_end;
-            -- a later ack must not settle a message whose own transaction has rolled back
-            if held.committed < previous[i] then
-                raise exception 'an earlier message of the lease is not settled' using errcode = 'LK004',
-                    hint = 'Ack the messages of an ordered partition in their order.';
-            end if;
-            keeps_lease := offsets[i] < held.lease_end;
-            held.total_consumed := held.total_consumed + case when cardinality(held.lease_matches) > 0
-                then greatest(0, held.lease_start - held.committed) + (offsets[i] > held.lease_start)::int
-                else offsets[i] - held.committed end;
-            -- with a filter, up to just before the next match
-            held.committed := coalesce(held.lease_matches[array_position(held.lease_matches, offsets[i]) + 1] - 1, offsets[i]);
-            held.attempt_offset := case when keeps_lease then held.committed + 1 else held.attempt_offset end;
-            settled := i;
-        end loop;
-        if settled = cardinality(offsets) then
-            if keeps_lease then
-                update "lockstep".cursor c
-                set committed = held.committed, total_consumed = held.total_consumed, attempt_offset = held.attempt_offset,
-                    last_consumed_at = statement_timestamp(), not_before = null
-                where c.ctid = held.place;
-            else
-                update "lockstep".cursor c
-                set committed = held.committed, total_consumed = held.total_consumed, attempt_offset = held.attempt_offset,
-                    last_consumed_at = statement_timestamp(), not_before = null, retries_used = 0,
-                    released_lease_id = token, released_from = c.lease_start, released_to = c.lease_end,
-                    lease_id = null, lease_start = null, lease_end = null, lease_until = null
-                where c.ctid = held.place;
-            end if;
-            if not found then
-                raise exception 'the cursor has changed under its lock' using errcode = '40001';
-            end if;
-        end if;
-    elsif in_queue is not null and until is null then
-        for i in 1..cardinality(offsets) loop
-            delete from "lockstep".open_message o
-            where o.partition_id = in_partition and o.consumer_group = in_group and o.message_offset = offsets[i] and o.lease_id = token
-            returning o.due_at into until;
+    settled := case when not found then 0
+        when get_byte(uuid_send(token), 6) >> 4 <> 7 then "lockstep".complete_in_order(token, in_partition, in_group, previous, offsets) end;
+    if settled is null then
+        foreach message in array offsets loop
             -- The clock is read once the row is locked. From here on the lock keeps the message, whatever the lease says.
-            exit when until is null or until <= clock_timestamp();
-            settled := i;
+            delete from "lockstep".open_message o
+            where o.partition_id = in_partition and o.consumer_group = in_group and o.message_offset = message and o.lease_id = token
+            returning o.due_at > clock_timestamp() into is_live;
+            if is_live is not true then
+                perform "lockstep".refuse_lost_lease(in_partition, message);
+            end if;
         end loop;
+    elsif settled < cardinality(offsets) then
+        perform "lockstep".refuse_lost_lease(in_partition, offsets[settled + 1]);
     end if;
-    if settled < cardinality(offsets) then
-        raise exception 'the lease is lost or has expired, or the message is settled' using errcode = 'LK002',
-            detail = format('It is the message at the offset %s of the partition %s.', offsets[settled + 1], in_partition);
-    end if;
+    -- by this row a node counts the acks that have committed, and wakes waiting pops
     insert into "lockstep".intake (queue_id, acked_partition, acked_group, acks)
-    select in_queue, in_partition, in_group, settled from "lockstep".intake_limit l where l.public_consumes;
+    select in_queue, in_partition, in_group, cardinality(offsets) from "lockstep".intake_limit l where l.public_consumes;
     if not found then
         -- Only now, because the error names the queue: a receipt that is made up must not get that far. The error undoes the ack.
         perform "lockstep".require_right('consume', (select q.name from "lockstep".queue q where q.id = in_queue));
-        insert into "lockstep".intake (queue_id, acked_partition, acked_group, acks) values (in_queue, in_partition, in_group, settled);
+        insert into "lockstep".intake (queue_id, acked_partition, acked_group, acks)
+        values (in_queue, in_partition, in_group, cardinality(offsets));
     end if;
-    acked := '<' || in_queue::text || '>';
-    acked := set_config('lockstep.acked_queues', replace(coalesce(current_setting('lockstep.acked_queues', true), ''), acked, '') || acked,
-        true);
+    acked := set_config('lockstep.acked_queues',
+        concat(replace(current_setting('lockstep.acked_queues', true), concat('<', in_queue, '>'), ''), '<', in_queue, '>'), true);
 end $function$;
 
 CREATE OR REPLACE FUNCTION lockstep.count_change()
@@ -1287,6 +1319,25 @@ begin
 exception when invalid_parameter_value then
     return false;
 end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.is_plain_push(queue text, body text, partition text, transaction_id text)
+ RETURNS boolean
+ LANGUAGE sql
+ STABLE
+AS $function$
+    select queue <> '' and octet_length(body) between 2 and 1994 and strpos(body, E'\\u') = 0
+        and octet_length(concat(queue, partition, transaction_id)) <= 404
+$function$;
+
+CREATE OR REPLACE FUNCTION lockstep.is_receipt(part text[])
+ RETURNS boolean
+ LANGUAGE sql
+ STABLE
+AS $function$
+    select part[6] is not null and part[1]::uuid is not null
+        and part[5]::bigint = (7 * (part[2]::bigint % 9973) + 11 * ((part[3]::bigint + 1) % 9973) + 13 * (part[4]::bigint % 9973)
+            + octet_length(array_to_string(part[6:], '.'))) % 9973
+$function$;
 
 CREATE OR REPLACE FUNCTION lockstep.keep_partition(partition bigint)
  RETURNS boolean
@@ -1453,16 +1504,70 @@ CREATE OR REPLACE FUNCTION lockstep.push(queue text, payload anycompatible, part
  SET search_path TO 'pg_catalog', 'pg_temp'
  SET enable_seqscan TO 'off'
  SET jit TO 'off'
+ SET plan_cache_mode TO 'force_generic_plan'
 AS $function$
 #variable_conflict use_variable
 declare
-    body text := "lockstep".payload_text(payload);
-    partition_name text := coalesce(nullif(partition, ''), 'Default');
-    queue_id bigint := "lockstep".accepting_queue(queue, body, partition_name, transaction_id, options, true);
+    -- Like payload_text, concat runs no cast of the caller's. The two differ only for null and for booleans.
+    body text := case when queue is not null then concat(payload) end;
+    queue_id bigint;
+begin
+    if "lockstep".is_plain_push(queue, body, partition, transaction_id) and current_setting('citus.version', true) is null then
+        insert into "lockstep".intake (queue_id, partition_name, transaction_id, payload, options, producer)
+        select id, coalesce(nullif(partition, ''), 'Default'), transaction_id, body, options, session_user
+        from "lockstep".queue_for_plain_push(queue, options) id;
+        -- the cast raises the error for a payload that is no JSON
+        if found and body::json is not null then
+            return;
+        end if;
+    elsif body is null or octet_length(body) < 2 then
+        if queue is null and pg_typeof(payload) = 'text[]'::regtype then
+            if array_ndims(payload) = 2 and array_length(payload, 1) = 5 then
+                if current_setting('citus.version', true) is not null then
+                    perform "lockstep".refuse_if_distributed();
+                end if;
+                body := "lockstep".push_batch(payload);
+                return;
+            end if;
+        end if;
+        body := "lockstep".payload_text(payload);
+    end if;
+    partition := coalesce(nullif(partition, ''), 'Default');
+    queue_id := "lockstep".accepting_queue(queue, body, partition, transaction_id, options, true);
+    insert into "lockstep".intake (queue_id, partition_name, transaction_id, payload, options, producer)
+    values (queue_id, partition, transaction_id, body, nullif(options, 'null'), session_user);
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.push_batch(batch text[])
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
 begin
     insert into "lockstep".intake (queue_id, partition_name, transaction_id, payload, options, producer)
-    values (queue_id, partition_name, transaction_id, body, nullif(options, 'null'), session_user);
+    select coalesce(
+            -- one look-up serves all that are like the first
+            case when a.queue = batch[1][1] and a.options is not distinct from batch[5][1]::jsonb
+                    and "lockstep".is_plain_push(a.queue, a.body, a.partition, a.transaction_id)
+                then (select id from "lockstep".queue_for_plain_push(batch[1][1], batch[5][1]::jsonb) id) end,
+            "lockstep".accepting_queue(a.queue, a.body, a.partition, a.transaction_id, a.options, true)),
+        a.partition, a.transaction_id, a.body::json::text, nullif(a.options, 'null'), session_user
+    from (select batch[1][i], batch[2][i], coalesce(nullif(batch[3][i], ''), 'Default'), batch[4][i], batch[5][i]::jsonb
+          from generate_subscripts(batch, 2) i offset 0) a (queue, body, partition, transaction_id, options);
 end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.queue_for_plain_push(queue text, options jsonb)
+ RETURNS SETOF bigint
+ LANGUAGE sql
+ STABLE
+AS $function$
+    select q.id from "lockstep".queue q
+    where q.tenant = '00000000-0000-0000-0000-000000000001' and q.name = queue and not q.encryption_enabled
+        and (q.xmax = '0' or current_setting('transaction_isolation') = 'read committed')
+        and not exists (select from "lockstep".intake_refusal)
+        and (select (l.public_writes or "lockstep".require_right('write-only', queue) is not null) and l.payload_bytes >= 1994
+                 and (options is null or "lockstep".options_fault(options, l.headers, l.header_bytes) is null)
+             from "lockstep".intake_limit l)
+$function$;
 
 CREATE OR REPLACE FUNCTION lockstep.queue_has_version(in_queue bigint, in_place tid, in_version xid)
  RETURNS boolean
@@ -1518,6 +1623,15 @@ begin
         raise exception 'the SQL functions of Lockstep do not work in a schema that Citus distributes'
             using errcode = "lockstep".state_of_unsupported();
     end if;
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.refuse_lost_lease(in_partition bigint, in_offset bigint)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+begin
+    raise exception 'the lease is lost or has expired, or the message is settled' using errcode = 'LK002',
+        detail = format('It is the message at the offset %s of the partition %s.', in_offset, in_partition);
 end $function$;
 
 CREATE OR REPLACE FUNCTION lockstep.refuse_unsettled_claim()

@@ -90,6 +90,18 @@ class SqlAckIT extends SqlCase {
         assertEquals(ordered ? List.of("b") : List.of(), queue.drain("g"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"select lockstep.ack(?)", "savepoint s; select lockstep.ack(?); release s"})
+    void theLockKeepsTheRestOfAnOrderedLeaseUntilTheCommit(String firstAck) {
+        TestQueue queue = queueOf(true, "a", "b", "c");
+        List<JsonNode> batch = queue.pop("batch", 3);
+        ackAndOutlastLease(firstAck, batch.get(0));
+
+        assertEquals(SqlSession.OK, sql.tryAck(batch.get(1)));
+        assertEquals("LK002", sql.commit().tryAck(batch.get(2)));
+        assertEquals(1, queue.depth("g"));
+    }
+
     @Test
     void anOrderedLeaseIsAckedInOrder() {
         List<JsonNode> batch = queueOf(true, "a", "b", "c").pop("batch", 3);
