@@ -7,6 +7,8 @@ import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.job.PeriodicJob;
 import dev.lockstep.platform.job.PeriodicJob.Run;
+import dev.lockstep.platform.security.Caller;
+import dev.lockstep.ready.ReadinessIndexes;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -41,6 +43,8 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
     private IntakeScanRepository scans;
     @Inject
     private Transactions transactions;
+    @Inject
+    private ReadinessIndexes consumers;
 
     private Progress progress = new Progress();
     private long progressSince = System.nanoTime();
@@ -48,6 +52,7 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
     /** The last one of this run. */
     private @Nullable Round round;
     private boolean hasTurn;
+    private Gathering gathering = Gathering.NONE;
 
     @Override
     public String name() {
@@ -73,6 +78,9 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
 
     @Override
     public void run(Run run) {
+        if (gathering.continues(System.nanoTime(), queue -> consumers.hasWaiting(Caller.DEFAULT_TENANT, queue))) {
+            return;
+        }
         if (System.nanoTime() - progressSince > READS_ALL_AFTER) {
             progress.forgetSnapshot();
             progressSince = System.nanoTime();
@@ -106,6 +114,7 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
             }
         }
         List<IntakeRow> rows = transactions.call(this::readNext);
+        gathering = Gathering.after(rows, System.nanoTime());
         if (rows.stream().anyMatch(row -> row.origin() == Origin.SQL)) {
             usedAt = System.nanoTime();
         }

@@ -95,6 +95,11 @@ public class ReadinessIndexes implements PeriodicJob {
         return index[0];
     }
 
+    /** Whether a pop or a handler on this node may be waiting for messages of the queue. */
+    public boolean hasWaiting(UUID tenant, String queue) {
+        return of(tenant, queue).stream().anyMatch(ReadinessIndex::hasWaiting);
+    }
+
     /** The indexes that an event of a queue may concern. @param queue null for all queues of the tenant */
     public List<ReadinessIndex> of(UUID tenant, String queue) {
         List<ReadinessIndex> all = new ArrayList<>();
