@@ -75,7 +75,7 @@ async function send(event) {
     }
     current.then?.(answer, current.values)
   } catch (e) {
-    Object.assign(current, { busy: false, error: e.status === 0 ? 'No answer came, so it is unknown whether this was done. The page shows how things are now.' : e.message })
+    Object.assign(current, { busy: false, error: e.status === 0 ? 'The server did not respond, so the outcome is unknown. Check the current state on this page.' : e.message })
     drawRemarks()
   }
   refresh()

@@ -57,7 +57,7 @@ export async function call(method, where, body, signal, fileType) {
     text = await response.text()
   } catch (e) {
     if (e.name === 'AbortError') throw e
-    throw new ApiError('the server does not answer', 0)
+    throw new ApiError('the server is not responding', 0)
   }
   const date = Date.parse(response.headers.get('Date'))
   // the header has whole seconds
@@ -66,7 +66,7 @@ export async function call(method, where, body, signal, fileType) {
   try {
     json = text ? parse(text) : null
   } catch {
-    if (response.ok) throw new ApiError('the answer is not JSON', response.status)
+    if (response.ok) throw new ApiError('the response is not JSON', response.status)
   }
   if (!response.ok) {
     throw new ApiError(json?.error ?? `status ${response.status}`, response.status, json?.code, Number(response.headers.get('Retry-After')) || null)

@@ -107,7 +107,7 @@ function draw() {
       </div>
     </header>
     <main id="main" class=${state.problem ? 'old' : ''}>
-      ${state.problem ? html`<p class="band bad" role="alert">${mark('urgent')}<span>No figures since ${state.answeredAt ? time(state.answeredAt) : 'the start'}: ${state.problem}. The page tries again by itself.</span></p>` : nothing}
+      ${state.problem ? html`<p class="band bad" role="alert">${mark('urgent')}<span>No data since ${state.answeredAt ? time(state.answeredAt) : 'the start'}: ${state.problem}. Retrying automatically.</span></p>` : nothing}
       ${cellBand(state.me?.cells)}
       ${state.login ? login() : content(path.join('/'))}
     </main>`, document.getElementById('app'))
@@ -116,7 +116,7 @@ function draw() {
 function content(place) {
   if (state.error?.place === place) {
     const { status, message } = state.error
-    return html`<h1 tabindex="-1" class="alone">${status === 404 ? 'This is gone' : status === 403 ? 'Your role may not see this' : 'This did not work'}</h1>
+    return html`<h1 tabindex="-1" class="alone">${status === 404 ? 'Not found' : status === 403 ? 'Permission denied' : 'Request failed'}</h1>
       ${empty(message, html`${status === 404 ? 'It was deleted, or retention removed it. ' : ''}<a href="#/">Back to the overview</a>, or press <kbd>/</kbd> to search.`)}`
   }
   if (state.shown?.place !== place) return html`<h1 tabindex="-1" class="alone loading">Loading…</h1>`
@@ -133,7 +133,7 @@ function login() {
     state.login = false
     refresh()
   }}><h1 tabindex="-1">Log in</h1><p>${state.rights ? `The console needs a role without a pattern: read-only, read-write or admin. This token has ${state.rights.join(', ')}.`
-    : token.get() ? 'The server refuses this token. It may have expired.' : 'This server needs a token. Its administrator has them.'}
+    : token.get() ? 'The server rejected this token. It may have expired.' : 'This server requires a token. Ask your administrator for one.'}
     The token stays in this tab until you close it.</p>
     <div class="field"><label for="token">Token</label><input id="token" name="token" type="password" autocomplete="off" required></div>
     <button class="primary">Log in</button></form>`
@@ -170,7 +170,7 @@ function help() {
   const key = (keys, what) => html`<tr><td>${keys.split(' ').map(one => html`<kbd>${one}</kbd> `)}</td><td>${what}</td></tr>`
   show('Keyboard shortcuts', html`<table class="keys"><tbody>${key('/', 'Search')}
     ${Object.values(PAGES).filter(page => page.key).map(page => key(`g ${page.key}`, page.name))}
-    ${key('j k', 'Next and previous row')}${key('Enter', 'Open the row')}${key('x', 'Choose the row, in the list of dead letters')}${key('?', 'This list')}</tbody></table>`)
+    ${key('j k', 'Next and previous row')}${key('Enter', 'Open the row')}${key('x', 'Select the row, in the list of dead letters')}${key('?', 'This list')}</tbody></table>`)
 }
 
 let first = null

@@ -2,8 +2,8 @@
 import { durationField, durationOf, durationText } from './durations.js'
 
 const MS = 'milliseconds'
-const PARTS = [['initialMs', 'First wait', 1000], ['factor', 'Each further wait is longer by the factor', 2],
-  ['maxMs', 'Longest wait', 3_600_000], ['jitter', 'Chance adds up to this part, from 0 to 1', 0.1]]
+const PARTS = [['initialMs', 'Initial delay', 1000], ['factor', 'Multiplier for each further delay', 2],
+  ['maxMs', 'Maximum delay', 3_600_000], ['jitter', 'Jitter, from 0 to 1', 0.1]]
 
 export const backoffFields = (label, backoff) => [{ name: 'retryBackoff', label, type: 'checkbox', value: Boolean(backoff) },
   ...PARTS.map(([name, text, initial]) => ({ name, label: text, type: 'number', min: 0, step: 'any', required: true,

@@ -51,7 +51,7 @@ export class Counts {
       redraw()
     }
     return html`<span class="code">${after.bundle}</span>
-      <small>in ${after.queues.map((name, i) => html`${i ? ', ' : ''}<a href=${to(['queues', name], { group: after.consumerGroup })}>${named(name)}</a>`)}, for ${group(after.consumerGroup)}${after.waitForReplay ? '; dead letters hold it too' : ''}</small>
+      <small>in ${after.queues.map((name, i) => html`${i ? ', ' : ''}<a href=${to(['queues', name], { group: after.consumerGroup })}>${named(name)}</a>`)}, for ${group(after.consumerGroup)}${after.waitForReplay ? '; also waits for dead letters' : ''}</small>
       ${progress ? figures(progress, after) : problem ? html`<small class="problem">${mark('failed')}Not counted: ${problem}</small>` : isFollowed ? html`<small>Counting…</small>` : nothing}
       ${isFollowed ? nothing : html`<small>${progress ? `As of ${time(at)} · ` : ''}<button class="link" @click=${ask}>${isAsked ? 'Counting…' : progress || problem ? 'Count again' : 'Show progress'}</button></small>`}`
   }

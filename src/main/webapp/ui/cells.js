@@ -14,4 +14,4 @@ export const cellChoice = (cells = []) => cells.length < 2 ? nothing : html`<lab
     ${cells.map(name => html`<option ?selected=${name === chosenCell}>${name}</option>`)}</select></label>`
 
 export const cellBand = (cells = []) => cells.indexOf(chosenCell) < 1 ? nothing : html`<p class="band">${mark('ready')}
-  <span>You see the cell <b>${chosenCell}</b>: its switches and storage, and the queues of the default tenant in it.</span></p>`
+  <span>You are viewing the cell <b>${chosenCell}</b>: its switches and storage, and the queues of the default tenant in it.</span></p>`

@@ -26,7 +26,7 @@ const table = rows => html`<table class="rows consumers"><thead><tr><th scope="c
 const handler = one => row(html`<span title=${one.handler}>${one.handler.split('.').at(-1)}</span>`, `in the server, ${one.mode}`,
   group(one.consumerGroup), nodeOf(one), one.started ? `${number(one.running)} of ${number(one.concurrency)} running` : 'stopped')
 
-const pops = (one, reader) => row('Pops over HTTP', target(one), reader, one.node, count(one.pops, 'waits', 'wait'))
+const pops = (one, reader) => row('Pops over HTTP', target(one), reader, one.node, count(one.pops, 'is waiting', 'are waiting'))
 
 /** @param counts the queue's messages by state */
 export function consumers({ workers, waitingPops }, figures, counts) {
@@ -34,8 +34,8 @@ export function consumers({ workers, waitingPops }, figures, counts) {
     // a lease does not say which node gave it
     ...counts.groups.filter(one => one.running && !workers.some(worker => worker.consumerGroup === one.consumerGroup))
       .map(one => row('Leases over HTTP', nothing, group(one.consumerGroup), '–', `${number(one.running)} running`))]
-  return rows.length ? table(rows) : empty('No consumer is seen now',
-    'No handler or bean is deployed for this queue, no pop waits, and nothing is leased. A consumer that polls without waiting is not seen.')
+  return rows.length ? table(rows) : empty('No active consumers',
+    'No handler or bean is deployed for this queue, no consumer is long polling, and nothing is leased. Consumers that poll without waiting are not shown.')
 }
 
 /** Those of all queues. */

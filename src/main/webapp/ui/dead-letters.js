@@ -15,9 +15,9 @@ const BATCH = 1000
 const REASON_LENGTH = 120
 const WORDS = { replay: ['Replay', 'Replayed'], delete: ['Delete', 'Deleted'] }
 
-const GROUPS = { name: 'groups', label: 'Who gets it', value: 'failed', options: [['failed', 'only the group that failed'], ['all', 'all groups of the queue']] }
+const GROUPS = { name: 'groups', label: 'Deliver to', value: 'failed', options: [['failed', 'only the group that failed'], ['all', 'all groups of the queue']] }
 /** How many a second at most, so that a replay does not flood its workers. */
-const RATE = { name: 'rate', label: 'How fast', value: '', options: [['', 'as fast as possible'], ['100', '100 a second'], ['10', '10 a second'], ['1', '1 a second']] }
+const RATE = { name: 'rate', label: 'Rate', value: '', options: [['', 'as fast as possible'], ['100', '100 a second'], ['10', '10 a second'], ['1', '1 a second']] }
 const ABOUT_REPLAY = 'The message goes to the end of its partition, and the dead letter is deleted. Groups that have settled the message do not get it again, unless you choose all groups. If the cause of the error is still there, it fails again and can block the partition again.'
 
 /** The replay or deletion of many that this tab runs, or ran last. */
@@ -69,13 +69,13 @@ function many(action, chosen, title) {
   const request = ({ groups, rate }) => ['POST', `api/v1/dlq/${action}`, { ...body, ...groups === 'failed' && { onlyFailedGroup: true }, limit: Math.min(BATCH, rate || Infinity) }]
   ask({
     title, danger: action === 'delete', button: WORDS[action][0], fields: action === 'replay' ? [GROUPS, RATE] : [],
-    text: action === 'replay' ? html`${ABOUT_REPLAY} You can stop at any time; closing this tab stops it too.` : 'The dead letters and their payloads are deleted. Nobody can undo this.',
+    text: action === 'replay' ? html`${ABOUT_REPLAY} You can stop at any time; closing this tab stops it too.` : 'The dead letters and their payloads are deleted. This cannot be undone.',
     count: async () => {
       const { matched } = await call('POST', `api/v1/dlq/${action}`, { ...body, dryRun: true })
       return matched ? `${count(matched, 'dead letter')} ${matched === 1 ? 'matches' : 'match'} now.` : 'No dead letter matches any more.'
     },
     request,
-    told: answer => answer.remaining ? `${WORDS[action][1]} the first ${number(answer.done)}. This page goes on.` : `${WORDS[action][1]} ${count(answer.done, 'dead letter')}.`,
+    told: answer => answer.remaining ? `${WORDS[action][1]} the first ${number(answer.done)}. Continuing with the rest.` : `${WORDS[action][1]} ${count(answer.done, 'dead letter')}.`,
     then: (answer, values) => {
       ticked.clear()
       go(action, request(values), answer, Number(values.rate))
@@ -160,7 +160,7 @@ export function view({ reasons: found, letters }, { query, me }) {
   return html`${heading('Dead letters')}
     ${run ? progress(run) : nothing}
     ${Object.keys(filters).length ? html`<div class="filters">${Object.entries(filters).map(([name, value]) => html`<button class="chip" aria-label="Remove the filter ${FILTERS[name]}: ${value}" @click=${() => filter({ [name]: null, offset: null })}>${FILTERS[name]}: <b>${name === 'reason' ? shown(value, found.find(one => one.reason === value)?.label) : value}</b>${icon('close')}</button>`)}</div>` : nothing}
-    ${!letters.messages.length && !found.length && !Object.keys(filters).length ? empty('No dead letters', html`A message comes here when its last retry has failed, or when a worker acks it with the status <code>dlq</code>. You can then replay or delete it.`)
+    ${!letters.messages.length && !found.length && !Object.keys(filters).length ? empty('No dead letters', html`A message appears here when its last retry has failed, or when a consumer acks it with the status <code>dlq</code>. You can then replay or delete it.`)
       : html`<div class=${found.length ? 'split' : ''}>${found.length ? html`<div><div class="bar"><h2>Reasons</h2></div>${reasons(found, query)}</div>` : nothing}<div>
         <div class="bar"><h2>${count(total, 'dead letter')}</h2><span class="actions">
           ${me.mayReadPayloads && total ? html`<button ?disabled=${isExporting} title="All that match, as JSON Lines"

@@ -43,5 +43,5 @@ export const json = value => value === undefined ? '' : JSON.stringify(value, nu
 
 /** The group of pops that name none. */
 export const NO_GROUP = '__QUEUE_MODE__'
-const STAND_INS = new Map([[NO_GROUP, 'pops without a group'], ['__timer__', 'timer'], ['__sql__', 'push in SQL']])
+const STAND_INS = new Map([[NO_GROUP, 'default group'], ['__timer__', 'timer'], ['__sql__', 'push in SQL']])
 export const group = name => STAND_INS.get(name || NO_GROUP) ?? name

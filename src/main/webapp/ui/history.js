@@ -30,7 +30,7 @@ function chartOf({ from, to: until, bucketMinutes, dataPoints }, label) {
   const hours = at => (Math.min(at + width, now()) - Math.max(at, start)) / (60 * MINUTE)
   const values = name => times.map(at => (points.get(at)?.[name] ?? 0) / hours(at))
   return { label: `Messages pushed and settled in the last ${label}`, unit: 'messages an hour', times, isWhole: true,
-    series: [{ name: 'Pushed', values: values('pushed') }, { name: 'Settled, all groups added', values: values('consumed') }] }
+    series: [{ name: 'Pushed', values: values('pushed') }, { name: 'Settled, sum of all groups', values: values('consumed') }] }
 }
 
 /** A chart with the choice of its range. @param shortest the label of the range that the page has by itself */

@@ -22,7 +22,7 @@ export async function load({ get, path: [, partition, transaction], query }) {
 
 /** Links to other messages with the same transactionId, of which there may be many. */
 const LINKS = 5
-const ACKS = { completed: 'settled it', failed: 'failed with it', retry: 'gave it back', dead_letter: 'gave up on it' }
+const ACKS = { completed: 'settled it', failed: 'failed to process it', retry: 'requeued it', dead_letter: 'gave up on it' }
 
 /** What the recorded steps did with the message: the one that pushed it, and those that acked it or were refused. */
 function recordedWay(message, groups, steps) {
@@ -41,7 +41,7 @@ function recordedWay(message, groups, steps) {
     events: [
       ...acked.map(({ step, part }) => ({ state: part.operation, title: group(part.consumerGroup), at: step.createdAt,
         text: html`${ACKS[part.operation]} in a ${link(step)}${made(step) === nothing ? nothing : html` that ${made(step)}`}` })),
-      ...steps.filter(step => step.reason).map(step => ({ state: 'failed', title: 'Refused', at: step.createdAt, text: html`a ${link(step)} with this message: <q>${step.error}</q>` }))
+      ...steps.filter(step => step.reason).map(step => ({ state: 'failed', title: 'Rejected', at: step.createdAt, text: html`a ${link(step)} with this message: <q>${step.error}</q>` }))
     ]
   }
 }
@@ -59,7 +59,7 @@ const failure = ({ lastError }) => lastError ? html` The last error, ${relative(
 function turn(now, one, { partitionId }) {
   const { blockedBy } = one ?? {}
   const paused = one?.state === 'paused' ? 'is paused, and ' : ''
-  if (now.expired) return 'does not get it any more: it has expired'
+  if (now.expired) return 'will not receive it: it has expired'
   if (now.conflation) return `${paused}gets it only if it is the newest message of the partition then`
   if (now.inOrder && blockedBy && blockedBy.offset !== now.offset) {
     const between = now.offset - blockedBy.offset - 1
@@ -76,11 +76,11 @@ function standing(now, one, message) {
   const past = otherwise => replay ? ['replayed', html`did not settle it, and got it again as ${place(message, replay)}`] : otherwise
   const [state, text] = {
     dead: () => ['dead', dead ? gaveUp(dead) : 'gave up on it'],
-    excluded: () => ['excluded', message.onlyGroup ? `does not get it: it was replayed for ${group(message.onlyGroup)} alone` : 'does not get it: its filter leaves it out'],
+    excluded: () => ['excluded', message.onlyGroup ? `does not receive it: it was replayed for ${group(message.onlyGroup)} alone` : 'does not receive it: the filter does not match'],
     earlier: () => past(['earlier', 'began after it was pushed, and is past it']),
     // without dead letters, an expired message leaves no trace
     settled: () => past(now.expired && !message.queueConfig?.deadLetterQueue ? ['earlier', 'has settled it, or dropped it when it expired'] : ['settled', 'has settled it']),
-    running: () => ['running', html`works on it${now.deliveries > 1 ? ` in attempt ${number(now.deliveries)}` : ''}; the lease ends ${relative(now.leaseExpiresAt)}.${failure(now)}`],
+    running: () => ['running', html`is processing it${now.deliveries > 1 ? ` in attempt ${number(now.deliveries)}` : ''}; the lease ends ${relative(now.leaseExpiresAt)}.${failure(now)}`],
     retrying: () => ['retrying', html`has received it ${count(Math.max(1, now.deliveries), 'time')}, and ${turn(now, one, message)}.${failure(now)}`],
     waiting: () => ['waiting', turn(now, one, message)]
   }[now.state]()
@@ -122,7 +122,7 @@ export function view(data, { me }) {
   })}
     <div class="two"><div>${section('Payload', message.payloadAvailable === false ? hidden(me) : payload(message.data))}${message.headers ? section('Headers', payload(message.headers)) : nothing}</div>
     <div>${section('What happened', html`<ol class="events">${events(data).map(one => html`<li>${mark(one.state)}<div><b>${one.title}</b> ${one.text}${one.at ? html`<small>${when(one.at)}</small>` : nothing}</div></li>`)}</ol>
-      ${data.recorded ? nothing : html`<p class="soft">Steps are not recorded, so what came from this message is not known. ${recorder(false, me)}</p>`}`)}
+      ${data.recorded ? nothing : html`<p class="soft">Steps are not recorded, so the messages that resulted from this one cannot be shown. ${recorder(false, me)}</p>`}`)}
     ${section('Details', facts([['Offset', number(message.offset)], ['Message id', html`<span class="code">${message.id}</span>`], message.copies.length && ['Same transactionId', message.copies.slice(-LINKS).map((copy, i) => html`${i ? ', ' : ''}${place(message, copy)}`)], message.traceId && ['Trace id', html`<span class="code">${message.traceId}</span>`],
       message.traceparent && ['Trace context', html`<span class="code">${message.traceparent}</span>`], message.priority != null && ['Priority', number(message.priority)], message.expiresAt && ['Expiry', when(message.expiresAt)], message.isEncrypted && ['Stored', 'encrypted']]))}</div></div>`
 }

@@ -47,12 +47,12 @@ function about(item) {
   const where = item.partition === undefined || item.partition === null ? nothing : html`partition ${named(item.partition)}`
   switch (item.kind) {
     case 'stuck': return html`${item.message}.`
-    case 'retrying': return html`The same message on ${where} fails again and again${item.severity === 'urgent' ? ' and blocks those behind it' : ''}.`
-    case 'behind': return item.secondsToCatchUp ? 'The group catches up.' : 'Messages are settled, but late.'
-    case 'stalled': return 'Messages wait, and none is settled. The consumers may be gone, or a limit holds them back.'
-    case 'unread': return 'Messages wait, and nobody has ever read this queue.'
+    case 'retrying': return html`The same message on ${where} keeps failing${item.severity === 'urgent' ? ' and blocks those behind it' : ''}.`
+    case 'behind': return item.secondsToCatchUp ? 'The group is catching up.' : 'Messages are being processed, but the group is lagging.'
+    case 'stalled': return 'Messages are waiting, but none are being settled. The consumers may be down or throttled by a limit.'
+    case 'unread': return 'Messages are waiting, but this queue has never had a consumer.'
     case 'paused': return 'An operator has paused the deliveries.'
-    case 'dead_letters': return 'Messages have failed for good.'
+    case 'dead_letters': return 'Messages have failed and will not be retried.'
     case 'cannot_start': return `${item.message.replace(/^the /, 'The ')}.`
     default: return `${item.message}.`
   }
@@ -84,9 +84,9 @@ export function view({ attention: verdict, activity, backlogs, all, history }, {
   const { items, capturedAt, total, urgent } = all ?? verdict
   if (backlogs.total === 0) {
     return html`<h1 tabindex="-1" class="alone">Ready for the first message</h1>${items.length ? attention(items, capturedAt) : nothing}
-      <div class="empty"><p class="title">Push a message</p><p>This creates the queue. It appears here by itself.</p>
+      <div class="empty"><p class="title">Push a message</p><p>This creates the queue. It appears here automatically.</p>
         ${command(curl('POST', 'api/v1/push', { items: [{ queue: 'orders', partition: 'customer-1', payload: { total: 120.5 } }] }))}</div>
-      <div class="empty"><p class="title">Read it as the group billing</p><p>Each group gets all messages. Without <code>autoAck</code> a worker has to ack them.</p>
+      <div class="empty"><p class="title">Read it as the group billing</p><p>Each group gets all messages. Without <code>autoAck</code> a consumer has to ack them.</p>
         ${command(curl('GET', 'api/v1/pop/queue/orders?consumerGroup=billing&subscriptionMode=all&autoAck=true'))}</div>`
   }
   const start = new Date(activity.from).getTime()

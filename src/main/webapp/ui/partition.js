@@ -51,48 +51,48 @@ const nextOf = (id, { blockedBy }) => html`<a class="code" href=${to(['messages'
 function story(one, id, queue) {
   if (one.work && ['leased', 'retrying', 'ready'].includes(one.state)) return workStory(one)
   const name = html`<b>${group(one.consumerGroup)}</b>`
-  const behind = one.waiting > 1 ? ` ${count(one.waiting - 1, 'message waits', 'messages wait')} behind it.` : ''
+  const behind = one.waiting > 1 ? ` ${count(one.waiting - 1, 'message is waiting', 'messages are waiting')} behind it.` : ''
   const failure = one.lastError
   const next = one.lease ? ' The next attempt is running.' : one.state === 'limited' ? ' The limits of the queue allow no attempt at the moment.' : !one.nextAttemptAt ? '' : new Date(one.nextAttemptAt) > now() ? ` The next attempt starts ${relative(one.nextAttemptAt)}.` : ' The next attempt starts with the next pop.'
   if (fails(one) && one.state !== 'paused') {
     return html`${name} cannot settle ${nextOf(id, one)}: attempt ${outOf(failure.attempt ?? one.attempt, one.attempts)} failed ${relative(failure.at)} with <q>${failure.error}</q>.${next}${behind}`
   }
   if (isLong(one)) {
-    return html`A worker of ${name} has had ${nextOf(id, one)} for ${age(one.lease.since)} and has not settled it.${behind} If that worker is gone, release its lease. It ends by itself ${relative(one.lease.until)}.`
+    return html`A consumer of ${name} has held ${nextOf(id, one)} for ${age(one.lease.since)} and has not settled it.${behind} If that consumer is down, release its lease. The lease expires ${relative(one.lease.until)}.`
   }
   switch (one.state) {
     case 'idle': return html`${name} has settled everything.`
-    case 'paused': return html`${name} is paused at offset ${number(one.position)}. ${count(one.waiting, 'message waits', 'messages wait')}.`
-    case 'leased': return html`${name} works on ${one.lease.from === one.lease.to ? html`offset ${number(one.lease.from)}` : html`offsets ${number(one.lease.from)} to ${number(one.lease.to)}`} since ${age(one.lease.since)}. Its lease ends ${relative(one.lease.until)}.`
-    case 'limited': return html`${name} waits at offset ${number(one.position)}: the <a href=${to(['queues', queue], { tab: 'options' })}>limits of the queue</a> allow nothing more at the moment. ${count(one.waiting, 'message waits', 'messages wait')}.`
+    case 'paused': return html`${name} is paused at offset ${number(one.position)}. ${count(one.waiting, 'message is waiting', 'messages are waiting')}.`
+    case 'leased': return html`${name} has been processing ${one.lease.from === one.lease.to ? html`offset ${number(one.lease.from)}` : html`offsets ${number(one.lease.from)} to ${number(one.lease.to)}`} for ${age(one.lease.since)}. Its lease ends ${relative(one.lease.until)}.`
+    case 'limited': return html`${name} is throttled at offset ${number(one.position)}: the <a href=${to(['queues', queue], { tab: 'options' })}>limits of the queue</a> allow nothing more at the moment. ${count(one.waiting, 'message is waiting', 'messages are waiting')}.`
     case 'delayed': return html`${name} waits until offset ${number(one.position)} is due.${next}`
   }
-  const waits = count(one.waiting, 'message waits', 'messages wait')
+  const waits = count(one.waiting, 'message is waiting', 'messages are waiting')
   // a message that an operator has just skipped says nothing about workers
   const settles = one.settledAt && now() - new Date(one.settledAt) < NOBODY && one.deadLetterOffsets[0] !== one.position - 1
-  if (settles) return html`${name} goes on: it settled a message ${relative(one.settledAt)}. ${waits}.`
-  const idle = one.blockedBy && now() - new Date(one.blockedBy.createdAt) > NOBODY ? html` <a href=${to(['workers'])}>Does one run?</a>` : nothing
-  return html`${name} stands at offset ${number(one.position)}. ${waits} for a worker.${idle}`
+  if (settles) return html`${name} is making progress: it settled a message ${relative(one.settledAt)}. ${waits}.`
+  const idle = one.blockedBy && now() - new Date(one.blockedBy.createdAt) > NOBODY ? html` <a href=${to(['workers'])}>Is one running?</a>` : nothing
+  return html`${name} is at offset ${number(one.position)}. ${waits} for a consumer.${idle}`
 }
 
 const body = one => ({ consumerGroup: one.consumerGroup })
 const release = (id, one) => ask({
   title: html`Release the lease of ${group(one.consumerGroup)}?`, button: 'Release',
-  text: html`${count(one.leased, 'message')} can be delivered to another worker at once. If the present worker is still alive, its ack is refused and the work may be done twice.`,
+  text: html`${count(one.leased, 'message')} can be delivered to another consumer at once. If the current consumer is still alive, its ack is rejected and the work may be done twice.`,
   request: () => ['POST', `api/v1/resources/partitions/${encode(id)}/release`, body(one)],
   told: answer => `Released ${count(answer.released, 'message')}.`
 })
 const retry = (id, one) => ask({
   title: html`Retry now for ${group(one.consumerGroup)}?`, button: 'Retry now',
-  text: html`The message at offset ${number(one.position)} is delivered with the next pop, without the pause before it. This is attempt ${outOf(one.attempt + 1, one.attempts)}.`,
+  text: html`The message at offset ${number(one.position)} is delivered with the next pop, without waiting for its back-off. This is attempt ${outOf(one.attempt + 1, one.attempts)}.`,
   request: () => ['POST', `api/v1/resources/partitions/${encode(id)}/retry`, body(one)],
   told: () => 'The next pop gets the message.'
 })
 export const skip = (id, one) => ask({
   title: html`Skip this message for ${group(one.consumerGroup)}?`, button: 'Skip it',
   text: html`<p>One message changes: <span class="code">${one.blockedBy.transactionId}</span> becomes a dead letter of ${group(one.consumerGroup)}. It isn't lost: you can replay it later. Other groups are not affected.</p>
-    <p>${count(Math.max(0, one.waiting - 1), 'message')} behind it can go on.${one.lease ? ' A worker has the message now: its ack is refused.' : ''}</p>`,
-  fields: [{ name: 'reason', label: 'Reason (optional)', value: '', hint: 'The dead letter has it beside the error of the last attempt.' }],
+    <p>${count(Math.max(0, one.waiting - 1), 'message')} behind it can then be delivered.${one.lease ? ' A consumer has the message now: its ack is rejected.' : ''}</p>`,
+  fields: [{ name: 'reason', label: 'Reason (optional)', value: '', hint: 'Stored with the dead letter, next to the last error.' }],
   request: ({ reason }) => ['POST', `api/v1/resources/partitions/${encode(id)}/skip`, { ...body(one), transactionId: one.blockedBy.transactionId, reason: reason || null }],
   told: () => 'Skipped. It is a dead letter now.'
 })
@@ -106,7 +106,7 @@ function lane(one, partition, from, to, around) {
   const replayed = offset => known.has(offset) && around.some(copy => copy.onlyGroup === one.consumerGroup && copy.offset > offset && copy.transactionId === known.get(offset).transactionId)
   const excluded = new Set(Object.hasOwn(partition.excluded, one.consumerGroup) ? partition.excluded[one.consumerGroup] : [])
   const kind = offset => offset === blocked ? 'blocked' : excluded.has(offset) ? 'excluded' : offset < one.position ? (dead.has(offset) ? 'dead' : replayed(offset) ? 'replayed' : 'settled') : one.lease && offset <= one.lease.to ? 'leased' : 'waiting'
-  const words = { blocked: 'blocks', settled: 'settled', leased: 'running', waiting: 'waits', excluded: 'not for this group', dead: 'dead letter', replayed: 'replayed' }
+  const words = { blocked: 'blocking', settled: 'settled', leased: 'running', waiting: 'waiting', excluded: 'not for this group', dead: 'dead letter', replayed: 'replayed' }
   return html`<svg class="lane" viewBox="0 0 ${cells.length * 10} 22" width=${cells.length * CELL} role="img" aria-label="${group(one.consumerGroup)}: at offset ${one.position}, ${one.waiting} wait, ${count(one.deadLetters, 'dead letter')}">
     ${cells.map((offset, i) => svg`<g class=${kind(offset)}><title>${offset}: ${words[kind(offset)]}${known.has(offset) ? `, ${known.get(offset).transactionId}` : ''}</title>
       <rect x=${i * 10 + 1} y="3" width="8" height="16" rx="2"></rect>${offset === blocked ? svg`<path d=${`M${i * 10 + 3},9l4,4M${i * 10 + 7},9l-4,4`}></path>` : nothing}</g>`)}</svg>`
@@ -132,8 +132,8 @@ function position(one, data, window, me, id) {
     ${one.where ? html`<p class="soft code where">where ${one.where}</p>` : nothing}
     ${one.work ? openMessages(id, one, me) : lane(one, partition, ...window, around)}
     ${one.blockedBy ? html`<p class="blocking">${mark(blocks(one) ? 'failed' : one.lease ? 'leased' : 'pending')}<span>${blocks(one) ? 'Blocked by' : one.lease ? 'Works on' : 'Next'} ${nextOf(id, one)}, offset ${number(one.blockedBy.offset)}, pushed ${when(one.blockedBy.createdAt)}</span></p>` : nothing}
-    ${one.expired ? html`<p class="soft">${count(one.expired, 'delivery', 'deliveries')} of ${number(one.maxDeliveries)} ended without an ack. The worker may have crashed.</p>` : nothing}
-    ${one.lastError?.detail ? html`<details><summary>Where it failed</summary><pre tabindex="0">${one.lastError.detail}</pre></details>` : nothing}</li>`
+    ${one.expired ? html`<p class="soft">${count(one.expired, 'delivery', 'deliveries')} of ${number(one.maxDeliveries)} ended without an ack. The consumer may have crashed.</p>` : nothing}
+    ${one.lastError?.detail ? html`<details><summary>Stack trace</summary><pre tabindex="0">${one.lastError.detail}</pre></details>` : nothing}</li>`
 }
 
 export function view(data, { path: [, id], me, query }) {
@@ -146,9 +146,9 @@ export function view(data, { path: [, id], me, query }) {
   const window = [first, Math.min(last, first + cells)]
   return html`${heading(named(partition.partition), { above: html`<a href=${to(['queues'])}>Queues</a><a href=${to(['queues', partition.queue])}>${named(partition.queue)}</a>`, beside: html`<span class="soft">partition ${id}</span>${groups.some(one => one.work) ? kindOf({ ...data.figures, ordered: false }) : nothing}` })}
     ${paused(pauses, me)}
-    ${groups.length ? html`<p class="story">${story(groups[0], id, partition.queue)}</p>` : empty('Nobody has read this partition', `${count(last - partition.logStart, 'message waits', 'messages wait')} for the first pop.`)}
+    ${groups.length ? html`<p class="story">${story(groups[0], id, partition.queue)}</p>` : empty('Nobody has read this partition', `${count(last - partition.logStart, 'message is waiting', 'messages are waiting')} for the first pop.`)}
     ${groups.length ? html`<ul class="positions">${groups.map(one => position(one, data, window, me, id))}</ul>` : nothing}
     ${groups.some(one => !one.work) ? html`<div class="axis soft"><span>Offsets ${number(window[0])} to ${number(window[1] - 1)}${window[0] > partition.logStart ? `, ${number(window[0] - partition.logStart)} before them` : ''}${window[1] < last ? `, ${number(last - window[1])} after them` : ''}</span>
-        <span class="legend lanes"><span class="settled">settled</span><span class="leased">running</span><span class="blocked">blocks</span><span class="waiting">waits</span><span class="dead">dead letter</span>${groups.some(one => one.where) ? html`<span class="excluded">not for the group</span>` : nothing}${around.some(one => one.onlyGroup) ? html`<span class="replayed">replayed</span>` : nothing}</span></div>` : nothing}
+        <span class="legend lanes"><span class="settled">settled</span><span class="leased">running</span><span class="blocked">blocking</span><span class="waiting">waiting</span><span class="dead">dead letter</span>${groups.some(one => one.where) ? html`<span class="excluded">not for the group</span>` : nothing}${around.some(one => one.onlyGroup) ? html`<span class="replayed">replayed</span>` : nothing}</span></div>` : nothing}
     ${section('Messages', around.length ? messages(around, false, groups.filter(blocks).map(one => one.blockedBy?.offset)) : empty('No messages', partition.lastPushedAt ? html`Everything is settled and deleted. The last push was ${when(partition.lastPushedAt)}.` : nothing), around.length === AROUND ? html`<span class="soft">the newest ${AROUND}</span>` : nothing)}`
 }

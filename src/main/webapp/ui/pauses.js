@@ -11,7 +11,7 @@ export const subject = ({ queue, consumerGroup, partition }) => html`${named(que
 
 export const pause = (of, waiting) => ask({
   title: html`Pause ${subject(of)}?`,
-  text: `Workers get no more messages from here within a second, on all nodes. Pushes and acks go on.${waiting ? ` ${count(waiting, 'message')} will wait.` : ''}`,
+  text: `Deliveries stop within a second, on all nodes. Pushes and acks still work.${waiting ? ` ${count(waiting, 'message')} will wait.` : ''}`,
   fields: [{ name: 'length', label: 'For', options: LENGTHS }, { name: 'reason', label: 'Reason (optional)', hint: 'Everybody who looks at this queue sees it.' }],
   button: 'Pause',
   request: ({ length, reason }) => ['POST', 'api/v1/pauses', { queue: of.queue, consumerGroup: of.consumerGroup ?? null, partition: of.partition ?? null,
@@ -22,7 +22,7 @@ export const pause = (of, waiting) => ask({
 
 export const resume = one => ask({
   title: html`Resume ${subject(one)}?`,
-  text: html`${one.author ?? 'Somebody'} paused it ${when(one.createdAt)}${one.reason ? html`: “${one.reason}”` : nothing}. Workers get messages again within a second.`,
+  text: html`${one.author ?? 'Somebody'} paused it ${when(one.createdAt)}${one.reason ? html`: “${one.reason}”` : nothing}. Deliveries resume within a second.`,
   button: 'Resume',
   request: () => ['DELETE', `api/v1/pauses/${encodeURIComponent(one.id)}`],
   told: () => 'Resumed.'

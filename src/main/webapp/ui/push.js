@@ -17,7 +17,7 @@ const fields = ({ partition = 'Default', data = { test: true }, headers, priorit
   { name: 'partition', label: 'Partition', value: partition },
   { name: 'payload', label: 'Payload', rows: 6, value: json(data), required: true },
   { name: 'headers', label: 'Headers (optional)', rows: 2, value: headers ? JSON.stringify(headers) : '',
-    hint: 'A JSON object of texts, such as {"region": "north"}' },
+    hint: 'A JSON object of strings, such as {"region": "north"}' },
   { name: 'priority', label: 'Priority', value: String(priority), options: PRIORITIES.map((label, value) => [String(value), label]),
     when: values => isWork && ['Default', ''].includes(values.partition) },
   durationField({ name: 'delayMs', label: 'Delay', value: 0 }, MS, 'minutes')
@@ -38,7 +38,7 @@ const dialog = (title, text, queue, like, isWork) => ask({ title, text, button: 
 
 /** @param isWork whether priorities count */
 export const push = (queue, isWork) => dialog(html`Push a message to ${named(queue)}`,
-  'Every group of the queue gets it, unless its filter leaves it out.', queue, {}, isWork)
+  'Every group of the queue gets it, unless the group has a filter that does not match.', queue, {}, isWork)
 
 export const pushAgain = message => dialog('Push it again?',
   'A new message goes to the end of the partition. Groups that have settled the first one get it too.',

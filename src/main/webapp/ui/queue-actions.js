@@ -15,7 +15,7 @@ export const create = () => ask({
     { name: 'kind', label: 'Kind', value: 'ordered',
       options: [['ordered', 'in order within each partition'], ['work', 'work queue: in any order']] }],
   request: ({ queue, kind }) => ['POST', 'api/v1/configure?createOnly=true', { queue, options: { ordered: kind === 'ordered' } }],
-  told: ({ queue }) => `${queue} is created.`,
+  told: ({ queue }) => `${queue} was created.`,
   then: ({ queue }) => { location.hash = to(['queues', queue], { tab: 'options' }) }
 })
 
@@ -29,8 +29,8 @@ async function losses(name, withDead) {
 
 export const purge = name => ask({
   title: html`Purge ${named(name)}?`, danger: true, typed: name, button: 'Delete all messages',
-  text: 'This deletes all its messages, also the delayed ones. Leases end. Its options, groups, dead letters and timers stay. '
-    + 'Nobody can undo this.',
+  text: 'This deletes all its messages, including the delayed ones. Leases end. Its options, groups, dead letters and timers stay. '
+    + 'This cannot be undone.',
   count: () => losses(name, false),
   request: () => ['DELETE', `api/v1/resources/queues/${encode(name)}/messages`],
   told: ({ purged }) => `Deleted ${count(purged, 'message')}.`
@@ -38,16 +38,16 @@ export const purge = name => ask({
 
 export const remove = name => ask({
   title: html`Delete ${named(name)}?`, danger: true, typed: name, button: 'Delete the queue',
-  text: 'This deletes its groups and all its messages, also the delayed ones and the dead letters. Its timers stay. Nobody can undo this.',
+  text: 'This deletes its groups and all its messages, including the delayed ones and the dead letters. Its timers stay. This cannot be undone.',
   count: () => losses(name, true),
-  request: () => ['DELETE', `api/v1/resources/queues/${encode(name)}`], told: () => `${name} is deleted.`,
+  request: () => ['DELETE', `api/v1/resources/queues/${encode(name)}`], told: () => `${name} was deleted.`,
   then: () => { location.hash = to(['queues']) }
 })
 
 export const retain = name => ask({
   title: html`Delete settled messages of ${named(name)}?`, button: 'Turn retention on',
-  text: 'A message is deleted when all groups have settled it and it has this age, also one that is stored now. No group can read it again '
-    + 'then. Messages that wait and dead letters stay.',
+  text: 'A message is deleted at this age if all groups have settled it. This includes existing messages, which cannot be read again '
+    + 'afterwards. Waiting messages and dead letters are kept.',
   fields: [durationField({ name: 'age', label: 'Age', value: WEEK })],
   request: values => {
     const completedRetentionSeconds = durationOf(values, 'age')

@@ -41,17 +41,17 @@ const OPTIONS = {
     ['windowBuffer', 'Deliver when nothing was pushed for', time(), 0, 'at once']],
   Failures: [
     ['retryLimit', 'Retries after a failure', amount('time'), 3],
-    ['retryBackoff', 'Wait before a retry', backoff, null],
-    ['maxDeliveries', 'Deliveries without any ack, at most', amount('time'), 0, 'no limit'],
+    ['retryBackoff', 'Retry back-off', backoff, null],
+    ['maxDeliveries', 'Maximum deliveries without an ack', amount('time'), 0, 'no limit'],
     ['deadLetterQueue', 'Keep failed messages as dead letters', flag, true]],
   Pushes: [
-    ['dedupWindowSeconds', 'Refuse a repeated transactionId for', time('hours'), 3600, 'never'],
-    ['maxBacklog', 'Refuse pushes at a backlog of', amount('message'), 0, 'no limit']],
+    ['dedupWindowSeconds', 'Deduplication window', time('hours'), 3600, 'off'],
+    ['maxBacklog', 'Reject pushes at a backlog of', amount('message'), 0, 'no limit']],
   'Limits for consumers': [
-    ['maxLeased', 'Consumers have at most', amount('message'), 0, 'no limit'],
-    ['rateLimit', 'Deliver in an interval at most', amount('message'), 0, 'no limit'],
-    ['rateInterval', 'The interval of this limit', time(), 1],
-    ['limitKey', 'These limits are for', limitKey, 'queue'],
+    ['maxLeased', 'Concurrency limit', amount('message'), 0, 'no limit'],
+    ['rateLimit', 'Rate limit per interval', amount('message'), 0, 'no limit'],
+    ['rateInterval', 'Rate limit interval', time(), 1],
+    ['limitKey', 'These limits apply to', limitKey, 'queue'],
     ['sharedLimits', 'All groups share these limits', flag, false]],
   Storage: [
     ['retentionEnabled', 'Delete old messages', flag, false],
@@ -75,7 +75,7 @@ const read = values => Object.values(OPTIONS).flat().map(([name, , kind]) => [na
 function configure(queue) {
   let saved = queue
   ask({
-    title: html`Configure ${named(queue.name)}`, text: 'Only what you change is sent. Workers need no restart.', button: 'Save',
+    title: html`Configure ${named(queue.name)}`, text: 'Only what you change is sent. Consumers need no restart.', button: 'Save',
     fields: fieldsOf(queue),
     request: values => {
       const before = Object.fromEntries(read(initialValues(fieldsOf(saved))))
@@ -103,7 +103,7 @@ function fact([name, label, kind, initial, zero], values, me) {
 export function optionsOf({ queue }, me) {
   const values = valuesOf(queue)
   const deletes = values.maxWaitTimeSeconds || values.retentionEnabled && (values.retentionSeconds || values.completedRetentionSeconds)
-  return html`${deletes ? nothing : html`<p class="band">${mark('notice')}<span>This queue keeps settled messages for ever.</span>
+  return html`${deletes ? nothing : html`<p class="band">${mark('notice')}<span>This queue keeps settled messages forever.</span>
       ${me.mayOperate ? html`<button @click=${() => retain(queue.name)}>Turn retention on…</button>` : nothing}</p>`}
     <div class="bar"><span class="soft">Created ${when(queue.createdAt)}, holds ${bytes(queue.retainedBytes)}</span>
       ${me.mayOperate ? html`<span class="actions"><button @click=${() => configure(queue)}>Configure…</button></span>` : nothing}</div>

@@ -65,19 +65,19 @@ export async function load({ get, me, path: [, name], query }) {
 /** What a new position does to the messages. */
 const ABOUT_POSITION = {
   '': () => 'Nothing is chosen yet.',
-  time: () => 'The group gets all messages since then, also those that it has settled. It never gets earlier ones that still wait, and they do not become dead letters.',
+  time: () => 'The group gets all messages since then, including those that it has settled. It never gets earlier ones that still wait, and they do not become dead letters.',
   end: waiting => `${count(waiting, 'unsettled message')} will be skipped. The group never gets ${waiting === 1 ? 'it, and it does' : 'them, and they do'} not become ${waiting === 1 ? 'a dead letter' : 'dead letters'}.`
 }
 /** Changes the position of a group, on one partition or on all. @param waiting how many messages it has not settled */
 export const seek = (queue, consumerGroup, partition, waiting) => ask({
   title: html`Change the position of ${group(consumerGroup)}${partition === undefined ? ' on all partitions' : nothing}?`,
-  text: 'The group goes on at another message. Other groups are not affected. Leases end, and retries start anew.',
+  text: 'The group continues at another message. Other groups are not affected. Leases end, and retry counts are reset.',
   button: ({ where }) => where === 'end' ? `Skip ${count(waiting, 'message')}` : 'Change position', danger: ({ where }) => where === 'end',
-  fields: [{ name: 'where', label: 'Go on at', options: [['', 'Choose…'], ['time', 'the first message since a time'], ['end', 'the end: skip everything that waits']] },
+  fields: [{ name: 'where', label: 'Continue at', options: [['', 'Choose…'], ['time', 'the first message since a time'], ['end', 'the end: skip all waiting messages']] },
     { name: 'time', label: 'Time', type: 'datetime-local', when: ({ where }) => where === 'time' }],
   count: ({ where }) => ABOUT_POSITION[where](waiting),
   request: ({ where, time }) => {
-    if (!where) throw new Error('Choose where the group goes on.')
+    if (!where) throw new Error('Choose where the group continues.')
     if (where === 'time' && !time) throw new Error('Choose a time.')
     return ['POST', `api/v1/consumer-groups/${encode(consumerGroup)}/queues/${encode(queue)}${partition === undefined ? '' : `/partitions/${encode(partition)}`}/seek`, where === 'end' ? { toEnd: true } : { timestamp: new Date(time).toISOString() }]
   },
@@ -103,7 +103,7 @@ function groupRow(name, one, { states: { counts }, figures, capturedAt, pauses }
 const groups = (name, data, me) => html`<table class="rows groups"><thead><tr><th scope="col">Group</th><th scope="col">State</th>${COUNTED.map(state => html`<th scope="col" class="n">${STATES[state][0]}</th>`)}<th scope="col" class="n">Oldest</th><th scope="col"><span class="hidden">Actions</span></th></tr></thead>
   <tbody>${repeat(data.states.counts.groups, one => one.consumerGroup, one => groupRow(name, one, data, me))}</tbody></table>`
 
-const unread = (name, kind) => empty('Nobody reads this queue', `${kind.keepWithoutReaders === false ? 'Retention deletes the messages that no group will get.' : 'Its messages wait for the first pop.'} A group starts with its first pop:`,
+const unread = (name, kind) => empty('This queue has no consumers', `${kind.keepWithoutReaders === false ? 'Retention deletes the messages that no group will get.' : 'Its messages wait for the first pop.'} A group starts with its first pop:`,
   ['GET', path(`api/v1/pop/queue/${encode(name)}`, { consumerGroup: 'billing', subscriptionMode: 'all' })])
 
 const byBacklog = (a, b) => b.pending + b.processing - a.pending - a.processing || byName(a.partition, b.partition)
@@ -135,7 +135,7 @@ function browse(data, query, name, me) {
       ${text ? nothing : html`<label>State <select @change=${event => filter({ status: event.target.value, offset: null })}>
       ${[['', 'all'], ['pending', 'waiting or retrying'], ['processing', 'running'], ['completed', 'settled'], ['dead_letter', 'dead letters']].map(([key, label]) => html`<option value=${key} ?selected=${key === (query.status ?? '')}>${label}</option>`)}</select></label>`}
       <label>Pushed <select @change=${event => filter({ all: event.target.value, offset: null })}><option value="" ?selected=${!query.all}>in the last hour</option><option value="1" ?selected=${query.all}>at any time</option></select></label></div>
-    ${data.messages.length ? messages(data.messages, true) : text ? empty(search?.next ? 'Nothing found yet' : 'Nothing found', html`No payload among these has “${query.text}”. Upper and lower case matter.`) : empty('No messages here', query.all ? 'None match, or retention deleted them.' : html`None in the last hour. <button @click=${() => filter({ all: 1 })}>Look at all</button>`)}
+    ${data.messages.length ? messages(data.messages, true) : text ? empty(search?.next ? 'Nothing found yet' : 'Nothing found', html`No payload among these has “${query.text}”. The search is case-sensitive.`) : empty('No messages here', query.all ? 'None match, or retention deleted them.' : html`None in the last hour. <button @click=${() => filter({ all: 1 })}>Show all</button>`)}
     ${text ? reach(search) : pages({ offset: Number(query.offset ?? 0), limit: LIMIT, shown: data.messages.length }, offset => to(['queues', name], { ...query, offset }))}`
 }
 
@@ -160,7 +160,7 @@ export function view(data, { path: [, name], query, me }) {
     ${figures ? section('Traffic', html`${facts([['Oldest', age(figures.oldestAt, capturedAt)], ['In / min', number(figures.pushedPerMinute)], ['Out / min', number(figures.settledPerMinute)],
         ['Dead letters of all groups', figures.deadLetters ? html`<a href=${to(['dead-letters'], { queue: name })}>${number(figures.deadLetters)}</a>` : 0]])}
       ${rangedChart(data.history ?? { label: 'Messages pushed and settled in the last 30 minutes', unit: 'messages a minute', times: figures.pushed.map((_, i) => start + i * 60_000), series: [{ name: 'Pushed', values: figures.pushed }, { name: 'Settled', values: figures.settled }] }, '30 min')}`)
-      : html`<p class="band spaced">${mark('idle')}<span>The chart comes with the next figures, in a few seconds.</span></p>`}
+      : html`<p class="band spaced">${mark('idle')}<span>The chart appears in a few seconds, when the statistics are refreshed.</span></p>`}
     <nav class="tabs" aria-label="Parts of the queue">${Object.entries(TABS).map(([key, label]) => html`<a href=${to(['queues', name], { tab: key === 'partitions' ? null : key, range: query.range })} aria-current=${key === tab ? 'true' : nothing}>${label}</a>`)}</nav>
     ${tab === 'partitions' && data.partitions ? html`${counts.groups.length > 1 && data.partitions.partitions.length ? html`<p class="filters">Each partition as its slowest group sees it</p>` : nothing}${partitions(data.partitions.partitions, query)}` : tab === 'messages' && data.messages ? browse(data, query, name, me) : tab === 'options' && data.queue ? optionsOf(data, me) : html`<p class="soft">Loading…</p>`}`
 }

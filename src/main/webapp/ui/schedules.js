@@ -17,15 +17,15 @@ const runNow = one => ask({
   request: () => ['POST', address(one.name, 'run')], told: answer => answer.status === 'buffered' ? 'The message is stored after the maintenance.' : 'Pushed.'
 })
 const pause = one => ask({
-  title: html`Pause ${named(one.name)}?`, button: 'Pause', text: 'It pushes nothing until somebody resumes it. The runs until then are not made up.',
+  title: html`Pause ${named(one.name)}?`, button: 'Pause', text: 'It pushes nothing until somebody resumes it. Missed runs are not caught up.',
   request: () => ['POST', address(one.name, 'pause')], told: () => 'Paused.'
 })
 const resume = one => ask({
-  title: html`Resume ${named(one.name)}?`, button: 'Resume', text: 'It goes on with the first run from now on.',
+  title: html`Resume ${named(one.name)}?`, button: 'Resume', text: 'The schedule resumes at its next run time.',
   request: () => ['POST', address(one.name, 'resume')], told: next
 })
 const remove = one => ask({
-  title: html`Delete ${named(one.name)}?`, button: 'Delete', danger: true, text: html`It pushes no more messages. Those in ${named(one.queue)} stay. Nobody can undo this.
+  title: html`Delete ${named(one.name)}?`, button: 'Delete', danger: true, text: html`It pushes no more messages. Those in ${named(one.queue)} stay. This cannot be undone.
     ${one.declaredBy ? html`The next deployment of ${one.declaredBy.split('.').at(-1)} creates it again.` : nothing}`,
   request: () => ['DELETE', address(one.name)], told: () => 'Deleted.'
 })
@@ -42,16 +42,16 @@ const edit = (one, own = one?.name) => ask({
   text: one?.declaredBy ? 'The code of a deployment declares it. The next deployment undoes your change.' : '',
   fields: [
     ...one ? [] : [{ name: 'name', label: 'Name', required: true }],
-    { name: 'kind', label: 'Runs', options: [['cron', 'by the calendar'], ['interval', 'at equal intervals']], value: one?.everySeconds ? 'interval' : 'cron' },
+    { name: 'kind', label: 'Runs', options: [['cron', 'by a cron expression'], ['interval', 'at a fixed interval']], value: one?.everySeconds ? 'interval' : 'cron' },
     { name: 'cron', when: byCron, required: true, label: 'Cron expression', value: one ? one.cron ?? '' : '0 9 * * MON-FRI', hint: 'Minute, hour, day of the month, month, day of the week' },
     { name: 'everySeconds', when: values => !byCron(values), required: true, label: 'Interval in seconds', type: 'number', min: 1, value: one?.everySeconds ?? '' },
     { name: 'timeZone', when: byCron, label: 'Time zone', value: one?.timeZone ?? Intl.DateTimeFormat().resolvedOptions().timeZone },
     { name: 'queue', label: 'Queue', value: one?.queue, required: true },
     { name: 'partition', label: 'Partition', value: one?.partition ?? 'Default' },
     { name: 'payload', label: 'Payload (JSON)', value: one ? json(one.payload) : '{}', rows: 3, required: true },
-    { name: 'overlap', label: 'Push also while the last message is not settled', type: 'checkbox', value: one?.overlap ?? true },
+    { name: 'overlap', label: 'Push even while the last message is not settled', type: 'checkbox', value: one?.overlap ?? true },
     { name: 'consumerGroup', when: values => !values.overlap, label: 'Group that settles it', value: one && one.consumerGroup !== NO_GROUP ? one.consumerGroup : '' },
-    { name: 'missed', required: true, label: 'Runs to make up after a downtime', type: 'number', min: 0, value: one?.missed ?? 1 }
+    { name: 'missed', required: true, label: 'Missed runs to catch up after downtime', type: 'number', min: 0, value: one?.missed ?? 1 }
   ],
   request: values => ['PUT', path(address(one?.name ?? values.name), { replace: one || values.name === own ? null : false }), {
     ...!byCron(values) ? { everySeconds: Number(values.everySeconds) } : { cron: values.cron, timeZone: values.timeZone },
@@ -79,7 +79,7 @@ const table = (schedules, me) => html`<table class="rows"><thead><tr><th scope="
   <tbody>${repeat(schedules, one => one.name, one => html`<tr data-row><th scope="row">${named(one.name)}${one.declaredBy ? html`<small title=${one.declaredBy}>declared by ${one.declaredBy.split('.').at(-1)}</small>` : nothing}
       ${one.lastError ? html`<small class="problem">${mark('failed')}${one.lastError}, ${number(one.attempts)} attempts</small>` : nothing}</th>
     <td data-label="Runs">${timing(one)}${one.overlap ? nothing : html`<small>once ${group(one.consumerGroup)} settled the last</small>`}
-      ${one.leftOutSince ? html`<small class="warn">Runs are left out since ${moment(one.leftOutSince)}</small>` : nothing}</td>
+      ${one.leftOutSince ? html`<small class="warn">Skipping runs since ${moment(one.leftOutSince)}</small>` : nothing}</td>
     <td data-label="Queue"><a href=${to(['queues', one.queue])}>${named(one.queue)}</a><small>${named(one.partition)}</small></td>
     <td data-label="Next">${runs(one)}</td>${cell('Last', when(one.lastRunAt))}
     <td class="do">${me.mayOperate ? html`<button class="plain" @click=${() => runNow(one)}>Run now…</button>${one.paused ? html`<button class="plain" @click=${() => resume(one)}>Resume…</button>`
@@ -89,7 +89,7 @@ const EXAMPLE = ['PUT', address('nightly'), { cron: '30 2 * * *', timeZone: 'Eur
 
 export function view({ schedules, next: following }, { query, me }) {
   return html`${heading('Schedules', { actions: me.mayOperate ? html`<button @click=${create}>${icon('schedules')}New schedule…</button>` : nothing })}
-    ${schedules.length ? table(schedules, me) : empty('No schedules', 'A schedule pushes a message again and again, once for all nodes.', EXAMPLE)}
-    ${following || query.after ? html`<nav class="pages" aria-label="More of the list">${query.after ? html`<a class="button" href=${to(['schedules'])}>First page</a>` : nothing}
+    ${schedules.length ? table(schedules, me) : empty('No schedules', 'A schedule is a recurring job. Each run pushes one message, however many nodes there are.', EXAMPLE)}
+    ${following || query.after ? html`<nav class="pages" aria-label="Pagination">${query.after ? html`<a class="button" href=${to(['schedules'])}>First page</a>` : nothing}
       ${following ? html`<a class="button" href=${to(['schedules'], { after: following })}>Next</a>` : nothing}</nav>` : nothing}`
 }

@@ -21,7 +21,7 @@ const run = (queue, one) => ask({
 
 const cancel = (queue, one) => ask({
   title: 'Cancel this message?', button: 'Cancel the message', danger: true, dismiss: 'Keep it',
-  text: html`${code(one)} is deleted, and no group gets it. Its transactionId can be pushed again. Nobody can undo this.`,
+  text: html`${code(one)} is deleted, and no group gets it. Its transactionId can be pushed again. This cannot be undone.`,
   request: () => ['DELETE', delayed(queue, one)], told: ({ found }) => found ? 'Cancelled.' : TOO_LATE
 })
 
@@ -29,19 +29,19 @@ const retry = one => ask({
   title: html`Retry this message now for ${group(one.consumerGroup)}?`, button: 'Retry now',
   text: html`The back-off of ${code(one)} ends, so a pop can get it.`,
   request: () => control(one.partitionId, one, 'retry', { offset: one.offset }),
-  told: ({ wasDelayed }) => wasDelayed ? 'Its back-off has ended.' : 'Nothing changed: it was in no back-off any more.'
+  told: ({ wasDelayed }) => wasDelayed ? 'Its back-off has ended.' : 'Nothing changed: its back-off had already ended.'
 })
 
 const release = one => ask({
   title: html`Release this message for ${group(one.consumerGroup)}?`, button: 'Release',
-  text: html`${code(one)} can be delivered to another worker at once${one.inOrder ? ', with the rest of its lease' : ''}. If the present
-    worker is still alive, its ack is refused and the work may be done twice.`,
+  text: html`${code(one)} can be delivered to another consumer at once${one.inOrder ? ', with the rest of its lease' : ''}. If the current
+    consumer is still alive, its ack is rejected and the work may be done twice.`,
   request: () => control(one.partitionId, one, 'release', { offset: one.offset }), told: ({ released }) => `Released ${number(released)}.`
 })
 
 const discard = one => ask({
   title: 'Delete this dead letter?', button: 'Delete', danger: true,
-  text: html`${code(one)} cannot be replayed for ${group(one.consumerGroup)} any more. Nobody can undo this.`,
+  text: html`${code(one)} cannot be replayed for ${group(one.consumerGroup)} any more. This cannot be undone.`,
   request: () => ['POST', 'api/v1/dlq/delete', { ids: [one.id] }], told: ({ done }) => done ? 'Deleted.' : 'It was gone already.'
 })
 

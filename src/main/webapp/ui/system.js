@@ -6,10 +6,10 @@ import { badge, cell, facts, heading, html, mark, nothing, section } from './ui.
 
 /** The switches: name, what stops, route, field of the answer, value that means paused. */
 const SWITCHES = [
-  ['Pushes', 'While paused, new messages are kept aside, and stored in their order afterwards.', 'api/v1/system/maintenance', 'maintenanceMode', true, 'enabled'],
-  ['Deliveries', 'While paused, workers get no messages from any queue.', 'api/v1/system/maintenance/pop', 'popMaintenanceMode', true, 'enabled'],
-  ['Keys', 'While paused, calls that read or write keys are refused.', 'api/v1/system/kv-timers', 'kvEnabled', false, 'kv'],
-  ['Scheduling timers', 'While paused, calls that schedule timers are refused.', 'api/v1/system/kv-timers', 'timersScheduleEnabled', false, 'timersSchedule'],
+  ['Pushes', 'While paused, new messages are buffered, and stored in their order afterwards.', 'api/v1/system/maintenance', 'maintenanceMode', true, 'enabled'],
+  ['Deliveries', 'While paused, consumers get no messages from any queue.', 'api/v1/system/maintenance/pop', 'popMaintenanceMode', true, 'enabled'],
+  ['Keys', 'While paused, calls that read or write keys are rejected.', 'api/v1/system/kv-timers', 'kvEnabled', false, 'kv'],
+  ['Scheduling timers', 'While paused, calls that schedule timers are rejected.', 'api/v1/system/kv-timers', 'timersScheduleEnabled', false, 'timersSchedule'],
   ['Firing timers', 'While paused, timers that are due wait.', 'api/v1/system/kv-timers', 'timersFireEnabled', false, 'timersFire']
 ]
 
@@ -23,7 +23,7 @@ export async function load({ get, me }) {
 
 const turn = ([name, what, route, , pausedValue, field], isPaused) => ask({
   title: `${isPaused ? 'Resume' : 'Pause'} ${name.toLowerCase()}?`, button: isPaused ? 'Resume' : 'Pause', danger: !isPaused,
-  text: isPaused ? 'This changes all nodes and all tenants.' : `${what} This changes all nodes and all tenants, until somebody resumes it.`,
+  text: isPaused ? 'This affects all nodes and all tenants.' : `${what} This affects all nodes and all tenants, until somebody resumes it.`,
   request: () => ['POST', route, { [field]: isPaused ? !pausedValue : pausedValue }],
   told: () => isPaused ? `${name}: resumed.` : `${name}: paused.`
 })
@@ -36,7 +36,7 @@ export function view({ metrics, pauses, switches }, { me }) {
     ${section('Paused', pauses.length ? paused(pauses, me) : html`<p class="soft">No queue, group or partition is paused.</p>`)}
     ${switches ? section('For all queues', html`<table class="rows switches"><tbody>${SWITCHES.map(one => {
       const isPaused = switches[one[3]] === one[4]
-      return html`<tr data-row><th scope="row">${one[0]}<small>${one[1]}</small></th><td class="w" data-label="State">${isPaused ? badge('paused') : badge('ok', 'on')}${one[3] === 'maintenanceMode' && switches.bufferedMessages ? html`<small>${number(switches.bufferedMessages)} kept aside</small>` : nothing}</td>
+      return html`<tr data-row><th scope="row">${one[0]}<small>${one[1]}</small></th><td class="w" data-label="State">${isPaused ? badge('paused') : badge('ok', 'on')}${one[3] === 'maintenanceMode' && switches.bufferedMessages ? html`<small>${number(switches.bufferedMessages)} buffered</small>` : nothing}</td>
         <td class="do">${me.mayChangeServer ? html`<button @click=${() => turn(one, isPaused)}>${isPaused ? 'Resume…' : 'Pause…'}</button>` : nothing}</td></tr>`
     })}</tbody></table>`) : nothing}
     ${section('Database', html`${facts([['PostgreSQL', database.version], ['Size', bytes(database.bytes)], ['Cache hits', `${number(database.cacheHitRatio * 100)} %`], ['Connections', `${number(connections.total)} of ${number(connections.max)}`], ['Waiting for a lock', number(connections.waiting)],

@@ -22,7 +22,7 @@ const address = one => `api/v1/timers/${encode(one.queue)}/${encode(one.timerKey
 const told = answer => answer.status === 'absent' ? 'It has fired already, or somebody cancelled it.' : `It fires ${relative(answer.deliverAt)}.`
 
 const fire = one => ask({
-  title: 'Fire this timer now?', button: 'Fire now', text: html`Its message goes to ${named(one.queue)} at once, instead of ${relative(one.deliverAt)}.${one.after ? html` If a member of ${one.after.bundle} still holds it, the outcome is <code>timeout</code>.` : nothing}`,
+  title: 'Fire this timer now?', button: 'Fire now', text: html`Its message goes to ${named(one.queue)} at once, instead of ${relative(one.deliverAt)}.${one.after ? html` If a member of ${one.after.bundle} is still open, the outcome is <code>timeout</code>.` : nothing}`,
   request: () => ['POST', address(one), { delayMs: 0 }], told: answer => answer.status === 'absent' ? told(answer) : 'Fired.'
 })
 const move = one => ask({
@@ -34,7 +34,7 @@ const move = one => ask({
   }
 })
 const cancel = one => ask({
-  title: 'Cancel this timer?', button: 'Cancel the timer', danger: true, text: html`Its message is never pushed to ${named(one.queue)}. Nobody can undo this.`,
+  title: 'Cancel this timer?', button: 'Cancel the timer', danger: true, text: html`Its message is never pushed to ${named(one.queue)}. This cannot be undone.`,
   request: () => ['DELETE', address(one)], told: answer => answer.status === 'absent' ? 'It has fired already, or somebody cancelled it.' : 'Cancelled.'
 })
 
@@ -69,7 +69,7 @@ export function view({ timers, page, counts }, { query, me }) {
     ${query.queue ? nothing : hours(timers)}
     ${page.rows.length || chosen || query.after ? html`<div class="filters"><label class="search">${icon('search')}<input type="search" aria-label="Queue" placeholder="Name of a queue" autocomplete="off" spellcheck="false" .value=${query.queue ?? ''} @change=${event => filter({ queue: event.target.value, after: null })}></label>
       <label>From <input type="datetime-local" .value=${query.from ?? ''} @change=${event => filter({ from: event.target.value, after: null })}></label></div>` : nothing}
-    ${page.rows.length ? html`${table(page.rows, counts, me)}${page.next || query.after ? html`<nav class="pages" aria-label="More of the list">${query.after ? html`<a class="button" href=${to(['timers'], { ...query, after: null })}>First page</a>` : nothing}
+    ${page.rows.length ? html`${table(page.rows, counts, me)}${page.next || query.after ? html`<nav class="pages" aria-label="Pagination">${query.after ? html`<a class="button" href=${to(['timers'], { ...query, after: null })}>First page</a>` : nothing}
         ${page.next ? html`<a class="button" href=${to(['timers'], { ...query, after: page.next })}>Next</a>` : nothing}</nav>` : nothing}`
       : chosen || query.after ? empty('No timers here', html`Nothing is scheduled${query.queue ? html` for ${named(query.queue)}` : nothing}${query.from ? ' from then on' : ''}. <a href=${to(['timers'])}>Show all timers</a>`)
       : empty('Nothing is scheduled', 'A timer pushes a message later. It is part of the transaction that schedules it.', EXAMPLE)}`

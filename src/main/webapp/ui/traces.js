@@ -17,7 +17,7 @@ export function view(data, { path: [, name], query, me }) {
   if (name === undefined) {
     return html`${heading('Traces')}${data.trace_names.length ? html`<table class="rows"><thead><tr><th scope="col">Name</th><th scope="col" class="n">Events</th><th scope="col" class="n">Messages</th><th scope="col" class="n">Last</th></tr></thead>
       <tbody>${data.trace_names.map(one => html`<tr data-row><th scope="row"><a href=${to(['traces', one.trace_name])}>${named(one.trace_name)}</a></th>${cell('Events', number(one.trace_count))}${cell('Messages', number(one.message_count))}${cell('Last', when(one.last_seen))}</tr>`)}</tbody></table>${more}`
-      : empty('No traces yet', 'A worker can record what it did with a message. Events with the same name form one timeline, over all queues. They are kept for 7 days.',
+      : empty('No traces yet', 'A consumer can record what it did with a message. Events with the same name form one timeline, over all queues. They are kept for 7 days.',
         ['POST', 'api/v1/traces', { transactionId: 'order-7-paid', partitionId: '1', traceNames: ['checkout'], eventType: 'info', data: { step: 'charged' } }])}`
   }
   const events = [...data.traces].sort((a, b) => a.createdAt < b.createdAt ? -1 : 1)

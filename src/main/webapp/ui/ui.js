@@ -101,7 +101,7 @@ export function tell(text, bad = false) {
 export function pages({ offset, limit, total, shown }, link) {
   if (!offset && shown < limit && (total ?? 0) <= limit) return nothing
   const more = total === undefined ? shown >= limit : offset + shown < total
-  return html`<nav class="pages" aria-label="More of the list"><span class="soft">${offset + 1}–${offset + shown}${total === undefined ? '' : ` of ${count(total, 'entry', 'entries')}`}</span>
+  return html`<nav class="pages" aria-label="Pagination"><span class="soft">${offset + 1}–${offset + shown}${total === undefined ? '' : ` of ${count(total, 'entry', 'entries')}`}</span>
     ${offset ? html`<a class="button" href=${link(Math.max(0, offset - limit))}>Previous</a>` : nothing}
     ${more ? html`<a class="button" href=${link(offset + limit)}>Next</a>` : nothing}</nav>`
 }

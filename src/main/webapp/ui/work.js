@@ -15,19 +15,19 @@ export const control = (id, one, action, more) =>
 
 const release = (id, one) => ask({
   title: html`Release all leases of ${group(one.consumerGroup)}?`, button: 'Release',
-  text: html`${count(one.work.leased, 'message')} can be delivered to other workers at once. The acks of workers that are still alive are
-    refused, and their work may be done twice.`,
+  text: html`${count(one.work.leased, 'message')} can be delivered to other consumers at once. The acks of consumers that are still alive are
+    rejected, and their work may be done twice.`,
   request: () => control(id, one, 'release'), told: answer => `Released ${count(answer.released, 'message')}.`
 })
 const retry = (id, one) => ask({
   title: html`Retry all now for ${group(one.consumerGroup)}?`, button: 'Retry now',
-  text: `${count(one.work.retrying, 'message')} can be delivered with the next pops, without a pause.`,
+  text: `${count(one.work.retrying, 'message')} can be delivered with the next pops, without a back-off.`,
   request: () => control(id, one, 'retry'), told: () => 'The next pops get the messages.'
 })
 export const skipOpen = (id, one, { transactionId }) => ask({
   title: html`Skip this message for ${group(one.consumerGroup)}?`, button: 'Skip it',
   text: html`<span class="code">${transactionId}</span> becomes a dead letter of ${group(one.consumerGroup)}, which you can replay later.
-    If a worker has it now, its ack is refused.`,
+    If a consumer has it now, its ack is rejected.`,
   fields: [{ name: 'reason', label: 'Reason (optional)', value: '' }],
   request: ({ reason }) => control(id, one, 'skip', { transactionId, reason: reason || null }),
   told: () => 'Skipped. It is a dead letter now.'

@@ -25,6 +25,6 @@ const leases = consumers => html`<table class="rows"><thead><tr><th scope="col">
 export function view({ workers, consumers, waitingPops }) {
   return html`${heading('Workers')}
     ${section('Handlers in the server', workers.length ? html`${handlers(workers)}${advice(workers)}` : empty('No handler is deployed', 'A handler is Java code in the server that gets each message of a queue in one transaction.'))}
-    ${section('Workers over HTTP', consumers.length ? leases(consumers) : empty('Nobody has a lease over HTTP now', 'A worker appears here while it has popped messages that it has not settled.'))}
-    ${section('Waiting pops', waitingPops.length ? waitingPopsTable(waitingPops) : empty('No pop waits now', 'A consumer appears here while its pop waits for a message.'))}`
+    ${section('Consumers over HTTP', consumers.length ? leases(consumers) : empty('No active leases over HTTP', 'A consumer appears here while it has popped messages that it has not settled.'))}
+    ${section('Waiting pops', waitingPops.length ? waitingPopsTable(waitingPops) : empty('No consumer is long polling', 'A consumer appears here while its pop waits for a message.'))}`
 }

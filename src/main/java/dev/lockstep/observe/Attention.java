@@ -196,7 +196,7 @@ final class Attention {
             return Optional.empty();
         }
         String who = Ack.QUEUE_MODE.equals(schedule.consumerGroup()) ? "a consumer without a group" : schedule.consumerGroup();
-        String why = fails ? "its run fails" : "it waits until " + who + " settles its last message"
+        String why = fails ? "its run keeps failing" : "it waits until " + who + " settles its last message"
             + (reader.isEmpty() ? ", but no such consumer reads the queue. Check the schedule's consumerGroup" : "");
         return Optional.of(new Item(Kind.SCHEDULE_STALLED, fails || reader.isEmpty(), schedule.queue(), null, null, schedule.since(), null,
             null, null, schedule.error(), "The schedule " + schedule.name() + " has pushed nothing to " + schedule.queue() + " for "
@@ -224,21 +224,21 @@ final class Attention {
             return;
         }
         String name = queue.row().name();
-        String who = Ack.QUEUE_MODE.equals(row.group()) ? "A consumer without a group" : row.group();
+        String who = Ack.QUEUE_MODE.equals(row.group()) ? "The default group" : row.group();
         String message = switch (state) {
-            case STUCK -> who + (row.held() == null ? " has taken nothing from" : " has not settled the next message on") + " partition "
+            case STUCK -> who + (row.held() == null ? " has consumed nothing from" : " has not settled the next message on") + " partition "
                 + place.partition() + " of " + name + " for " + span(place.at(), now);
-            case RETRYING -> who + " has failed " + row.attempts() + " times with a message on partition " + place.partition() + " of " + name;
+            case RETRYING -> who + " has failed " + row.attempts() + " times to process a message on partition " + place.partition() + " of " + name;
             case STALLED -> who + " has settled nothing on " + name + " for " + span(place.at(), now);
             case BEHIND -> who + " is " + span(place.at(), now) + " behind on " + name;
-            case PAUSED -> who + " gets nothing from " + name + " because it is paused";
-            default -> "Nobody reads " + name;
+            case PAUSED -> who + " receives no messages from " + name + " because it is paused";
+            default -> "No consumer has read " + name;
         };
         Kind kind = Kind.valueOf(state.name());
         boolean blocks = state == State.RETRYING && row.behind() > 0 && due(queue.row(), place).plus(BLOCKING).isBefore(now);
         items.add(new Item(kind, kind.isUrgent || blocks, name, row.group(), place, place == null ? row.pausedAt() : place.at(), row.unsettled(),
             row.first() == null ? null : row.first().at(), state == State.BEHIND ? secondsToCatchUp(queue, group, now) : null,
-            place == null ? null : place.error(), message + "; " + row.unsettled() + (row.unsettled() == 1 ? " waits" : " wait")));
+            place == null ? null : place.error(), message + "; " + count(row.unsettled(), "message") + " waiting"));
     }
 
     /** Null if more messages come than the group settles. */

@@ -46,7 +46,7 @@ public class LockHolderRepository {
      */
     record Holder(int pid, @Nullable String user, @Nullable String application, Instant since) {
         String description() {
-            return "Calls wait for a lock that " + (pid == 0 ? "a prepared transaction holds: see pg_prepared_xacts"
+            return "Calls are waiting for a lock that " + (pid == 0 ? "a prepared transaction holds: see pg_prepared_xacts"
                 : "an open transaction holds: database user " + user + ", application \"" + application + "\", process " + pid);
         }
     }

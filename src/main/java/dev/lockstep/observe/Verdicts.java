@@ -92,7 +92,7 @@ public class Verdicts {
         List<Item> items = new ArrayList<>(Attention.items(tenant, figures.capturedAt()));
         latest.stalledSchedules().forEach(schedule -> Attention.of(schedule, tenant, figures.capturedAt()).ifPresent(items::add));
         tenant.queues().stream().map(Figures.Queue::row).filter(row -> row.wantsEncryption() && !cipher.isActive())
-            .forEach(row -> items.add(Item.ofQueue(Kind.PLAIN_TEXT, row.name(), "The queue " + row.name() + " asks for encryption, but "
+            .forEach(row -> items.add(Item.ofQueue(Kind.PLAIN_TEXT, row.name(), "The queue " + row.name() + " has encryption enabled, but "
                 + "this node has no valid LOCKSTEP_ENCRYPTION_KEY and stores its payloads as plain text")));
         items.addAll(ofServer(figures.capturedAt()));
         cipher.unreadable(caller.get().tenant()).forEach((name, text) -> items.add(Item.ofQueue(Kind.UNREADABLE_PAYLOAD, name, text)));
@@ -109,29 +109,29 @@ public class Verdicts {
     private List<Item> ofServer(Instant now) {
         List<Item> items = new ArrayList<>();
         if (latest.isOld()) {
-            items.add(Item.ofServer(Kind.STATISTICS_OLD, now, "The figures are old: the database has not answered for a minute"));
+            items.add(Item.ofServer(Kind.STATISTICS_OLD, now, "Statistics are stale: the database has not responded for a minute"));
         }
         storage.shortage().ifPresent(text -> items.add(Item.ofServer(Kind.STORAGE_FULL, null, text)));
         maintenance(items, Switch.PUSH_MAINTENANCE, true, "Pushes are buffered: push maintenance is on");
         maintenance(items, Switch.POP_MAINTENANCE, true, "Nothing is delivered: pop maintenance is on");
         maintenance(items, Switch.KV, false, "KV is paused");
-        maintenance(items, Switch.TIMERS_SCHEDULE, false, "No timers can be scheduled: this is paused");
-        maintenance(items, Switch.TIMERS_FIRE, false, "Timers do not fire: this is paused");
+        maintenance(items, Switch.TIMERS_SCHEDULE, false, "The scheduling of timers is paused");
+        maintenance(items, Switch.TIMERS_FIRE, false, "The firing of timers is paused");
         if (caller.get().tenant().equals(Caller.DEFAULT_TENANT)) {
             latest.lockHolders().forEach(holder -> items.add(Item.of(holder)));
             faults.all().forEach(fault -> items.add(Item.of(fault)));
             storage.warning().ifPresent(text -> items.add(Item.ofServer(Kind.STORAGE_LOW, null, text)));
             unopened.advice().ifPresent(advice -> items.add(Item.ofServer(Kind.UNOPENED_DATA, null, advice)));
             if (olderNodes.mayBeRunning()) {
-                items.add(Item.ofServer(Kind.OLDER_NODES, null, "Nodes of the previous release may still be running. What they would "
-                    + "get wrong is refused until the upgrade is finished (docs/upgrading.md)"));
+                items.add(Item.ofServer(Kind.OLDER_NODES, null, "Nodes of the previous release may still be running. Features that they "
+                    + "do not support are unavailable until the upgrade is finished (docs/upgrading.md)"));
             }
             jobs.failing().forEach(job -> items.add(Item.ofServer(Kind.JOB_FAILED, null,
-                "The periodic job " + job + " fails; the log says why")));
+                "The periodic job " + job + " is failing; see the server log")));
             Duration snapshot = Duration.ofSeconds((long) latest.oldestSnapshotSeconds());
             if (snapshot.compareTo(Attention.OLD_SNAPSHOT) > 0) {
                 items.add(Item.ofServer(Kind.OLD_SNAPSHOT, now.minus(snapshot), "A session, standby or slot has held its snapshot for "
-                    + Attention.span(now.minus(snapshot), now) + ", so vacuum removes nothing"));
+                    + Attention.span(now.minus(snapshot), now) + ", which blocks vacuum"));
             }
         }
         return items;

@@ -61,21 +61,21 @@ public class Storage {
     /** Why writes are refused, by this server or lately by the database. */
     public Optional<String> shortage() {
         return refusal().or(() -> reserve.hasRefusedLately()
-            ? Optional.of("The database has refused writes in the last minutes, because its disk was full") : Optional.empty());
+            ? Optional.of("The database has recently rejected writes because its disk was full") : Optional.empty());
     }
 
     /** A warning if most of the budget is used. */
     public Optional<String> warning() {
         return job.latest().map(Measurement::usedBytes)
             .filter(used -> job.budget() > 0 && !job.isOverBudget() && used >= job.budget() * LOW_SHARE)
-            .map(used -> 100 * used / job.budget() + " % of the storage budget are used");
+            .map(used -> 100 * used / job.budget() + " % of the storage budget is used");
     }
 
     /** A sentence for each large queue that keeps settled messages for ever, the largest first. */
     public Map<String, String> hoards(UUID tenant) {
         Map<String, String> hoards = new LinkedHashMap<>();
         job.queues(tenant).stream().filter(queue -> queue.keepsSettled() && queue.usedBytes() >= NOTICED_BYTES)
-            .forEach(queue -> hoards.put(queue.queue(), String.format(Locale.ROOT, "%s holds %,d MB, and keeps settled messages for ever",
+            .forEach(queue -> hoards.put(queue.queue(), String.format(Locale.ROOT, "%s holds %,d MB, and keeps settled messages forever",
                 queue.queue(), queue.usedBytes() / StorageJob.MEGABYTE)));
         return hoards;
     }

@@ -119,7 +119,7 @@ class ConsoleIT implements QueueJobs, QueueStates, WaitingTimers {
         long overflow = browser.overflow();
 
         assertAll(() -> assertEquals(List.of(), light), () -> assertEquals(List.of(), dark), () -> assertEquals(0, overflow, "scrolls sideways"),
-            () -> assertEquals(List.of(), browser.all("h1").stream().map(element -> element.getText()).filter("This is gone"::equals).toList()));
+            () -> assertEquals(List.of(), browser.all("h1").stream().map(element -> element.getText()).filter("Not found"::equals).toList()));
     }
 
     @Test
@@ -308,7 +308,7 @@ class ConsoleIT implements QueueJobs, QueueStates, WaitingTimers {
         browser.press("Delete…");
         browser.fill("typed", "..");
         browser.press("Delete the queue");
-        browser.awaitText("#results", "is deleted");
+        browser.awaitText("#results", "was deleted");
         assertEquals(404, broker.http().get("/api/v1/resources/queues/%2E%2E").status());
         browser.leave();
         // a refresh of the page may have met the deletion
@@ -454,7 +454,7 @@ class ConsoleIT implements QueueJobs, QueueStates, WaitingTimers {
     void saysThatAQueueIsGone() {
         browser.wide("light");
         browser.open("#/queues/" + Broker.unique("gone"));
-        browser.awaitText("h1", "This is gone");
+        browser.awaitText("h1", "Not found");
         browser.awaitText(".foot", "Version");
         browser.open("#/");
         // the browser reports each response with 404
@@ -501,7 +501,7 @@ class ConsoleIT implements QueueJobs, QueueStates, WaitingTimers {
         JsonNode message = Broker.messages(broker.pop(hanging, "consumerGroup=billing&subscriptionMode=all")).get(0);
         browser.wide("light");
         browser.open("#/partitions/" + message.get("partitionId").textValue());
-        browser.awaitText(".story", "waits for a worker");
+        browser.awaitText(".story", "is waiting for a consumer");
         browser.press("Skip the message");
         browser.press("Skip it");
         browser.awaitText(".story", "has settled everything");
@@ -531,7 +531,7 @@ class ConsoleIT implements QueueJobs, QueueStates, WaitingTimers {
         browser.picture("skip");
         browser.press("Skip it");
         browser.awaitText("#results", "Skipped");
-        browser.awaitText(".story", "1 message waits for a worker");
+        browser.awaitText(".story", "1 message is waiting for a consumer");
         assertEquals(0, browser.all(".lane .blocked").size());
         assertEquals(1, browser.all(".lane .dead").size());
         assertFalse(browser.await("main").getText().contains("Skip the message"), "the next message has not failed");

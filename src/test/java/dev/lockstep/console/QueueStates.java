@@ -134,7 +134,7 @@ interface QueueStates {
         browser().wide("light");
         for (String message : List.of("m1", "m3", "m7")) {
             browser().open("#/messages/" + partition + "/" + message);
-            browser().awaitText(".events", "north does not get it: its filter leaves it out");
+            browser().awaitText(".events", "north does not receive it: the filter does not match");
             browser().awaitText(".events", "all gets it after m0");
         }
         look("excluded-message");
@@ -186,7 +186,7 @@ interface QueueStates {
         CompletableFuture<Http.Response> waiting = broker.popAsync(queue, "wait=true&timeout=60000&consumerGroup=" + NORTH);
         browser().wide("light");
         browser().open("#/queues/" + queue);
-        browser().awaitText(".consumers", "1 waits");
+        browser().awaitText(".consumers", "1 is waiting");
         assertEquals(broker.http().get("/api/v1/workers?queue=" + queue).json().at("/waitingPops/0/node").asText(),
             texts(".consumers [data-label=Node]"));
         assertEquals("topic", texts(".heading > .soft"));
@@ -226,7 +226,7 @@ interface QueueStates {
         IntStream.range(0, 2).forEach(n -> fail(Broker.messages(Broker.ofTestServer().pop(queue, "")).get(0), "failed", "broken"));
         browser().wide("light");
         browser().open("#/queues/" + queue);
-        browser().awaitText(".attention h2", "pops without a group");
+        browser().awaitText(".attention h2", "default group");
         assertFalse(texts("main").contains("__QUEUE_MODE__"));
     }
 }

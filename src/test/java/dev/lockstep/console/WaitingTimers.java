@@ -57,7 +57,7 @@ interface WaitingTimers {
         Browser browser = browser();
         browser.wide("light");
         browser.open("#/timers?queue=" + reports.name());
-        browser.awaitText(row(1), "in " + rows.name() + ", a&b, for g; dead letters hold it too");
+        browser.awaitText(row(1), "in " + rows.name() + ", a&b, for g; also waits for dead letters");
         browser.awaitText(row(1), "2 open, 1 settled, 1 dead");
         browser.awaitText(row(2) + ":has(a[href*='state=delayed'])", "later, which is delayed");
         browser.awaitText(row(3) + ":has(a[href='#/timers?queue=" + rows.name() + "'])", "the timer inner");
@@ -101,7 +101,7 @@ interface WaitingTimers {
         browser.open("#/timers?queue=" + reports.name());
         browser.awaitText(row(5), "1 open");
         browser.block("*/bundles/b2*");
-        browser.awaitText(row(2), "Not counted: the server does not answer");
+        browser.awaitText(row(2), "Not counted: the server is not responding");
         browser.await(row(7) + " button").click();
         browser.awaitText(row(7), "1 open");
         browser.picture("timers-bundles-error");

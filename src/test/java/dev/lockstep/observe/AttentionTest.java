@@ -85,7 +85,8 @@ class AttentionTest {
 
         assertEquals(State.STUCK, state(stuck));
         Item item = items(stuck).get(0);
-        assertEquals("billing has not settled the next message on partition order-7 of orders for 12 minutes; 14 wait", item.message());
+        assertEquals("billing has not settled the next message on partition order-7 of orders for 12 minutes; 14 messages waiting",
+            item.message());
         assertEquals(7, item.place().partitionId());
         assertEquals(ago(720), item.since());
         assertEquals("no such customer", item.error());
@@ -96,7 +97,8 @@ class AttentionTest {
         Item item = items(queue(60, 0, failing(20, 5))).get(0);
 
         assertEquals(Kind.RETRYING, item.kind());
-        assertEquals("billing has failed 3 times with a message on partition order-7 of orders; 14 wait", item.message());
+        assertEquals("billing has failed 3 times to process a message on partition order-7 of orders; 14 messages waiting",
+            item.message());
         assertEquals("no such customer", item.error());
     }
 
@@ -122,7 +124,8 @@ class AttentionTest {
 
         assertEquals(Kind.PAUSED, item.kind());
         assertEquals(ago(600), item.since());
-        assertEquals("billing gets nothing from orders because it is paused; 14 wait", item.message());
+        assertEquals("billing receives no messages from orders because it is paused; 14 messages waiting",
+            item.message());
     }
 
     @Test
@@ -143,7 +146,7 @@ class AttentionTest {
         Queue unread = queue(60, 0, group(null, 61, -1));
 
         assertEquals(State.UNREAD, state(unread));
-        assertEquals("Nobody reads orders; 14 wait", items(unread).get(0).message());
+        assertEquals("No consumer has read orders; 14 messages waiting", items(unread).get(0).message());
     }
 
     @Test
@@ -220,7 +223,7 @@ class AttentionTest {
     @Test
     void aGroupWhoseConsumersAreGoneIsStalledAfterHalfAMinute() {
         assertEquals(State.OK, state(queue(300, 0, group("billing", 90, 30))));
-        assertEquals("billing has settled nothing on orders for 31 seconds; 14 wait",
+        assertEquals("billing has settled nothing on orders for 31 seconds; 14 messages waiting",
             items(queue(300, 0, group("billing", 90, 31))).get(0).message());
     }
 

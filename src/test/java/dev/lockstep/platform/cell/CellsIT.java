@@ -99,9 +99,9 @@ class CellsIT {
             browser.await("#token").sendKeys(TokensAndCells.adminToken(), Keys.ENTER);
             browser.awaitText(".foot", "admin");
             browser.open("#/queues/only-in-eu");
-            browser.awaitText("h1", "This is gone");
+            browser.awaitText("h1", "Not found");
             browser.fill("cell", "eu");
-            browser.awaitText(".band", "You see the cell eu");
+            browser.awaitText(".band", "You are viewing the cell eu");
             browser.run("location.hash = '#/queues/only-in-eu'");
             browser.awaitText("h1", "only-in-eu");
         }
