@@ -10,6 +10,7 @@
   <dependencies>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-client</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-jdbc</artifactId><version>${version.spring-boot}</version></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-messaging</artifactId><version>${version.spring}</version></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-actuator</artifactId><version>${version.spring-boot}</version><optional>true</optional></dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-orm</artifactId><version>${version.spring}</version><optional>true</optional></dependency>

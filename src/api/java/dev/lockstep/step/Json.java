@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.lockstep.internal.PayloadCodecs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
@@ -22,14 +23,16 @@ public final class Json {
     private static final Json NULL = checked("null");
 
     private final String text;
+    private final PayloadCodecs.Codec codec;
 
     /** @throws IllegalArgumentException if the text is not one JSON value */
     public Json(String text) {
-        this(requireJson(text), true);
+        this(requireJson(text), null);
     }
 
-    private Json(String text, boolean checked) {
+    private Json(String text, PayloadCodecs.Codec codec) {
         this.text = text;
+        this.codec = codec;
     }
 
     /** New parsers that accept all that the server accepts. */
@@ -43,7 +46,7 @@ public final class Json {
 
     /** For text that is known to be JSON, such as a value of a parsed body. It is not checked again. */
     public static Json checked(String text) {
-        return new Json(text, true);
+        return new Json(text, null);
     }
 
     /**
@@ -67,6 +70,18 @@ public final class Json {
             throw new IllegalArgumentException("cannot be written as JSON: " + value.getClass().getName() + ": " + e.getOriginalMessage(),
                 e);
         }
+    }
+
+    /**
+     * Converts the payload of a message. In a Spring Boot application with the starter, the application's mapper writes the value, and
+     * reads it in {@link #as}. Elsewhere this is the same as {@link #of(Object)}.
+     */
+    public static Json ofPayload(Object value) {
+        PayloadCodecs.Codec codec = PayloadCodecs.current();
+        if (codec == null || value == null) {
+            return of(value);
+        }
+        return new Json(value instanceof Json json ? json.text : requireJson(codec.write(value)), codec);
     }
 
     private static String requireJson(String text) {
@@ -124,7 +139,7 @@ public final class Json {
      * @throws IllegalArgumentException if Jackson cannot read it as this type
      */
     public Object as(Type type) {
-        return read(type, Mappers.current());
+        return codec == null ? read(type, Mappers.current()) : codec.read(text, type);
     }
 
     /** The value as an object that this mapper reads from it. */
@@ -164,7 +179,7 @@ public final class Json {
                 inString = !inString;
             }
         }
-        return compact == null ? this : checked(compact.toString());
+        return compact == null ? this : new Json(compact.toString(), codec);
     }
 
     @Override

@@ -38,7 +38,7 @@ public record Push(String queue, String partition, String transactionId, UUID tr
 
     /** A message for the partition {@code Default}. The payload is anything that {@link Json#of} accepts. */
     public static Push to(String queue, Object payload) {
-        return new Push(queue, null, null, null, Json.of(payload));
+        return new Push(queue, null, null, null, Json.ofPayload(payload));
     }
 
     /** The same message for another partition. */

@@ -35,7 +35,7 @@ public sealed interface Timer {
      * @param payload anything that {@link Json#of} accepts
      */
     static Schedule schedule(String queue, String timerKey, Duration delay, String transactionId, Object payload) {
-        byte[] json = Json.of(payload).text().getBytes(StandardCharsets.UTF_8);
+        byte[] json = Json.ofPayload(payload).text().getBytes(StandardCharsets.UTF_8);
         return new Schedule(queue, timerKey, null, delay, transactionId, json, false);
     }
 

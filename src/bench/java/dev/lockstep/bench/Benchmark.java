@@ -49,7 +49,7 @@ class Benchmark {
                 bench.makeLimit();
             }
             if (!scenarios.stream().allMatch(one -> one instanceof JobScenario || one instanceof MdbScenario
-                || one instanceof SpringWakeScenario)) {
+                || one instanceof SpringWakeScenario || one instanceof SpringRegularScenario)) {
                 for (Bench build : baseline == null ? List.of(bench) : List.of(bench, baseline.bench())) {
                     build.fillSource(options.sized(500, 2000));
                     warmUp(build);

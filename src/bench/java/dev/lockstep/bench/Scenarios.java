@@ -40,6 +40,7 @@ final class Scenarios {
         all.add(new SqlPushScenario());
         all.add(new SqlWakeScenario("sql-wake", Duration.ZERO, 100));
         all.add(new SqlWakeScenario("sql-wake-idle", Duration.ofMillis(600), 30));
+        all.add(new SpringRegularScenario("jobs-spring-regular"));
         all.add(new SpringWakeScenario("spring-wake"));
         all.add(new IntakeScenario("sql-backlog", false));
         all.add(new SqlTurnsScenario("sql-turns"));

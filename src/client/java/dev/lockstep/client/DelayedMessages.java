@@ -29,7 +29,8 @@ public record DelayedMessages(List<Entry> messages, @Nullable String next) {
     static DelayedMessages of(JsonNode page) {
         return new DelayedMessages(StepJson.stream(page.required("messages")).map(row -> new Entry(UUID.fromString(row.path("id").asText()),
             row.path("partition").asText(), row.path("transactionId").asText(), Instant.parse(row.path("dueAt").asText()),
-            row.path("priority").asInt(), ResponseJson.headers(row), ResponseJson.value(row.get("data")))).toList(),
+            row.path("priority").asInt(), ResponseJson.headers(row),
+            Json.ofPayload(ResponseJson.value(row.get("data"))))).toList(),
             page.path("next").textValue());
     }
 }

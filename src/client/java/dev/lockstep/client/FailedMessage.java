@@ -22,7 +22,8 @@ public record FailedMessage(UUID id, String queue, @Nullable String partition, S
                             Map<String, String> headers, String error, long retries, Instant failedAt) {
     static FailedMessage of(JsonNode row) {
         return new FailedMessage(UUID.fromString(row.path("id").asText()), row.path("queue").asText(), row.path("partition").textValue(),
-            row.path("consumerGroup").asText(), row.path("transactionId").asText(), ResponseJson.value(row.get("data")),
+            row.path("consumerGroup").asText(), row.path("transactionId").asText(),
+            Json.ofPayload(ResponseJson.value(row.get("data"))),
             ResponseJson.headers(row), row.path("errorMessage").asText(""), row.path("retryCount").asLong(),
             StepJson.instant(row, "failedAt"));
     }

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -286,12 +287,35 @@ public final class LockstepClient implements RemoteLockstep {
      * @throws CallFailedException if all are unhealthy or away
      */
     public String checkHealth() {
+        return askFirstToAnswer(server -> server.get("/health").path("version").asText());
+    }
+
+    /**
+     * Fixes the filter of a new group, and its start if that is "from now", as the first pop would. No message is taken. The servers are
+     * asked as in {@link #checkHealth}.
+     *
+     * @return whether the group has a filter
+     * @throws CallFailedException with the code {@code where_mismatch} if the group has another filter than the subscription names
+     */
+    public boolean registerGroup(Subscription subscription) {
+        return askFirstToAnswer(server -> {
+            boolean isFiltered = server.get(subscription.emptyPopPath()).path("filtered").asBoolean();
+            if (!isFiltered && !subscription.fromStart() && subscription.where().isBlank() && !subscription.group().isEmpty()) {
+                server.post("/api/v1/pull/open",
+                    NODES.objectNode().put("queue", subscription.queue()).put("consumerGroup", subscription.group()));
+            }
+            return isFiltered;
+        });
+    }
+
+    private <T> T askFirstToAnswer(Function<RepeatableCalls, T> question) {
         CallFailedException failure = null;
         for (Calls server : calls.toEach(Duration.ofSeconds(3))) {
             try {
-                return new RepeatableCalls(server).get("/health").path("version").asText();
+                return question.apply(new RepeatableCalls(server));
             } catch (CallFailedException e) {
-                failure = e;
+                // a rejection says more than a node that is down
+                failure = failure != null && failure.status() == 400 ? failure : e;
             }
         }
         throw failure;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.step.Ack;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.UUID;
 
 /**
  * Which messages a {@link Consumer} handles, and how.
@@ -140,7 +141,16 @@ public record Subscription(String queue, String group, boolean fromStart, int co
     }
 
     String popPath(int batch, int partitions, Duration wait) {
-        return "/api/v1/pop/queue/" + Calls.encoded(queue) + "?batch=" + batch + "&partitions=" + Math.min(partitions, MAX_PARTITIONS)
+        return "/api/v1/pop/queue/" + Calls.encoded(queue) + popQuery(batch, partitions, wait);
+    }
+
+    /** A pop that takes nothing, because no partition has this name. */
+    String emptyPopPath() {
+        return "/api/v1/pop/queue/" + Calls.encoded(queue) + "/partition/" + UUID.randomUUID() + popQuery(1, 1, Duration.ZERO);
+    }
+
+    private String popQuery(int batch, int partitions, Duration wait) {
+        return "?batch=" + batch + "&partitions=" + Math.min(partitions, MAX_PARTITIONS)
             + (wait.isZero() ? "" : "&wait=true&timeout=" + wait.toMillis()) + "&leaseSeconds=" + leaseSeconds
             + "&subscriptionMode=" + mode() + "&consumerGroup=" + Calls.encoded(group)
             + (where.isBlank() ? "" : "&where=" + Calls.encoded(where));

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -31,7 +30,6 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.core.type.filter.AssignableTypeFilter;
-import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 /** Finds the beans that have an annotation of Lockstep, and their classes behind any proxy. */
@@ -46,13 +44,6 @@ final class ApplicationBeans {
 
     ConfigurableListableBeanFactory factory() {
         return factory;
-    }
-
-    /** Fills in the placeholders. */
-    String text(String value) {
-        String text = Objects.toString(factory.resolveEmbeddedValue(value), "");
-        Assert.isTrue(!text.contains("${"), () -> "no property fills in " + text);
-        return text;
     }
 
     /** The packages of the {@code @SpringBootApplication}. */

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -22,6 +23,7 @@ final class Declarations implements AutoCloseable {
 
     private final LockstepClient client;
     private final ApplicationBeans beans;
+    private final AttributeResolver attributes;
     private final DeclaredQueues queues;
     private final DeclaredSchedules schedules;
     private final Thread later = new Thread(this::finish, "lockstep-queues");
@@ -30,6 +32,7 @@ final class Declarations implements AutoCloseable {
     Declarations(LockstepClient client, ApplicationBeans beans, Environment environment) {
         this.client = client;
         this.beans = beans;
+        this.attributes = new AttributeResolver(beans.factory());
         this.queues = new DeclaredQueues(client);
         this.schedules = new DeclaredSchedules(client, beans, environment);
         later.setDaemon(true);
@@ -37,7 +40,8 @@ final class Declarations implements AutoCloseable {
 
     /** Before the database is initialised: the queues that are known by then, if the server answers. */
     void declareQueuesEarly() {
-        beans.declared().forEach(this::addQueues);
+        // an expression may need a bean that needs the database
+        beans.declared().forEach(type -> addQueues(type, attribute -> !attributes.hasExpression(attribute)));
         if (!queues.isDone() && absence() == null) {
             queues.declare();
         }
@@ -46,7 +50,7 @@ final class Declarations implements AutoCloseable {
     /** Throws if the server refuses something. If it is away, this goes on in the background. */
     void declare() {
         Set<Class<?>> classes = new LinkedHashSet<>(beans.all().values());
-        classes.forEach(this::addQueues);
+        classes.forEach(type -> addQueues(type, attribute -> true));
         classes.forEach(schedules::add);
         if (!queues.isDone() || !schedules.isEmpty()) {
             RuntimeException away = absence();
@@ -60,12 +64,12 @@ final class Declarations implements AutoCloseable {
         later.start();
     }
 
-    private void addQueues(Class<?> type) {
+    private void addQueues(Class<?> type, Predicate<String> isResolvable) {
         try {
-            ApplicationBeans.listenersOf(type).values().stream().map(listener -> beans.text(listener.queue()))
+            ApplicationBeans.listenersOf(type).values().stream().map(LockstepListener::queue).filter(isResolvable).map(attributes::resolve)
                 .filter(queue -> !queue.isEmpty()).forEach(queue -> queues.add(queue, List.of()));
-            ApplicationBeans.queuesOf(type)
-                .forEach(queue -> queues.add(beans.text(queue.name()), Stream.of(queue.options()).map(beans::text).toList()));
+            ApplicationBeans.queuesOf(type).stream().filter(queue -> isResolvable.test(queue.name())).forEach(queue -> queues
+                .add(attributes.resolve(queue.name()), Stream.of(queue.options()).filter(isResolvable).map(attributes::resolve).toList()));
         } catch (IllegalArgumentException e) {
             throw new IllegalStateException("a queue of " + type.getName() + " is refused: " + e.getMessage(), e);
         }

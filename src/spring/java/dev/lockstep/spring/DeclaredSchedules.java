@@ -19,6 +19,7 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
@@ -31,6 +32,7 @@ final class DeclaredSchedules {
 
     private final LockstepClient client;
     private final ApplicationBeans beans;
+    private final AttributeResolver attributes;
     private final Environment environment;
     private final Map<String, Schedule> schedules = new LinkedHashMap<>();
 
@@ -40,6 +42,7 @@ final class DeclaredSchedules {
     DeclaredSchedules(LockstepClient client, ApplicationBeans beans, Environment environment) {
         this.client = client;
         this.beans = beans;
+        this.attributes = new AttributeResolver(beans.factory());
         this.environment = environment;
     }
 
@@ -50,15 +53,19 @@ final class DeclaredSchedules {
             return;
         }
         try {
+            if (text(type, "cron", declared.cron()).equals(ScheduledTaskRegistrar.CRON_DISABLED)) {
+                return;
+            }
             Collection<LockstepListener> listeners = ApplicationBeans.listenersOf(type).values();
             Assert.isTrue(listeners.size() == 1, "the class needs exactly one @LockstepListener, which gets the runs");
             LockstepListener listener = listeners.iterator().next();
-            Push message = Push.to(beans.text(listener.queue()), new Json(text(type, "payload", declared.payload())))
+            Push message = Push.to(attributes.resolve(listener.queue()), new Json(text(type, "payload", declared.payload())))
                 .partition(text(type, "partition", declared.partition()))
                 .headers(application().map(name -> Map.of(APPLICATION, name, DECLARATION, declaration(type))).orElse(Map.of()));
             String name = text(type, "name", declared.name());
             Assert.isNull(schedules.put(name.isEmpty() ? type.getName() : name,
-                new Schedule(type, when(type, declared, beans.text(listener.group())), message)), "another schedule has its name");
+                new Schedule(type, when(type, declared, attributes.resolve(listener.group())), message)),
+                "another schedule has its name");
         } catch (IllegalArgumentException | DateTimeException e) {
             throw refusal(type, e);
         }
@@ -75,7 +82,7 @@ final class DeclaredSchedules {
     }
 
     private String text(Class<?> type, String name, String annotated) {
-        return beans.text(option(type, name, String.class, annotated));
+        return attributes.resolve(option(type, name, String.class, annotated));
     }
 
     /** A property overrides each value, under the same name as in the server. */

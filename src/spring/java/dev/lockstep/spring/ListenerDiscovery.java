@@ -4,11 +4,13 @@ import dev.lockstep.client.LockstepClient;
 import dev.lockstep.client.RemoteLockstep.Consuming;
 import dev.lockstep.client.Subscription;
 import dev.lockstep.client.Transactor;
+import dev.lockstep.worker.spi.Mode;
 import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,10 +18,13 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.core.convert.ConversionException;
+import org.springframework.core.convert.support.DefaultConversionService;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
@@ -37,17 +42,31 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
     private static final Set<Integer> JOINING = Set.of(TransactionDefinition.PROPAGATION_REQUIRED,
         TransactionDefinition.PROPAGATION_SUPPORTS, TransactionDefinition.PROPAGATION_MANDATORY);
 
-    record Listener(String name, Subscription subscription, Transactor transactions, ListenerMethod handler) {
+    /** {@code transactions} is null in regular mode. */
+    record Listener(String name, Subscription subscription, @Nullable Transactor transactions, ListenerMethod handler) {
+        /** The most connections that the starter holds for it. */
+        int connections() {
+            return transactions == null ? 0 : subscription.concurrency();
+        }
+
         Consuming start(LockstepClient client) {
-            return handler.takesLists() ? client.consumeLists(subscription, transactions, handler::call)
+            if (transactions == null) {
+                return client.consume(subscription, new RegularListener(handler));
+            }
+            return handler.parameters().takesBatches() ? client.consumeLists(subscription, transactions, handler::call)
                 : client.consume(subscription, transactions, (message, transaction) -> handler.call(List.of(message), transaction));
         }
     }
 
     List<Listener> listeners() {
         List<Listener> all = new ArrayList<>();
-        beans.all().forEach((bean, type) -> ApplicationBeans.listenersOf(type)
-            .forEach((method, annotation) -> all.add(listener(bean, type, method, annotation))));
+        Set<String> ids = new HashSet<>();
+        beans.all().forEach((bean, type) -> ApplicationBeans.listenersOf(type).forEach((method, annotation) -> {
+            Listener one = listener(bean, type, method, annotation);
+            // overloaded methods share their default id
+            Assert.state(ids.add(one.name()) || annotation.id().isEmpty(), () -> "two listeners have the id " + one.name());
+            all.add(one);
+        }));
         Map<List<String>, Listener> firstOfGroup = new HashMap<>();
         for (Listener one : all) {
             requireAlike(firstOfGroup.computeIfAbsent(List.of(one.subscription().queue(), one.subscription().group()), group -> one), one);
@@ -57,7 +76,7 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
 
     /** Each message of a group goes to any one of its listeners. */
     private static void requireAlike(Listener first, Listener other) {
-        boolean isSameType = first.handler().payloadType().equals(other.handler().payloadType());
+        boolean isSameType = first.handler().parameters().payloadType().equals(other.handler().parameters().payloadType());
         Assert.state(isSameType && first.subscription().where().strip().equals(other.subscription().where().strip()),
             () -> "the listeners " + first.name() + " and " + other.name() + " are refused: they have different "
                 + (isSameType ? "filters" : "payload types") + ", but share a group of the queue " + first.subscription().queue()
@@ -68,10 +87,15 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
     private Listener listener(String bean, Class<?> type, Method method, LockstepListener annotation) {
         String name = bean + "." + method.getName();
         try {
+            name = setting(annotation.id(), Function.identity(), name);
             Subscription subscription = subscription(annotation);
-            ListenerObserver observer = new ListenerObserver(name, subscription.group(), observations, events);
-            return new Listener(name, subscription.observer(observer), observer.around(transactor(name, type, method)),
-                new ListenerMethod(beans.factory().getBean(bean), type, method, payloads));
+            Mode mode = annotation.mode();
+            boolean hasBatchSize = subscription.messagesPerTransaction() > 1 || !annotation.messagesPerTransaction().isEmpty();
+            ListenerMethod handler = new ListenerMethod(beans.factory().getBean(bean), type, method, mode,
+                new ListenerArguments(type, method, mode, hasBatchSize, payloads, new AttributeResolver(beans.factory())));
+            ListenerObserver observer = new ListenerObserver(name, subscription.group(), handler, observations, events);
+            return new Listener(name, subscription.observer(observer),
+                mode == Mode.REGULAR ? null : observer.around(transactor(name, type, method)), handler);
         } catch (IllegalArgumentException e) {
             throw new IllegalStateException("the @LockstepListener " + name + " is refused: " + e.getMessage(), e);
         }
@@ -81,27 +105,34 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
         Duration first = setting(listener.retryDelay(), DurationStyle::detectAndParse, defaults.retryDelay());
         Duration longest = setting(listener.maxRetryDelay(), DurationStyle::detectAndParse,
             first.compareTo(defaults.maxRetryDelay()) > 0 ? first : defaults.maxRetryDelay());
+        boolean isRegular = listener.mode() == Mode.REGULAR;
+        int batchSize = setting(listener.messagesPerTransaction(), Integer::valueOf, isRegular ? 1 : defaults.messagesPerTransaction());
+        Assert.isTrue(!isRegular || batchSize == 1, "in regular mode it has no transaction, so remove messagesPerTransaction");
         return new Subscription(text(listener.queue()), text(listener.group()), !listener.fromNow(),
             setting(listener.concurrency(), Integer::valueOf, defaults.concurrency()),
             setting(listener.leaseSeconds(), Integer::valueOf, defaults.leaseSeconds()), text(listener.where()), first, longest)
-            .messagesPerTransaction(setting(listener.messagesPerTransaction(), Integer::valueOf, defaults.messagesPerTransaction()))
+            .messagesPerTransaction(batchSize)
             .leaseAhead(setting(listener.leaseAhead(), ListenerDiscovery::flag, defaults.leaseAhead()));
     }
 
     private static boolean flag(String text) {
-        Assert.isTrue(text.equals("true") || text.equals("false"), () -> "leaseAhead is true or false, not " + text);
-        return text.equals("true");
+        try {
+            return Boolean.TRUE.equals(DefaultConversionService.getSharedInstance().convert(text, Boolean.class));
+        } catch (ConversionException e) {
+            throw new IllegalArgumentException("leaseAhead is true or false, not " + text, e);
+        }
     }
 
     private <T> T setting(String value, Function<String, T> parser, T otherwise) {
-        return text(value).isBlank() ? otherwise : parser.apply(text(value).strip());
+        String text = text(value).strip();
+        return text.isEmpty() ? otherwise : parser.apply(text);
     }
 
     private String text(String value) {
-        return beans.text(value);
+        return new AttributeResolver(beans.factory()).resolve(value);
     }
 
-    /** An application without listeners needs no data source. */
+    /** An application without transactional listeners needs no data source. */
     SqlPushes sql() {
         return templates.getObject().sql();
     }

@@ -1,21 +1,16 @@
 package dev.lockstep.spring;
 
-import dev.lockstep.client.TransactionalHandler.Transaction;
-import dev.lockstep.step.Json;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Message;
+import dev.lockstep.worker.spi.Mode;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.Assert;
@@ -26,64 +21,47 @@ import org.springframework.util.ReflectionUtils;
 final class ListenerMethod {
     private final Object bean;
     private final Method method;
-    private final List<Type> parameters;
-    private final PayloadConverter payloads;
+    private final Mode mode;
+    private final ListenerArguments parameters;
 
     /** Throws an {@link IllegalArgumentException} if the method cannot be a listener. */
-    ListenerMethod(Object bean, Class<?> type, Method declared, PayloadConverter payloads) {
+    ListenerMethod(Object bean, Class<?> type, Method declared, Mode mode, ListenerArguments parameters) {
         this.bean = bean;
-        this.payloads = payloads;
-        parameters = Stream.of(declared.getGenericParameterTypes()).map(one -> GenericTypeResolver.resolveType(one, type)).toList();
-        Assert.isTrue(parameters.stream().filter(ListenerMethod::isPayload).count() <= 1,
-            "it may take one payload, a Message and a Transaction, and nothing else");
-        Assert.isTrue(!takesLists() || parameters.stream().filter(one -> one != Transaction.class).count() == 1,
-            "beside a List<Message> it may take only a Transaction");
+        this.mode = mode;
+        this.parameters = parameters;
         Assert.isTrue(declared.getReturnType() == void.class || declared.getReturnType() == HandlerResult.class,
             "it must return void or a HandlerResult");
         Assert.isTrue(!AnnotatedElementUtils.hasAnnotation(declared, Async.class)
             && !AnnotatedElementUtils.hasAnnotation(type, Async.class),
-            "with @Async it would run outside the transaction of its ack");
+            "with @Async its message would be acked before it has run");
         Assert.isTrue(!AopUtils.isCglibProxy(bean) || !Modifier.isFinal(declared.getModifiers()),
             "it is final, so it would run on the proxy of its bean, whose fields are empty");
         method = AopUtils.selectInvocableMethod(declared, bean.getClass());
         ReflectionUtils.makeAccessible(method);
-        AdviceGuard.install(bean);
+        if (mode == Mode.TRANSACTIONAL) {
+            AdviceGuard.install(bean);
+        }
     }
 
-    /** {@link Json} if it takes any payload. */
-    Type payloadType() {
-        return parameters.stream().filter(ListenerMethod::isPayload).findFirst().orElse(Json.class);
+    ListenerArguments parameters() {
+        return parameters;
     }
 
-    private static boolean isPayload(Type parameter) {
-        return parameter != Message.class && parameter != Transaction.class && !isList(parameter);
-    }
-
-    boolean takesLists() {
-        return parameters.stream().anyMatch(ListenerMethod::isList);
-    }
-
-    private static boolean isList(Type parameter) {
-        return parameter instanceof ParameterizedType list && list.getRawType() == List.class
-            && list.getActualTypeArguments()[0] == Message.class;
-    }
-
-    /** There are several messages only if it {@link #takesLists}. */
-    HandlerResult call(List<Message> messages, Transaction transaction) throws Exception {
-        Message message = messages.get(0);
-        @Nullable Object[] arguments = new Object[parameters.size()];
-        for (int i = 0; i < arguments.length; i++) {
-            Type type = parameters.get(i);
-            try {
-                arguments[i] = type == Message.class ? message : type == Transaction.class ? transaction
-                    : isList(type) ? messages : payload(message, type);
-            } catch (Exception e) {
-                return HandlerResult.deadLetter("the payload cannot be read as " + type.getTypeName() + ": "
-                    + PayloadConverters.describe(e));
-            }
+    /** Takes the same as {@link ListenerArguments#resolve}. */
+    HandlerResult call(List<Message> messages, Object context) throws Exception {
+        if (!parameters.fitOneCall(messages)) {
+            // the consumer repeats a batch one message at a time, and counts no attempt
+            return HandlerResult.abandon("each message needs a call of its own");
+        }
+        @Nullable Object[] arguments;
+        try {
+            arguments = parameters.resolve(messages, context);
+        } catch (IllegalArgumentException unreadable) {
+            return HandlerResult.deadLetter(String.valueOf(unreadable.getMessage()));
         }
         try {
-            Object result = AdviceGuard.call(bean, method, arguments);
+            Object result = mode == Mode.TRANSACTIONAL ? AdviceGuard.call(bean, method, arguments)
+                : AopUtils.invokeJoinpointUsingReflection(bean, method, arguments);
             return method.getReturnType() == void.class ? HandlerResult.completed()
                 : (HandlerResult) Objects.requireNonNull(result, "the listener returned no result");
         } catch (Exception | Error e) {
@@ -91,9 +69,5 @@ final class ListenerMethod {
         } catch (Throwable other) {
             throw new InvocationTargetException(other);
         }
-    }
-
-    private @Nullable Object payload(Message message, Type type) throws Exception {
-        return type == Json.class ? Json.checked(message.payload()) : payloads.read(message.payload(), type);
     }
 }

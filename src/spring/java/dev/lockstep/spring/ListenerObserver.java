@@ -35,6 +35,7 @@ final class ListenerObserver implements ConsumerObserver {
 
     private final String listener;
     private final String group;
+    private final ListenerMethod method;
     private final Supplier<ObservationRegistry> observations;
     private final ApplicationEventPublisher events;
 
@@ -50,14 +51,16 @@ final class ListenerObserver implements ConsumerObserver {
         }
     }
 
-    ListenerObserver(String listener, String group, Supplier<ObservationRegistry> observations, ApplicationEventPublisher events) {
+    ListenerObserver(String listener, String group, ListenerMethod method, Supplier<ObservationRegistry> observations,
+                     ApplicationEventPublisher events) {
         this.listener = listener;
         this.group = group;
+        this.method = method;
         this.observations = observations;
         this.events = events;
     }
 
-    /** The listener must use these transactions, which end the observation of their last call. */
+    /** A transactional listener must use these transactions, which end the observation of their last call. */
     Transactor around(Transactor transactions) {
         return work -> {
             try {
@@ -73,19 +76,34 @@ final class ListenerObserver implements ConsumerObserver {
     @Override
     public <T> T aroundCall(List<ReceivedMessage> messages, Callable<T> handler) throws Exception {
         endCall(null);
+        if (messages.size() > 1 && !method.parameters().fitOneCall(messages.stream().map(ReceivedMessage::message).toList())) {
+            // the listener is not called for this batch
+            return handler.call();
+        }
         Call call = new Call(Observations.process(observations.get(), group, messages));
         LAST_CALL.set(call);
         fillMdc(messages.get(0).message());
         try {
             T result = handler.call();
-            if (result instanceof HandlerResult chosen && chosen.kind() != HandlerResult.Kind.COMPLETED) {
-                call.observation.lowCardinalityKeyValue(Observations.ERROR, String.valueOf(chosen.kind()).toLowerCase(Locale.ROOT));
-                call.hasOutcome = true;
+            if (result instanceof HandlerResult chosen) {
+                recordResult(chosen);
+            } else {
+                // a regular listener's step: no commit follows
+                endCall(null);
             }
             return result;
         } catch (Throwable failure) {
             endCall(failure);
             throw failure;
+        }
+    }
+
+    /** Tags the current call if its result is not a success. */
+    static void recordResult(HandlerResult result) {
+        Call call = LAST_CALL.get();
+        if (call != null && result.kind() != HandlerResult.Kind.COMPLETED) {
+            call.observation.lowCardinalityKeyValue(Observations.ERROR, String.valueOf(result.kind()).toLowerCase(Locale.ROOT));
+            call.hasOutcome = true;
         }
     }
 

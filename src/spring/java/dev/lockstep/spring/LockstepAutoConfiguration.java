@@ -1,6 +1,7 @@
 package dev.lockstep.spring;
 
 import dev.lockstep.client.LockstepClient;
+import dev.lockstep.internal.PayloadCodecs;
 import io.micrometer.observation.ObservationRegistry;
 import java.net.URI;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
@@ -42,7 +44,15 @@ public class LockstepAutoConfiguration {
     }
 
     @Bean
+    ApplicationCodec lockstepApplicationCodec(ConfigurableListableBeanFactory beans) {
+        ApplicationCodec codec = new ApplicationCodec(beans);
+        PayloadCodecs.register(codec);
+        return codec;
+    }
+
+    @Bean
     @ConditionalOnMissingBean
+    @DependsOn("lockstepApplicationCodec")
     LockstepClient lockstepClient(LockstepProperties properties, ObjectProvider<LockstepConnectionDetails> details, Environment environment,
                                   BeanFactory beans) {
         String token = StringUtils.hasText(properties.token()) ? properties.token() : null;
@@ -73,12 +83,16 @@ public class LockstepAutoConfiguration {
 
     @Bean
     LockstepListeners lockstepListeners(LockstepClient client, Declarations declarations, BeanHooks hooks, PayloadConverter payloads,
-                                        LockstepProperties properties, ApplicationContext context) {
+                                        LockstepProperties properties, ApplicationCodec codec, ApplicationContext context) {
         ListenerDiscovery discovery = new ListenerDiscovery(hooks.beans(), properties.listener(),
             context.getBeanProvider(LockstepTemplate.class), payloads,
             Observations.registry(context.getBeanProvider(ObservationRegistry.class)), context);
-        return new LockstepListeners(client, discovery, declarations, new CompositeDataSourcePoolMetadataProvider(
-            context.getBeanProvider(DataSourcePoolMetadataProvider.class).orderedStream().toList()));
+        DataSourcePoolMetadataProvider pools = new CompositeDataSourcePoolMetadataProvider(
+            context.getBeanProvider(DataSourcePoolMetadataProvider.class).orderedStream().toList());
+        // as Spring Boot's Threading decides, which versions 3 and 4 have in different packages
+        boolean usesVirtualThreads = context.getEnvironment().getProperty("spring.threads.virtual.enabled", boolean.class, false)
+            && Runtime.version().feature() >= 21;
+        return new LockstepListeners(new ListenerStarter(client, pools, codec, usesVirtualThreads), discovery, declarations);
     }
 
     /** Reads the property as {@link LockstepProperties} does, which also takes {@code off} for false. */

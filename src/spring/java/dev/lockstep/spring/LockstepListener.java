@@ -1,5 +1,6 @@
 package dev.lockstep.spring;
 
+import dev.lockstep.worker.spi.Mode;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -8,17 +9,18 @@ import java.lang.annotation.Target;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Calls a method of a bean for each message of a queue, in a transaction that also acks the message. Any exception rolls it back.
+ * Marks a method of a bean as the listener of a queue. By default the method runs in a transaction that also acks the message, and any
+ * exception rolls that transaction back.
  * <pre>
  * &#64;LockstepListener(queue = "orders", group = "payments")
  * public void pay(OrderPlaced order) { … }
  * </pre>
- * The method may take the payload, as any type that the {@link PayloadConverter} reads, a {@link dev.lockstep.worker.spi.Message} and a
- * {@link dev.lockstep.client.TransactionalHandler.Transaction}. It returns nothing or a {@link dev.lockstep.worker.spi.HandlerResult}.
- * With a {@code List<Message>} in place of payload and message, it gets all messages of a transaction in one call.
- * A {@code @Transactional} on it may choose the isolation level, the timeout and the transaction manager.
+ * The method may take the payload as any type that the {@link PayloadConverter} reads, {@code @Header} parameters, a
+ * {@link dev.lockstep.worker.spi.Message} and a {@link dev.lockstep.client.TransactionalHandler.Transaction}. A batch listener sets
+ * {@link #messagesPerTransaction}, and takes a list of payloads or a {@code List<Message>}. The method returns nothing or a
+ * {@link dev.lockstep.worker.spi.HandlerResult}. {@code @Transactional} may choose the isolation level, timeout and transaction manager.
  *
- * <p>Each text may hold placeholders. An empty setting stands for its property {@code lockstep.listener.*}.
+ * <p>String attributes may contain property placeholders and SpEL expressions. An empty one defaults to {@code lockstep.listener.*}.
  */
 @NullMarked
 @Documented
@@ -27,6 +29,16 @@ import org.jspecify.annotations.NullMarked;
 public @interface LockstepListener {
     /** The queue. It is created if it does not exist. */
     String queue();
+
+    /** The unique name of the listener in {@link LockstepListeners}, logs and events. The default is {@code beanName.methodName}. */
+    String id() default "";
+
+    /**
+     * Use {@link Mode#REGULAR} for long-running jobs and calls to other systems. The method then runs without a transaction or a
+     * connection, its lease is renewed, and the message is acked after it returns. In place of a {@code Transaction} it may take a
+     * {@link dev.lockstep.client.StepHandler.Delivery}.
+     */
+    Mode mode() default Mode.TRANSACTIONAL;
 
     /** Each group gets all messages of the queue. Without one, the listener shares them with all consumers that name no group. */
     String group() default "";

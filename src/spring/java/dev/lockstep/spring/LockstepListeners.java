@@ -1,8 +1,8 @@
 package dev.lockstep.spring;
 
-import dev.lockstep.client.LockstepClient;
 import dev.lockstep.client.RemoteLockstep.Consuming;
 import dev.lockstep.spring.ListenerDiscovery.Listener;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,40 +11,36 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
-import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.util.Assert;
 
 /**
  * Declares the application's queues before its web server starts, and runs its {@link LockstepListener} methods. Inject it to start and
- * stop them yourself.
+ * stop them yourself, all together or one by its {@link LockstepListener#id}.
  */
 @NullMarked
 public final class LockstepListeners implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
-    /** For the rest of the application, and for a second transaction of a listener. */
-    private static final int SPARE_CONNECTIONS = 2;
-
-    private final LockstepClient client;
+    private final ListenerStarter starter;
     private final ListenerDiscovery discovery;
-    private final DataSourcePoolMetadataProvider pools;
     private final Declarations declarations;
     private final Map<Listener, Consuming> consumers = new ConcurrentHashMap<>();
+    /** The last stop of each listener, which may still wait for running calls. */
+    private final Map<Listener, CompletableFuture<Void>> stops = new HashMap<>();
     private final ExecutorService closing = Executors.newCachedThreadPool(work -> {
         Thread thread = new Thread(work, "lockstep-stop");
         thread.setDaemon(true);
         return thread;
     });
-    private List<Listener> listeners = List.of();
+    private volatile List<Listener> listeners = List.of();
     private volatile boolean isRunning;
 
-    LockstepListeners(LockstepClient client, ListenerDiscovery discovery, Declarations declarations,
-                      DataSourcePoolMetadataProvider pools) {
-        this.client = client;
+    LockstepListeners(ListenerStarter starter, ListenerDiscovery discovery, Declarations declarations) {
+        this.starter = starter;
         this.discovery = discovery;
-        this.pools = pools;
         this.declarations = declarations;
     }
 
@@ -61,31 +57,35 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
         return discovery.defaults().autoStartup();
     }
 
-    /** Throws if the pool is too small for the listeners, or if the database is not Lockstep's. */
-    @Override
-    public synchronized void start() {
-        if (isRunning) {
-            return;
-        }
-        requireConnections();
-        isRunning = true;
-        try {
-            listeners.forEach(one -> consumers.put(one, one.start(client)));
-        } catch (RuntimeException e) {
-            stop();
-            throw e;
-        }
+    /** The ids of all listeners, running or not. */
+    public List<String> ids() {
+        return listeners.stream().map(Listener::name).distinct().toList();
     }
 
-    private void requireConnections() {
-        int atOnce = listeners.stream().mapToInt(listener -> listener.subscription().concurrency()).sum();
-        DataSourcePoolMetadata pool = atOnce == 0 ? null : pools.getDataSourcePoolMetadata(discovery.sql().database());
-        Integer size = pool == null ? null : pool.getMax();
-        if (size != null && size > 0 && size < atOnce + SPARE_CONNECTIONS) {
-            throw new IllegalStateException("the pool has " + size + " connections, but needs " + (atOnce + SPARE_CONNECTIONS) + ": "
-                + atOnce + " for listeners, and " + SPARE_CONNECTIONS + " for everything else. Raise"
-                + " spring.datasource.hikari.maximum-pool-size, or lower the concurrency");
+    /** Starts all stopped listeners. Throws if the pool is too small, the database is not Lockstep's, or a group has another filter. */
+    @Override
+    public void start() {
+        startConsumers(listeners);
+    }
+
+    /** Starts one listener, unless it is running. Throws an {@link IllegalArgumentException} if the id is unknown. */
+    public void start(String id) {
+        startConsumers(withId(id));
+    }
+
+    private synchronized void startConsumers(List<Listener> chosen) {
+        List<Listener> stopped = chosen.stream().filter(one -> !consumers.containsKey(one)).toList();
+        starter.requireConnections(Stream.concat(stopped.stream(), consumers.keySet().stream()).toList(), () -> discovery.sql().database());
+        if (declarations.failure().isEmpty()) {
+            stopped.forEach(starter::registerGroup);
         }
+        try {
+            stopped.forEach(one -> consumers.put(one, starter.start(one)));
+        } catch (RuntimeException e) {
+            close(stopped).join();
+            throw e;
+        }
+        isRunning = true;
     }
 
     /** Stops consuming, and waits for running listeners to return. Do not call this method from a listener. */
@@ -100,17 +100,48 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
         closeAll().whenComplete((nothing, failure) -> whenStopped.run());
     }
 
+    /**
+     * Stops one listener, and waits until its running calls have returned. Called by a listener, it does not wait.
+     *
+     * @throws IllegalArgumentException if the id is unknown
+     */
+    public void stop(String id) {
+        CompletableFuture<Void> closed = close(withId(id));
+        if (!ListenerStarter.isListenerThread()) {
+            closed.join();
+        }
+    }
+
     private synchronized CompletableFuture<Void> closeAll() {
-        CompletableFuture<?>[] closed = consumers.values().stream().map(consumer -> CompletableFuture.runAsync(consumer::close, closing))
-            .toArray(CompletableFuture<?>[]::new);
-        consumers.clear();
         isRunning = false;
-        return CompletableFuture.allOf(closed);
+        return close(listeners);
+    }
+
+    private synchronized CompletableFuture<Void> close(List<Listener> chosen) {
+        for (Listener listener : chosen) {
+            Consuming consumer = consumers.remove(listener);
+            if (consumer != null) {
+                stops.merge(listener, CompletableFuture.runAsync(consumer::close, closing), CompletableFuture::allOf);
+            }
+        }
+        return CompletableFuture.allOf(chosen.stream().filter(stops::containsKey).map(stops::get).toArray(CompletableFuture<?>[]::new));
     }
 
     @Override
     public boolean isRunning() {
         return isRunning;
+    }
+
+    /** Whether one listener is started. Throws an {@link IllegalArgumentException} if the id is unknown. */
+    public boolean isRunning(String id) {
+        return withId(id).stream().anyMatch(consumers::containsKey);
+    }
+
+    private List<Listener> withId(String id) {
+        List<Listener> found = listeners.stream().filter(one -> one.name().equals(id)).toList();
+        Assert.isTrue(!found.isEmpty() || LockstepRecording.isIn(discovery.beans().factory()),
+            () -> "no listener has the id " + id + "; the ids are " + ids());
+        return found;
     }
 
     /** Interrupts the listeners that have not returned within Spring's shutdown timeout, and lets them roll back. */

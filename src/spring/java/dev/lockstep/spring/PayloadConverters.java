@@ -46,7 +46,7 @@ final class PayloadConverters {
 
         static @Nullable PayloadConverter find(BeanFactory beans) {
             JsonMapper mapper = beans.getBeanProvider(JsonMapper.class).getIfAvailable();
-            return mapper == null ? null : new Jackson3(mapper);
+            return mapper == null ? null : new Jackson3(Jackson2Trees.addTo(mapper));
         }
 
         @Override
@@ -72,7 +72,7 @@ final class PayloadConverters {
         }
     }
 
-    private record Standard() implements PayloadConverter {
+    record Standard() implements PayloadConverter {
         @Override
         public String write(Object value) {
             return Json.of(value).text();

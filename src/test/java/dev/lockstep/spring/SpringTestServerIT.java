@@ -9,7 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.spring.SpringDiscoveryIT.Mails;
+import dev.lockstep.step.Expiry;
 import dev.lockstep.step.Json;
+import dev.lockstep.step.KeyOperation;
+import dev.lockstep.step.Step;
 import dev.lockstep.step.Timer;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.FullTier;
@@ -20,7 +23,9 @@ import dev.lockstep.testkit.TestedLockstep;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -54,6 +59,15 @@ class SpringTestServerIT extends OnSharedServer {
         @Bean
         DynamicPropertyRegistrar url() {
             return properties -> properties.add("lockstep.url", () -> Application.SERVER);
+        }
+    }
+
+    static class FromNow {
+        final List<Integer> numbers = new CopyOnWriteArrayList<>();
+
+        @LockstepListener(queue = "${queue}", group = "g", fromNow = true)
+        void add(int number) {
+            numbers.add(number);
         }
     }
 
@@ -151,7 +165,54 @@ class SpringTestServerIT extends OnSharedServer {
         withArchive(System.getProperty("test.distribution"), () -> {
             assertDelivers("seed", "hello");
             assertDelivers("hello");
+            assertResets();
+            assertDelivers("seed", "hello");
         });
+    }
+
+    private void assertResets() {
+        try (ConfigurableApplicationContext context = application.start(Mails.class)) {
+            LockstepClient client = context.getBean(LockstepClient.class);
+            TestedLockstep tested = context.getBean(TestedLockstep.class);
+            IntStream.range(0, 51).forEach(i -> client.apply(new Step().push("left/" + i, i)
+                .key(KeyOperation.put("left", "a/" + i, i, Expiry.NEVER))
+                .timer(Timer.schedule("no queue", "t" + i, Duration.ofHours(1), "t" + i, i))));
+            tested.reset();
+            JdbcTemplate jdbc = context.getBean(JdbcTemplate.class);
+            IntStream.range(0, 51).forEach(i -> assertEquals(List.of(), tested.pushed("left/" + i)));
+            assertEquals(List.of(0, 0, 1), Stream.of("lockstep.timer", "lockstep.kv", "customer")
+                .map(table -> jdbc.queryForObject("select count(*) from " + table, Integer.class)).toList());
+            jdbc.execute("create schema orders");
+            tested.resetDatabase();
+            assertEquals(true, jdbc.queryForObject("select to_regnamespace('orders') is null", Boolean.class));
+        }
+    }
+
+    @SpringTest
+    void aResetLeavesOnlyTheOptionsOfAQueue() {
+        TestQueue queue = new TestQueue("retryLimit", 7, "ordered", false, "retryBackoff", Map.of("initialMs", 5));
+        TestQueue other = new TestQueue();
+        other.push(1);
+        try (ConfigurableApplicationContext context = new Application().with("queue", queue.name()).start(FromNow.class)) {
+            LockstepClient client = context.getBean(LockstepClient.class);
+            TestedLockstep tested = context.getBean(TestedLockstep.class);
+            Json options = client.options(queue.name()).orElseThrow();
+            queue.push(1, "transactionId", "same");
+            queue.push("no number");
+            client.apply(new Step().timer(Timer.schedule(queue.name(), "later", Duration.ofHours(1), "t", 1)));
+            tested.awaitSettled(queue.name(), "g");
+            assertEquals(1, queue.deadLetters().size());
+
+            tested.reset(queue.name());
+            queue.push(2, "transactionId", "same");
+            await().until(() -> context.getBean(FromNow.class).numbers, List.of(1, 2)::equals);
+            assertEquals(List.of(1, 0, 0),
+                List.of(tested.pushed(queue.name()).size(), queue.deadLetters().size(), tested.fireTimers(queue.name())));
+            assertEquals(options, client.options(queue.name()).orElseThrow());
+            Application.assertSays("may hold real data", assertThrows(IllegalStateException.class, tested::reset));
+            assertThrows(IllegalStateException.class, tested::resetDatabase);
+            assertEquals(1, other.total());
+        }
     }
 
     @SpringTest(BootVersion.FOUR)
@@ -163,7 +224,13 @@ class SpringTestServerIT extends OnSharedServer {
         TestDatabase own = TestDatabase.at("jdbc:postgresql://localhost:" + shared.port() + "/" + name + "?password=" + shared.password());
         application.with("spring.datasource.url", own.url().split("\\?")[0]).with("spring.datasource.username", "postgres")
             .with("spring.datasource.password", own.password()).with("lockstep.schema", "queues");
-        withArchive(System.getProperty("test.distribution"), () -> assertDelivers("hello"));
+        withArchive(System.getProperty("test.distribution"), () -> {
+            assertDelivers("hello");
+            try (ConfigurableApplicationContext context = application.start()) {
+                Application.assertSays("has not created this database",
+                    assertThrows(IllegalStateException.class, context.getBean(TestedLockstep.class)::resetDatabase));
+            }
+        });
         assertEquals(1, own.number("select count(*) from queues.message"));
     }
 

@@ -2,6 +2,7 @@ package dev.lockstep.testkit;
 
 import dev.lockstep.spring.LockstepAutoConfiguration;
 import dev.lockstep.spring.LockstepConnectionDetails;
+import dev.lockstep.spring.LockstepListeners;
 import dev.lockstep.spring.LockstepProperties;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -40,8 +41,10 @@ public final class EmbeddedLockstepAutoConfiguration {
     @Bean
     @Lazy
     @Fallback
-    TestedLockstep lockstepUnderTest(LockstepConnectionDetails details, LockstepProperties properties) {
-        TestedLockstep tested = TestedLockstep.at(details.url().get(0));
+    TestedLockstep lockstepUnderTest(LockstepConnectionDetails details, LockstepProperties properties,
+                                     ObjectProvider<LockstepListeners> listeners) {
+        TestedLockstep tested = TestedLockstep.at(details.url().get(0))
+            .aroundResets(reset -> PausedListeners.during(listeners.getObject(), reset));
         return StringUtils.hasText(properties.token()) ? tested.withToken(properties.token()) : tested;
     }
 }

@@ -1,13 +1,11 @@
 package dev.lockstep.testkit;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.test.context.TestContext;
@@ -20,13 +18,12 @@ import org.springframework.test.context.TestExecutionListener;
 @NullMarked
 final class IdleContexts implements TestExecutionListener {
     private static final String LISTENERS = "lockstepListeners";
-    private static final long PATIENCE_SECONDS = 30;
     private static final Map<SmartLifecycle, Use> USES = new WeakHashMap<>();
 
     private static final class Use {
         /** Spring makes one of these for each test class. */
         private final Set<IdleContexts> classes = new HashSet<>();
-        private boolean isPaused;
+        private List<String> paused = List.of();
     }
 
     @Override
@@ -49,10 +46,8 @@ final class IdleContexts implements TestExecutionListener {
             synchronized (USES) {
                 Use use = USES.computeIfAbsent(listeners, first -> new Use());
                 use.classes.add(this);
-                if (use.isPaused) {
-                    use.isPaused = false;
-                    listeners.start();
-                }
+                PausedListeners.resume(listeners, use.paused);
+                use.paused = List.of();
             }
         });
     }
@@ -64,24 +59,10 @@ final class IdleContexts implements TestExecutionListener {
                 Use use = USES.computeIfAbsent(listeners, first -> new Use());
                 use.classes.remove(this);
                 if (use.classes.isEmpty() && listeners.isRunning()) {
-                    use.isPaused = true;
-                    stop(listeners);
+                    use.paused = PausedListeners.pause(listeners);
                 }
             }
         });
-    }
-
-    /** A listener that never returns must not hold the tests up for ever. */
-    private static void stop(SmartLifecycle listeners) {
-        CountDownLatch stopped = new CountDownLatch(1);
-        listeners.stop(stopped::countDown);
-        try {
-            if (!stopped.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                LogFactory.getLog(IdleContexts.class).warn("A listener is still running after the end of its test class");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     private static Optional<SmartLifecycle> listenersOf(TestContext test) {

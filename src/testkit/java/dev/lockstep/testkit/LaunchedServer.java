@@ -9,10 +9,15 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -45,16 +50,33 @@ final class LaunchedServer {
         tail -n 10 lockstep.log | cut -c 1-400
         cd / && rm -rf "$2"
         """;
+    /** Lockstep's schema and its cells are recognized by one of their tables. */
+    private static final String DROP_APPLICATION_SCHEMAS = """
+        do $$
+        declare
+            dropped text;
+        begin
+            set local lock_timeout = '30s';
+            for dropped in select nspname from pg_namespace n where nspname !~ '^(pg_|information_schema$)'
+                    and not exists (select from pg_class where relnamespace = n.oid and relname = 'groupless_queue') loop
+                execute format('drop schema if exists %I cascade', dropped);
+            end loop;
+            create schema if not exists public;
+            grant usage on schema public to public;
+        end $$""";
 
     private final Path folder;
     private final int port;
     private final int databasePort;
     /** Held, because the collector would close its input. */
     private final Process keeper;
+    private final boolean hasOwnDatabase;
+    private final AtomicBoolean isDatabaseEmpty = new AtomicBoolean(true);
     private String password = "";
 
     private LaunchedServer(Path home, Path folder, Map<String, String> settings) throws IOException {
         this.folder = folder;
+        this.hasOwnDatabase = !settings.containsKey(DATABASE_URL);
         ProcessBuilder command = new ProcessBuilder("sh", "-c", KEEPER, "lockstep-keeper", home.toString(), folder.toString())
             .directory(folder.toFile()).redirectErrorStream(true);
         Map<String, String> environment = command.environment();
@@ -79,7 +101,11 @@ final class LaunchedServer {
         Path folder = Files.createTempDirectory(temporary.toAbsolutePath(), "embedded-lockstep-");
         LaunchedServer server;
         try {
-            server = new LaunchedServer(archive.unpack(folder), folder, settings);
+            Path home = archive.unpack(folder);
+            if (settings.containsKey(DATABASE_URL)) {
+                SchemaGuard.requireNoUpgrade(home, settings);
+            }
+            server = new LaunchedServer(home, folder, settings);
         } catch (IOException | InterruptedException | RuntimeException e) {
             delete(folder);
             throw e;
@@ -135,6 +161,24 @@ final class LaunchedServer {
     private String stop() throws IOException {
         keeper.getOutputStream().close();
         return new String(keeper.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+    }
+
+    /** True for the first application that uses the embedded database, and for the first after it was emptied. */
+    boolean claimEmptyDatabase() {
+        return isDatabaseEmpty.getAndSet(false);
+    }
+
+    void dropApplicationSchemas() {
+        if (!hasOwnDatabase) {
+            throw new IllegalStateException("the test server has not created this database, so it drops nothing there. Use reset()");
+        }
+        try (Connection connection = DriverManager.getConnection(jdbcUrl(), "postgres", password);
+                Statement statement = connection.createStatement()) {
+            statement.execute(DROP_APPLICATION_SCHEMAS);
+            isDatabaseEmpty.set(true);
+        } catch (SQLException e) {
+            throw new IllegalStateException("the application's schemas cannot be dropped: " + e.getMessage(), e);
+        }
     }
 
     URI url() {

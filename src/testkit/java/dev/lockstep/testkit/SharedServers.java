@@ -38,6 +38,13 @@ final class SharedServers {
         return SERVERS.values().stream().filter(server -> server.jdbcUrl().equals(jdbcUrl.split("\\?")[0])).findFirst();
     }
 
+    /** Returns the running server with this address, before all its data is deleted. */
+    static synchronized LaunchedServer requireStarted(String url) {
+        return SERVERS.values().stream().filter(server -> server.url().toString().equals(url)).findFirst()
+            .orElseThrow(() -> new IllegalStateException("the test kit has not started the server at " + url + ", so it may hold real"
+                + " data. Reset single queues with reset(queue)"));
+    }
+
     private static LaunchedServer start(Map<String, String> variables) {
         try {
             Map<String, String> settings = new HashMap<>(ServerSettings.read(SharedServers.class.getClassLoader()));

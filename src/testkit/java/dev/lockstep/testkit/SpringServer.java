@@ -12,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
@@ -42,8 +40,6 @@ import org.springframework.util.StringUtils;
 @NullMarked
 final class SpringServer implements BeanPostProcessor {
     private static final Log LOG = LogFactory.getLog(SpringServer.class);
-    /** The servers whose database an application has got. */
-    private static final Set<LaunchedServer> USED = ConcurrentHashMap.newKeySet();
 
     private final ConfigurableListableBeanFactory beans;
     private final ConfigurableEnvironment environment;
@@ -67,7 +63,7 @@ final class SpringServer implements BeanPostProcessor {
             LaunchedServer server = start(Map.of());
             new BeanWrapperImpl(bean).setPropertyValues(Map.of("url", server.jdbcUrl(), "username", "postgres",
                 "password", server.password(), "driverClassName", "org.postgresql.Driver"));
-            if (USED.add(server)) {
+            if (server.claimEmptyDatabase()) {
                 // as for Spring Boot's own embedded databases, but once: the next application finds the tables there
                 environment.getPropertySources().addLast(new MapPropertySource("lockstep", Map.of("spring.sql.init.mode", "always")));
             }

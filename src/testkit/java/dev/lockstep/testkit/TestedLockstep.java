@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
@@ -34,11 +35,13 @@ public final class TestedLockstep {
     private final String server;
     private final String token;
     private final Duration patience;
+    private final Executor resets;
 
-    private TestedLockstep(String server, String token, Duration patience) {
+    private TestedLockstep(String server, String token, Duration patience, Executor resets) {
         this.server = server;
         this.token = token;
         this.patience = patience;
+        this.resets = resets;
     }
 
     /**
@@ -46,17 +49,52 @@ public final class TestedLockstep {
      * Waits at most 30 s for a result.
      */
     public static TestedLockstep at(URI server) {
-        return new TestedLockstep(server.toString().replaceFirst("/$", ""), null, Duration.ofSeconds(30));
+        return new TestedLockstep(server.toString().replaceFirst("/$", ""), null, Duration.ofSeconds(30), Runnable::run);
     }
 
     /** The same server, with a bearer token. */
     public TestedLockstep withToken(String bearer) {
-        return new TestedLockstep(server, bearer, patience);
+        return new TestedLockstep(server, bearer, patience, resets);
     }
 
     /** The same server, with another timeout. */
     public TestedLockstep waitingAtMost(Duration limit) {
-        return new TestedLockstep(server, token, limit);
+        return new TestedLockstep(server, token, limit, resets);
+    }
+
+    /** The same server, with code that stops the application's consumers during a reset. */
+    TestedLockstep aroundResets(Executor around) {
+        return new TestedLockstep(server, token, patience, around);
+    }
+
+    /**
+     * Deletes what earlier tests have left: messages and their transactionIds, dead letters, consumer groups, timers and keys. Queues keep
+     * their options, and schedules stay. Call it before each test. The Spring bean stops its application's listeners meanwhile; close
+     * other consumers first.
+     *
+     * @throws IllegalStateException if the test kit has not started this server, which may then hold real data
+     */
+    public void reset() {
+        SharedServers.requireStarted(server);
+        resets.execute(new ServerReset(this)::resetAll);
+    }
+
+    /** Does the same as {@link #reset()} for one queue and its timers, on any server. */
+    public void reset(String queue) {
+        resets.execute(() -> new ServerReset(this).resetQueue(queue));
+    }
+
+    /**
+     * Does a {@link #reset()}, and drops the application's schemas and tables, so that the next application migrates an empty database.
+     *
+     * @throws IllegalStateException if the database is not the test server's embedded one
+     */
+    public void resetDatabase() {
+        LaunchedServer started = SharedServers.requireStarted(server);
+        resets.execute(() -> {
+            started.dropApplicationSchemas();
+            new ServerReset(this).resetAll();
+        });
     }
 
     /**
@@ -162,11 +200,11 @@ public final class TestedLockstep {
         return get("/api/v1/timers/" + encoded(queue) + "/" + encoded(key));
     }
 
-    private JsonNode get(String path) {
+    JsonNode get(String path) {
         return send("GET", path, null);
     }
 
-    private JsonNode send(String method, String path, Object body) {
+    JsonNode send(String method, String path, Object body) {
         try {
             HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(server + path)).timeout(patience).method(method,
                 body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body)));
@@ -187,7 +225,7 @@ public final class TestedLockstep {
         }
     }
 
-    private static String encoded(String name) {
+    static String encoded(String name) {
         return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

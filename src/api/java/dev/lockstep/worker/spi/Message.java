@@ -44,7 +44,7 @@ public record Message(UUID id, String transactionId, UUID traceId, String queue,
 
     Object read(Type type) {
         try {
-            return Json.checked(payload).as(type);
+            return Json.ofPayload(Json.checked(payload)).as(type);
         } catch (IllegalArgumentException e) {
             throw new UnreadablePayloadException(e);
         }
