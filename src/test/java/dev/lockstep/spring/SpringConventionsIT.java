@@ -12,6 +12,7 @@ import dev.lockstep.step.Step;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.worker.spi.Message;
+import dev.lockstep.worker.spi.Mode;
 import dev.lockstep.worker.spi.QueueDefinition;
 import dev.lockstep.worker.spi.Scheduled;
 import java.net.URI;
@@ -43,6 +44,13 @@ class SpringConventionsIT extends OnSharedServer {
             calls.add(List.of(message.as(Payment.class).amountInCents(), json.as(Payment.class).amountInCents(),
                 CompletableFuture.supplyAsync(() -> message.as(Payment.class)).join().amountInCents(),
                 message.as(JsonNode.class).path("amount_in_cents").asLong()));
+        }
+    }
+
+    static class Reading extends Recording {
+        @LockstepListener(queue = "${queue}", group = "g", mode = Mode.REGULAR)
+        void pay(Message message) {
+            calls.add(message.as(Payment.class));
         }
     }
 
@@ -107,13 +115,18 @@ class SpringConventionsIT extends OnSharedServer {
             assertEquals("{\"any_content\":{\"a\":[0.1234567890123456789012]}}", written.text());
             assertEquals(1, written.as(Envelope.class).anyContent().path("a").size());
             assertEquals(new Payment(9), new Json("{\"amountInCents\":9}").as(Payment.class), "as the stored value of a key is read");
-
-            try (ConfigurableApplicationContext later = new Application().using("Jackson").start()) {
-                later.getBean(LockstepClient.class).apply(new Step().push(queue.name(), Map.of("amount_in_cents", 8)));
-                assertEquals(8L, ((List<?>) callsOf(context).get(2)).get(0), "a listener keeps the mapper of its own application");
-            }
         }
         assertEquals("{\"amountInCents\":1}", Push.to("any", new Payment(1)).payload().text());
+    }
+
+    @SpringTest
+    void aListenerKeepsItsMapperBesideAnotherApplication() {
+        application.using("Jackson").with("spring.jackson.property-naming-strategy", "SNAKE_CASE");
+        try (ConfigurableApplicationContext context = application.start(Reading.class);
+                ConfigurableApplicationContext later = new Application().using("Jackson").start()) {
+            later.getBean(LockstepClient.class).apply(new Step().push(queue.name(), Map.of("amount_in_cents", 8)));
+            assertEquals(List.of(new Payment(8)), callsOf(context));
+        }
     }
 
     @SpringTest
@@ -168,7 +181,7 @@ class SpringConventionsIT extends OnSharedServer {
             assertEquals(1, output.linesWith("the stored filter of its group still applies").size());
         }
         application.with("where", "data or").assertRefused("its where is invalid", Filtered.class);
-        queue.drain("plain");
+        Broker.ofTestServer().http().post("/api/v1/pull/open", Map.of("queue", queue.name(), "consumerGroup", "plain"));
         application.with("group", "plain").with("where", "data = 3").assertRefused("use another group", Filtered.class);
         assertEquals(1, Broker.ofTestServer().http().get("/api/v1/resources/queues/" + queue.name()).json().path("partitions").size());
     }

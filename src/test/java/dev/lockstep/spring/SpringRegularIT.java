@@ -10,6 +10,7 @@ import dev.lockstep.client.StepHandler;
 import dev.lockstep.client.TransactionalHandler.Transaction;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
+import dev.lockstep.testkit.TestedLockstep;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Mode;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -161,7 +162,7 @@ class SpringRegularIT extends OnSharedServer {
         TestQueue next = new TestQueue();
         queue.pushAll(List.of("leaks", "fails", "works"), "headers", Map.of("next", next.name()));
         try (ConfigurableApplicationContext context = application.start(OwnTransactions.class)) {
-            await().until(() -> queue.depth("g") == 0 && next.total() >= 2);
+            await().until(() -> queue.depth("g") == 0 && context.getBean(TestedLockstep.class).pushed(next.name()).size() >= 2);
             assertEquals(List.of("fails", "works"), next.drain("g"));
             assertEquals(2, queue.deadLetters().size());
             assertEquals(0, context.getBean(HikariDataSource.class).getHikariPoolMXBean().getActiveConnections());
