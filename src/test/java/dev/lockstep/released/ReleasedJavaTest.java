@@ -3,6 +3,7 @@ package dev.lockstep.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.lang.reflect.Executable;
@@ -27,6 +28,8 @@ class ReleasedJavaTest {
     private static final List<Class<?>> TYPES = new ClassFileImporter()
         .importPackages("dev.lockstep.step", "dev.lockstep.queues", "dev.lockstep.worker.spi", "dev.lockstep.client",
             "dev.lockstep.testkit", "dev.lockstep.spring", JMS).stream()
+        // a private class may extend one of an optional library
+        .filter(type -> !type.getModifiers().contains(JavaModifier.PRIVATE))
         .filter(ReleasedJavaTest::isOfALibrary).<Class<?>>map(JavaClass::reflect).filter(ReleasedJavaTest::isVisible).toList();
 
     @Test
