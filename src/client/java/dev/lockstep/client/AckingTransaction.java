@@ -1,13 +1,15 @@
 package dev.lockstep.client;
 
 import dev.lockstep.client.TransactionalHandler.Transaction;
+import dev.lockstep.internal.PrefetchPolicy;
 import dev.lockstep.worker.spi.HandlerResult;
+import dev.lockstep.worker.spi.Message;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Supplier;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -41,11 +43,13 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
         }
     }
 
-    private enum Stage { ACKING, HANDLING, HANDLED, COMMITTING }
+    private enum Stage { ACKING, REJECTED, HANDLING, HANDLED, COMMITTING }
 
     private final Plan plan;
     private final List<Leased> messages = new ArrayList<>();
-    private final Supplier<@Nullable Leased> others;
+    private final TransactionPolicy policy;
+    private @Nullable Assignment others;
+    private @Nullable MessageIsolation isolation;
     private Stage stage = Stage.ACKING;
     private @Nullable Connection connection;
     private @Nullable Connection unpooled;
@@ -53,10 +57,14 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
     private @Nullable SQLException refusedEnd;
     private boolean isDatabaseToBlame;
     private long leaseEndsAt;
+    private long begunAt;
+    /** The handler's failure, if the transactor runs the work again because of it. */
+    private @Nullable Throwable repeatedAfter;
 
-    /** @param others gives messages that may join the first */
-    AckingTransaction(Plan plan, Leased first, Supplier<@Nullable Leased> others) {
+    /** @param others has the messages that may join the first; null if that one must run alone */
+    AckingTransaction(Plan plan, TransactionPolicy policy, Leased first, @Nullable Assignment others) {
         this.plan = plan;
+        this.policy = policy;
         this.others = others;
         messages.add(first);
     }
@@ -68,7 +76,17 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
             return isEnded ? null : refusedEnd != null ? refusedEnd
                 : new IllegalStateException("the Transactor has returned, although its work was not finished");
         } catch (Throwable e) {
+            if (repeatedAfter != null && stage == Stage.ACKING && Failures.isLeaseLost(e)) {
+                // the lease has expired between the two runs, and the failure of the first must still count
+                stage = Stage.HANDLING;
+                return repeatedAfter;
+            }
+            if (Failures.isDeadlock(e) && messages.size() > 1) {
+                stopSharing("a shared transaction has run into a deadlock");
+            }
             return e;
+        } finally {
+            stopWatchdog();
         }
     }
 
@@ -77,20 +95,33 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
     }
 
     boolean hasAcked() {
-        return stage != Stage.ACKING;
+        return stage != Stage.ACKING && stage != Stage.REJECTED;
+    }
+
+    boolean wasRejected() {
+        return stage == Stage.REJECTED;
     }
 
     boolean hasOutlivedLease() {
         return System.nanoTime() - leaseEndsAt > 0;
     }
 
-    /** Whether it has had a conflict or lost its connection. Those of another database or transaction are failures of the handler. */
+    /**
+     * Whether a failure costs no attempt: this transaction has had a conflict, or has lost its connection in an outage. The same errors
+     * from another database or transaction are failures of the handler.
+     */
     boolean isExcused(Throwable failure) {
-        return switch (stage) {
-            case ACKING, HANDLING -> isDatabaseToBlame;
+        return !hasTimedOut(failure) && switch (stage) {
+            case ACKING, REJECTED, HANDLING -> isDatabaseToBlame;
             case HANDLED -> Failures.isConflict(failure) || Failures.isDisconnect(failure) && isClosed(Objects.requireNonNull(unpooled));
             case COMMITTING -> Failures.isConflict(failure) || Failures.isDisconnect(failure);
         };
+    }
+
+    /** A framework may hide why PostgreSQL has closed the connection. In that case the elapsed time decides. */
+    private boolean hasTimedOut(Throwable failure) {
+        return Failures.isSessionTimeout(failure)
+            || policy.exceedsTimeout(begunAt) && !Failures.isConflict(failure) && !Failures.isShutdown(failure);
     }
 
     boolean mayHaveCommitted(Throwable failure) {
@@ -103,35 +134,110 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
     }
 
     @Override
+    public void stopSharing(String reason) {
+        if (!plan.takesLists()) {
+            policy.stopSharing(reason);
+        }
+    }
+
+    @Override
+    public Optional<Message> firstMessage() {
+        return Optional.of(messages.get(0).received().message());
+    }
+
+    @Override
+    public void rejectFirstMessage() {
+        stage = Stage.REJECTED;
+        leaseEndsAt = messages.get(0).lease().endsAt();
+    }
+
+    @Override
+    public boolean mayRepeatAfter(Throwable failure) {
+        if (messages.size() > 1 || stage != Stage.HANDLING || plan.context().isClosing() || isExcused(failure) || Failures.isFull(failure)
+                || MissingRight.isCauseOf(failure)) {
+            return false;
+        }
+        others = null;
+        repeatedAfter = failure;
+        return true;
+    }
+
+    @Override
     public Transactor.Ending begin(Connection own) throws Exception {
+        stopSharing("its Transactor does not pass a Transactor.Sharing to begin");
+        return begin(own, () -> false);
+    }
+
+    @Override
+    public Transactor.Ending begin(Connection own, Transactor.Sharing framework) throws Exception {
+        if (stage != Stage.ACKING && messages.size() > 1 && !plan.takesLists()) {
+            throw new IllegalStateException("a shared transaction is not repeated as a whole");
+        }
         stage = Stage.ACKING;
         isEnded = false;
         connection = own;
+        begunAt = System.nanoTime();
         boolean mayGrow = plan.takesLists();
         while (mayGrow) {
-            mayGrow = grow();
+            mayGrow = addMessage(framework);
         }
-        int acked = plan.takesLists() ? messages.size() : 1;
+        int acked = messages.size();
         plan.sql().ackAndGuard(own, receipts(0, acked));
         leaseEndsAt = messages.get(0).lease().endsAt();
-        stage = Stage.HANDLING;
-        long start = System.nanoTime();
-        Connection lent = LentConnection.of(own);
-        call(messages.subList(0, acked), own, lent);
-        for (int i = acked; i < messages.size() || !plan.takesLists() && System.nanoTime() - start < Demand.TURN && grow(); i++) {
-            call(messages.subList(i, i + 1), own, lent);
-        }
-        if (acked < messages.size()) {
-            plan.sql().ack(own, receipts(acked, messages.size()));
+        policy.refreshIfDue(own);
+        if (plan.takesLists() ? acked > 1 : others != null && policy.shares()) {
+            handleShared(own, framework, acked);
+        } else {
+            call(messages, own, LentConnection.of(own, null));
         }
         unpooled = own.isWrapperFor(Connection.class) ? own.unwrap(Connection.class) : own;
         stage = Stage.HANDLED;
         return this;
     }
 
-    private boolean grow() {
-        Leased another = messages.size() < plan.context().subscription().messagesPerTransaction() ? others.get() : null;
-        return another != null && messages.add(another);
+    private void handleShared(Connection own, Transactor.Sharing framework, int acked) throws Exception {
+        MessageIsolation shared = new MessageIsolation(own, plan.sql(), policy, framework);
+        isolation = shared;
+        Connection lent = shared.lend(plan.takesLists());
+        long start = System.nanoTime();
+        try {
+            call(messages, own, lent);
+            while (!plan.takesLists() && System.nanoTime() - start < PrefetchPolicy.TIME_SLICE.toNanos() && addMessage(framework)) {
+                int last = messages.size() - 1;
+                if (!shared.prepareNextMessage()) {
+                    Objects.requireNonNull(others).putBack(messages.remove(last));
+                    break;
+                }
+                call(List.of(messages.get(last)), own, lent);
+            }
+            shared.pushes().close(receipts(acked, messages.size()));
+        } catch (Throwable failure) {
+            // before the connection goes back to its pool
+            stopWatchdog();
+            throw failure;
+        }
+    }
+
+    private boolean addMessage(Transactor.Sharing framework) {
+        if (others == null || messages.size() >= plan.context().subscription().messagesPerTransaction()) {
+            return false;
+        }
+        Leased another = others.another();
+        if (another == null) {
+            return false;
+        }
+        messages.add(another);
+        if (!framework.admits(another.received().message())) {
+            others.putBack(messages.remove(messages.size() - 1));
+            return false;
+        }
+        return true;
+    }
+
+    private void stopWatchdog() {
+        if (isolation != null) {
+            isolation.stopWatchdog();
+        }
     }
 
     private List<String> receipts(int from, int to) {
@@ -139,6 +245,7 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
     }
 
     private void call(List<Leased> some, Connection own, Connection lent) throws Exception {
+        stage = Stage.HANDLING;
         List<ReceivedMessage> received = some.stream().map(Leased::received).toList();
         Transaction transaction = new Transaction(lent, received.get(0).attempt());
         HandlerResult result;
@@ -146,7 +253,7 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
             result = plan.context().call(received,
                 () -> plan.handler().onMessages(received.stream().map(ReceivedMessage::message).toList(), transaction));
         } catch (Exception e) {
-            // the exception need not tell: Hibernate's find returns null on a broken connection
+            // the exception may hide the cause: Hibernate's find returns null on a broken connection
             isDatabaseToBlame = isBrokenOrInConflict(own, e);
             throw e;
         }
@@ -160,7 +267,7 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
             SqlFunctions.unguarded(own).allowCommit();
             return false;
         } catch (SQLException e) {
-            return !Failures.isAborted(e) || Failures.isConflict(thrown);
+            return !Failures.isAborted(e) && !Failures.isSessionTimeout(e) || Failures.isConflict(thrown);
         }
     }
 
@@ -183,6 +290,7 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
     }
 
     private void end(boolean commits) throws SQLException {
+        stopWatchdog();
         stage = Stage.COMMITTING;
         try {
             SqlFunctions.allowCommit(Objects.requireNonNull(connection), commits);

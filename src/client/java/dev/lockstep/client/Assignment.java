@@ -46,6 +46,11 @@ final class Assignment implements AutoCloseable {
         return taken;
     }
 
+    /** Takes back a message from {@link #another} that cannot share the transaction. It comes next. */
+    void putBack(Leased message) {
+        notBegun.addFirst(message);
+    }
+
     /** These are done with. */
     void settled(List<Leased> messages) {
         messages.forEach(message -> unsettled.remove(place(message)));

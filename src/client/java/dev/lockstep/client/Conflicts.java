@@ -11,7 +11,7 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what the refusals of the steps of one message mean. */
+/** Decides what happens to a message when the server rejects its handler's step. */
 @NullMarked
 final class Conflicts {
     /** How often a handler runs again for one delivery. */
@@ -19,7 +19,7 @@ final class Conflicts {
 
     /** What becomes of the message. */
     enum Verdict {
-        /** It is completed. */
+        /** An earlier delivery has committed the step, so the message is only acked. */
         APPLIED_BEFORE,
         /** Somebody else has changed a key that the handler had read. */
         RUN_AGAIN,
@@ -53,7 +53,7 @@ final class Conflicts {
             return Verdict.APPLIED_BEFORE;
         }
         Long expected = expectedVersion(failed);
-        // a handler that loses in the same way twice does not read the key, and would never win
+        // a handler that sends the same stale version twice does not read the key again, so another call would fail too
         boolean isNew = expected != null && lost.add(new Lost(failed.namespace(), found.key(), expected, found.version()));
         return isNew && lost.size() <= MAX_RERUNS ? Verdict.RUN_AGAIN : Verdict.FAILED;
     }

@@ -42,6 +42,20 @@ final class Failures {
         return hasState(failure, "08...|57P0[123]");
     }
 
+    static boolean isDeadlock(Throwable failure) {
+        return hasState(failure, "40P01");
+    }
+
+    /** PostgreSQL has closed the connection because of {@code idle_in_transaction_session_timeout} or {@code transaction_timeout}. */
+    static boolean isSessionTimeout(Throwable failure) {
+        return hasState(failure, "25P0[34]");
+    }
+
+    /** PostgreSQL has closed the connection because it stops, or at an administrator's request. */
+    static boolean isShutdown(Throwable failure) {
+        return hasState(failure, "57P0[123]");
+    }
+
     /** Another attempt would fail too. */
     static boolean isFinal(Throwable failure) {
         return causes(failure).anyMatch(cause -> cause.getClass().isAnnotationPresent(DeadLettered.class));

@@ -18,8 +18,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection as a handler gets it: it cannot end the transaction, and closing it does nothing. Statements, results and metadata lead
- * back to it. They keep the interfaces of their driver.
+ * The connection that a handler gets. It rejects commits and rollbacks, and ignores {@code close}. Statements, results and metadata are
+ * wrapped too, so that they do not expose the real connection. In a shared transaction it reports to the {@link MessageIsolation}.
  */
 @NullMarked
 final class LentConnection implements InvocationHandler {
@@ -45,22 +45,24 @@ final class LentConnection implements InvocationHandler {
     };
 
     private final Object target;
-    /** What has returned the target. */
+    /** The wrapper whose method returned the target; null for the connection itself. */
     private final @Nullable LentConnection origin;
     private final LentConnection root;
     private final Object proxy;
-    /** Of the root. Whatever ran after a refused {@code COMMIT} could be committed without its ack. */
+    private final @Nullable MessageIsolation isolation;
+    /** Set on the root after a rejected {@code COMMIT}. Later statements would run in a new transaction, which has no ack. */
     private volatile boolean hasEnded;
 
-    private LentConnection(Object target, @Nullable LentConnection origin) {
+    private LentConnection(Object target, @Nullable LentConnection origin, @Nullable MessageIsolation isolation) {
+        this.isolation = isolation;
         this.target = target;
         this.origin = origin;
         this.root = origin == null ? this : origin.root;
         this.proxy = Proxy.newProxyInstance(target.getClass().getClassLoader(), INTERFACES.get(target.getClass()), this);
     }
 
-    static Connection of(Connection connection) {
-        return (Connection) new LentConnection(connection, null).proxy;
+    static Connection of(Connection connection, @Nullable MessageIsolation isolation) {
+        return (Connection) new LentConnection(connection, null, isolation).proxy;
     }
 
     @Override
@@ -83,6 +85,12 @@ final class LentConnection implements InvocationHandler {
         if (root.hasEnded && name.startsWith("execute")) {
             throw new SQLException("the handler has ended its transaction, which only its consumer may do", "2D000");
         }
+        if (isolation != null) {
+            if (first == PushBatch.class) {
+                return name.equals("unwrap") ? isolation.pushes() : true;
+            }
+            isolation.before(effectOf(name, first));
+        }
         try {
             Object result = method.invoke(target, arguments);
             Class<?> expected = name.equals("unwrap") ? (Class<?>) Objects.requireNonNull(first) : method.getReturnType();
@@ -93,8 +101,24 @@ final class LentConnection implements InvocationHandler {
             if (SqlFunctions.isRefusedCommit(e.getTargetException())) {
                 root.hasEnded = true;
             }
+            if (isolation != null) {
+                // the handler may catch this, and leave an aborted transaction
+                isolation.endAfterThisMessage();
+            }
             throw e.getTargetException();
         }
+    }
+
+    private static SqlEffect effectOf(String method, @Nullable Object first) {
+        if (first instanceof String sql && (method.startsWith("prepare") || method.startsWith("execute") || method.equals("addBatch"))) {
+            return SqlEffect.of(sql);
+        }
+        return switch (method) {
+            case "setSavepoint", "rollback" -> SqlEffect.DEPENDS_ON_PUSHES;
+            case "setSchema", "setClientInfo", "setNetworkTimeout" -> SqlEffect.LEAVES_STATE;
+            case "unwrap" -> first instanceof Class<?> type && type.isInterface() ? SqlEffect.NONE : SqlEffect.LEAVES_STATE;
+            default -> SqlEffect.NONE;
+        };
     }
 
     private static boolean leadsToConnection(@Nullable Object result) {
@@ -112,6 +136,6 @@ final class LentConnection implements InvocationHandler {
                 return known.proxy;
             }
         }
-        return new LentConnection(result, this).proxy;
+        return new LentConnection(result, this, isolation).proxy;
     }
 }

@@ -26,6 +26,10 @@ final class MissingRight extends IllegalStateException {
         super(subject + " is given back: " + refusal.getMessage(), refusal);
     }
 
+    static boolean isCauseOf(Throwable failure) {
+        return Failures.causes(failure).anyMatch(MissingRight::isRefusal);
+    }
+
     /** Throws if that is the cause of a failure. */
     static void throwIfCauseOf(Throwable failure, String subject) {
         Optional<Throwable> refusal = Failures.causes(failure).filter(MissingRight::isRefusal).findFirst();

@@ -15,17 +15,23 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
+import java.util.OptionalLong;
+import java.util.StringJoiner;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Calls Lockstep's SQL functions in the application's transaction. */
 @NullMarked
 final class SqlFunctions {
-    /** To a statement that begins so, {@code push} answers LK005 instead of 0A000, which HikariCP takes for a broken connection. */
+    /** With this prefix, {@code push} raises LK005 instead of 0A000, which HikariCP would take for a broken connection. */
     private static final String OF_CLIENT = "/* lockstep-client */ ";
+    private static final String PUSH = "push(?::text, ?::json, ?::text, ?::text, ?::jsonb)";
+    private static final String PUSH_ALL = "push(null::text, array[?::text[], ?::text[], ?::text[], ?::text[], ?::text[]])";
+    private static final String ACK = "ack(?::text)";
 
     private static final String REFUSED_COMMIT = "a handler must not commit: its consumer does that";
     /**
@@ -36,7 +42,7 @@ final class SqlFunctions {
         declare lockstep_guard no scroll cursor with hold for
         select pg_catalog.concat('%s')::int""".formatted(REFUSED_COMMIT);
 
-    /** The database will answer the same again until somebody changes it. */
+    /** A fault in the configuration, which a retry cannot fix. */
     private static class SetUpException extends SQLException {
         private static final long serialVersionUID = 1;
 
@@ -53,16 +59,30 @@ final class SqlFunctions {
         }
     }
 
+    /**
+     * The arguments of the function {@code push}.
+     *
+     * @param isTimed whether it has a delay or a time to live, which count from the call
+     */
+    record PushCall(String queue, String payload, String partition, @Nullable String transactionId, @Nullable String options,
+                    boolean isTimed) {
+        @Nullable String[] arguments() {
+            return new @Nullable String[] {queue, payload, partition, transactionId, options};
+        }
+    }
+
     private final String schema;
-    private final String push;
-    private final String ack;
-    private final String ackAll;
 
     SqlFunctions(String schema) {
         this.schema = schema;
-        this.push = OF_CLIENT + "select \"" + schema + "\".push(?::text, ?::json, ?::text, ?::text, ?::jsonb)";
-        this.ack = "select \"" + schema + "\".ack(?::text)";
-        this.ackAll = "select \"" + schema + "\".ack(?::text[]::text)";
+    }
+
+    String schema() {
+        return schema;
+    }
+
+    private String qualified(String name) {
+        return "\"" + schema + "\"." + name;
     }
 
     void push(Connection connection, Push message, @Nullable String traceparent) throws SQLException {
@@ -74,8 +94,44 @@ final class SqlFunctions {
         if (traceparent != null) {
             options.put("traceparent", traceparent);
         }
-        call(connection, push, message.queue(), message.payload().text(), message.partition(), message.transactionId(),
-            options.isEmpty() ? null : options.toString());
+        PushCall push = new PushCall(message.queue(), message.payload().text(), message.partition(), message.transactionId(),
+            options.isEmpty() ? null : options.toString(), options.has("delayMs") || options.has("ttlMs"));
+        if (!connection.isWrapperFor(PushBatch.class) || !connection.unwrap(PushBatch.class).offer(schema, push)) {
+            call(connection, OF_CLIENT + "select " + qualified(PUSH), push.arguments());
+        }
+    }
+
+    /** Pushes, and returns {@link #countIntakeRows}. Empty if the schema is too old for {@link #pushAllAndAck}. */
+    OptionalLong pushAndCount(Connection connection, PushCall push) throws SQLException {
+        String count = call(connection, OF_CLIENT + "select case when pg_catalog.to_regproc('" + qualified("push_batch")
+            + "') is not null then " + countIntakeRows() + " end from " + qualified(PUSH), push.arguments());
+        return count == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(count));
+    }
+
+    /** Pushes in the order of the list and then acks, in one round trip. Returns {@link #countIntakeRows} between the two. */
+    long pushAllAndAck(Connection connection, List<PushCall> pushes, List<String> receipts) throws SQLException {
+        String sql = OF_CLIENT + "select " + countIntakeRows() + " from " + qualified(PUSH_ALL);
+        List<String> arguments = new ArrayList<>(List.of(array(pushes, PushCall::queue), array(pushes, PushCall::payload),
+            array(pushes, PushCall::partition), array(pushes, PushCall::transactionId), array(pushes, PushCall::options)));
+        if (!receipts.isEmpty()) {
+            sql += "; select " + qualified(ACK);
+            arguments.add(argumentOfAck(receipts));
+        }
+        return Long.parseLong(Objects.requireNonNull(call(connection, sql, arguments.toArray(String[]::new))));
+    }
+
+    /** A counter that rises with each push of this transaction, also with those of triggers. Reading it needs no privilege. */
+    private String countIntakeRows() {
+        return "pg_catalog.pg_stat_get_xact_tuples_inserted('" + qualified("intake") + "'::regclass)";
+    }
+
+    private static <T> String array(List<T> items, Function<T, @Nullable String> element) {
+        StringJoiner array = new StringJoiner(",", "{", "}");
+        for (T item : items) {
+            String text = element.apply(item);
+            array.add(text == null ? "NULL" : '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"');
+        }
+        return array.toString();
     }
 
     /** Returns false if there was no timer to cancel. */
@@ -105,20 +161,15 @@ final class SqlFunctions {
 
     /** Acks messages. From here on the transaction cannot commit until {@link #allowCommit}. */
     void ackAndGuard(Connection connection, List<String> receipts) throws SQLException {
-        ack(connection, receipts, "; " + GUARD);
+        call(connection, "select " + qualified(ACK) + "; " + GUARD, argumentOfAck(receipts));
     }
 
     void ack(Connection connection, List<String> receipts) throws SQLException {
-        ack(connection, receipts, "");
+        call(connection, "select " + qualified(ACK), argumentOfAck(receipts));
     }
 
-    private void ack(Connection connection, List<String> receipts, String then) throws SQLException {
-        if (receipts.size() == 1) {
-            call(connection, ack + then, receipts.get(0));
-        } else {
-            call(connection, ackAll + then, receipts.stream().map(one -> one.replace("\\", "\\\\").replace("\"", "\\\""))
-                .collect(Collectors.joining("\",\"", "{\"", "\"}")));
-        }
+    private static String argumentOfAck(List<String> receipts) {
+        return receipts.size() == 1 ? receipts.get(0) : array(receipts, receipt -> receipt);
     }
 
     /** Fails unless the transaction of {@link #ackAndGuard} is still open, and able to commit. */
@@ -126,12 +177,12 @@ final class SqlFunctions {
         check(connection, commits ? "close lockstep_guard; commit" : "close lockstep_guard");
     }
 
-    /** After that the transaction is rolled back, and its guard is gone. */
+    /** Whether the guard has rejected a commit. That rolls the transaction back, and the guard with it. */
     static boolean isRefusedCommit(Throwable failure) {
         return failure instanceof SQLException && Objects.toString(failure.getMessage()).contains(REFUSED_COMMIT);
     }
 
-    /** For a transaction without an ack, which may be one of any database. */
+    /** Ends a transaction that has no ack. Its SQL works on any database. */
     static Transactor.Ending unguarded(Connection connection) {
         return new Transactor.Ending() {
             @Override
@@ -160,7 +211,7 @@ final class SqlFunctions {
         }
     }
 
-    /** Throws if the database says that acks cannot work. One that is away may come back, so that is left to the first message. */
+    /** Throws if acks cannot work in this database. If it is unavailable, this only logs a warning. */
     void requireIn(Transactor transactions) {
         try {
             transactions.transact(this::requireIn);

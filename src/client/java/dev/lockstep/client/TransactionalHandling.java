@@ -3,49 +3,46 @@ package dev.lockstep.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.client.AckingTransaction.NotCompleted;
 import dev.lockstep.client.AckingTransaction.Plan;
+import dev.lockstep.internal.ResultAcks;
 import dev.lockstep.step.Ack;
-import dev.lockstep.worker.spi.HandlerResult;
 import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the transactions of a handler. If one has several messages and does not commit, each gets its own. Any other outcome of a single
- * message than success is reported over HTTP, after the rollback.
+ * Runs the transactions of a handler. If a shared transaction fails, each of its messages runs again in its own. The failure of a single
+ * message is reported over HTTP, after the rollback.
  */
 @NullMarked
 final class TransactionalHandling implements Consumer.Handler {
     /** So many conflicts and lost connections in one delivery count as one failure. */
     private static final int MAX_UNCOUNTED = 10;
     private static final int MAX_UNREPORTED = 10_000;
-    /** Before a message comes again whose attempt does not count. */
-    private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private record Unreported(int attempt, Ack outcome) {
     }
 
     private final Plan plan;
+    private final TransactionPolicy policy;
     /**
-     * A lease cannot be renewed under the lock of its ack, so the failure of a slow handler finds it expired. If it cannot be reported
-     * without a lease either, it is at the next delivery. Otherwise no attempt might count, and the message would come back for ever.
+     * Failures that the server has not counted, because the lease had expired: it cannot be renewed while the ack locks the message. They
+     * are reported at the next delivery. Otherwise a slow handler that always fails would never reach the retry limit.
      */
     private final Map<UUID, Unreported> unreported = new ConcurrentHashMap<>();
     private volatile boolean hasEverAcked;
 
     TransactionalHandling(Plan plan) {
         this.plan = plan;
+        this.policy = new TransactionPolicy(plan.context().subscription());
     }
 
     @Override
     public JsonNode handle(Assignment assignment) {
         for (Leased first = assignment.next(); first != null; first = assignment.next()) {
-            new Delivery(assignment, first, false).handle(first.received().attempt() == 1 ? assignment::another : () -> null);
+            new Delivery(assignment, first, false).handle(first.received().attempt() == 1);
         }
         return Settlement.NO_RESPONSE;
     }
@@ -67,7 +64,7 @@ final class TransactionalHandling implements Consumer.Handler {
             this.mayHaveCommitted = mayHaveCommitted;
         }
 
-        void handle(Supplier<@Nullable Leased> others) {
+        void handle(boolean mayShare) {
             if (leased.receipt() == null) {
                 throw new IllegalStateException("the server gave " + settlement.subject() + " no receipt: it is too old for an ack in SQL");
             }
@@ -76,21 +73,21 @@ final class TransactionalHandling implements Consumer.Handler {
                 report(earlier.outcome().lease(received.ack().leaseId()), false);
             } else {
                 settlement.repeat(() -> {
-                    attempt(uncounted == 0 ? others : () -> null);
+                    attempt(mayShare && uncounted == 0);
                     return assignment.has(leased) ? null : leased;
                 });
             }
         }
 
-        private void attempt(Supplier<@Nullable Leased> others) {
-            AckingTransaction transaction = new AckingTransaction(plan, leased, others);
+        private void attempt(boolean mayShare) {
+            AckingTransaction transaction = new AckingTransaction(plan, policy, leased, mayShare ? assignment : null);
             Throwable failure = transaction.execute();
             hasEverAcked = hasEverAcked || transaction.hasAcked();
             if (failure == null) {
                 assignment.settled(transaction.messages());
             } else if (transaction.messages().size() > 1) {
                 oneByOne(transaction.messages(), transaction.mayHaveCommitted(failure), failure);
-            } else if (transaction.hasAcked()) {
+            } else if (transaction.hasAcked() || transaction.wasRejected()) {
                 afterAck(transaction, failure);
             } else {
                 beforeAck(failure);
@@ -101,12 +98,12 @@ final class TransactionalHandling implements Consumer.Handler {
             ConsumerContext.LOG.log(Level.DEBUG, "The transaction of " + undone.size() + " messages is repeated for each", failure);
             for (Leased one : undone) {
                 if (assignment.has(one)) {
-                    new Delivery(assignment, one, isUnknown).handle(() -> null);
+                    new Delivery(assignment, one, isUnknown).handle(false);
                 }
             }
         }
 
-        /** The message is not to blame. An exception gives it back. */
+        /** The handler has not run, so no attempt counts. An exception from here releases the message. */
         private void beforeAck(Throwable failure) {
             if (Failures.isConflict(failure) && ++uncounted < MAX_UNCOUNTED) {
                 return;
@@ -121,7 +118,7 @@ final class TransactionalHandling implements Consumer.Handler {
                 assignment.settled(List.of(leased));
                 return;
             }
-            // a lease of several messages may live on for the others
+            // a lease of several messages may still be valid for the others, so renewing it would prove nothing
             if ((leased.lease().size() == 1 || !hasEverAcked) && leased.lease().extend()) {
                 throw new IllegalStateException("the server has leased " + settlement.subject() + ", but the database knows nothing of"
                     + " that. It is the database or the schema of another Lockstep, or the token is not of the default tenant", failure);
@@ -134,38 +131,17 @@ final class TransactionalHandling implements Consumer.Handler {
             // the next ack tells whether a commit without an answer has happened
             mayHaveCommitted = transaction.mayHaveCommitted(failure);
             if (failure instanceof NotCompleted returned) {
-                report(outcome(returned.result()), transaction.hasOutlivedLease());
+                report(ResultAcks.of(returned.result(), received.ack(), reason -> settlement.failed(reason, null)),
+                    transaction.hasOutlivedLease());
             } else if (settlement.wasStopped(failure)) {
                 return;
             } else if (Failures.isFull(failure)) {
                 ConsumerContext.LOG.log(Level.WARNING, "The handler of " + settlement.subject() + " waits for room: " + failure);
-                report(received.ack().retry().delay(PAUSE), false);
+                report(received.ack().retry().delay(ResultAcks.PAUSE), false);
             } else if (transaction.isExcused(failure) && ++uncounted < MAX_UNCOUNTED) {
                 ConsumerContext.LOG.log(Level.DEBUG, "The transaction of " + settlement.subject() + " is repeated", failure);
             } else {
                 report(settlement.failed(failure.toString(), failure), transaction.hasOutlivedLease());
-            }
-        }
-
-        private Ack outcome(@Nullable HandlerResult result) {
-            if (result == null || result.kind() == null) {
-                return settlement.failed("the handler returned no result", null);
-            }
-            return switch (result.kind()) {
-                case RETRY -> retry(result.delay());
-                case DEAD_LETTER -> received.ack().deadLetter(result.reason());
-                case ABANDON -> received.ack().retry().delay(PAUSE);
-                default -> settlement.failed("only a handler in the server can archive a message", null);
-            };
-        }
-
-        /** Checks the delay, because the constructor of a result does not. */
-        private Ack retry(Duration delay) {
-            try {
-                Duration roundedUp = Duration.ofMillis(HandlerResult.requireDelay(delay).plusNanos(999_999).toMillis());
-                return received.ack().failed("the handler asked for another attempt").delay(roundedUp);
-            } catch (IllegalArgumentException invalid) {
-                return received.ack().deadLetter(invalid.getMessage());
             }
         }
 

@@ -1,8 +1,10 @@
 package dev.lockstep.client;
 
+import dev.lockstep.worker.spi.Message;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 
@@ -23,6 +25,64 @@ public interface Transactor {
         default Ending begin(Connection connection) throws Exception {
             run(connection);
             return SqlFunctions.unguarded(connection);
+        }
+
+        /**
+         * Like {@link #begin(Connection)}, and lets messages {@linkplain Subscription#messagesPerTransaction share the transaction}. The
+         * other two methods call the handler only once, because the consumer cannot know what your framework keeps until the commit.
+         */
+        default Ending begin(Connection connection, Sharing sharing) throws Exception {
+            return begin(connection);
+        }
+
+        /** Makes the consumer handle one message per transaction from now on. It logs the reason, after the word "because". */
+        default void stopSharing(String reason) {
+        }
+
+        /** The first message of the transaction. Empty when a consumer that starts checks its database. */
+        default Optional<Message> firstMessage() {
+            return Optional.empty();
+        }
+
+        /**
+         * Call this before you throw, if the first message is the reason why no transaction can begin. The exception then counts as a
+         * failed attempt. Otherwise it is taken for an outage of the database.
+         */
+        default void rejectFirstMessage() {
+        }
+
+        /**
+         * Whether you may run this work again in a new transaction, after it has failed and rolled back. If not, throw the failure: the
+         * consumer has its own way to recover from it.
+         */
+        default boolean mayRepeatAfter(Throwable failure) {
+            return false;
+        }
+    }
+
+    /** A framework's part in keeping the messages of a shared transaction apart. */
+    @FunctionalInterface
+    interface Sharing {
+        /**
+         * Called between two calls of the handler. Write and forget what you hold for the last message, as {@code flush} and {@code clear}
+         * do in JPA.
+         *
+         * @return false to commit first, for example because the last message has registered a callback
+         */
+        boolean prepareNextMessage() throws Exception;
+
+        /** Whether a message may join the transaction, or its list. If not, it gets the next transaction. */
+        default boolean admits(Message message) {
+            return true;
+        }
+
+        /**
+         * Offers the handler's view of the connection, in which the consumer notices savepoints and changes of settings.
+         *
+         * @return true if all SQL goes through it until {@code begin} returns. Only then are pushes sent in batches
+         */
+        default boolean routeThrough(Connection handlerConnection) {
+            return false;
         }
     }
 
@@ -51,12 +111,23 @@ public interface Transactor {
     /** Plain JDBC transactions, at the isolation level that the connections come with. */
     static Transactor of(DataSource database) {
         Objects.requireNonNull(database);
+        Sharing plainJdbc = new Sharing() {
+            @Override
+            public boolean prepareNextMessage() {
+                return true;
+            }
+
+            @Override
+            public boolean routeThrough(Connection handlerConnection) {
+                return true;
+            }
+        };
         return work -> {
             try (Connection connection = database.getConnection()) {
                 boolean wasAutoCommit = connection.getAutoCommit();
                 connection.setAutoCommit(false);
                 try {
-                    work.begin(connection).commit();
+                    work.begin(connection, plainJdbc).commit();
                     // tells a pool that nothing is left to roll back
                     connection.commit();
                 } catch (Throwable failure) {
