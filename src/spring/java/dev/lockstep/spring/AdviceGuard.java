@@ -1,139 +1,138 @@
 package dev.lockstep.spring;
 
 import dev.lockstep.worker.spi.HandlerResult;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import org.aopalliance.intercept.MethodInterceptor;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import org.aopalliance.intercept.MethodInvocation;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.Advisor;
-import org.springframework.aop.ProxyMethodInvocation;
-import org.springframework.aop.framework.Advised;
-import org.springframework.aop.framework.AopProxyUtils;
-import org.springframework.aop.scope.ScopedObject;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.aop.support.DefaultPointcutAdvisor;
-import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 
 /**
- * One call of a listener through the proxy of its bean. Advice may repeat the method or hide its failure, and the transaction would still
- * hold the work of the failed call. So the method runs once, and its own failure counts.
+ * Keeps the work of a failed listener call from committing when advice retries the call or catches its exception.
+ *
+ * <p>The method runs at most once in a transaction. If it throws and the advice carries on, that transaction rolls back and the advice runs
+ * again in a new one. There the guard replays the earlier exceptions without calling the method. So a fallback's work commits with the ack,
+ * and a retry reaches the method in a clean transaction.
  */
 @NullMarked
-final class AdviceGuard {
-    private static final Log LOG = LogFactory.getLog(AdviceGuard.class);
+final class AdviceGuard implements AutoCloseable {
+    /** Advice that retries without end must not keep a message from its retry limit. */
+    private static final int MAX_REPLAYS = 10;
+
     private static final ThreadLocal<@Nullable AdviceGuard> CURRENT = new ThreadLocal<>();
-    private static final Set<Method> WARNED = ConcurrentHashMap.newKeySet();
-    private static final String ATTRIBUTE = AdviceGuard.class.getName();
-    private static final Advisor OUTERMOST = advisor(AdviceGuard::mark);
-    private static final Advisor INNERMOST = advisor(call ->
-        ((ProxyMethodInvocation) call).getUserAttribute(ATTRIBUTE) instanceof AdviceGuard guard ? guard.enter(call) : call.proceed());
 
-    private final Method method;
+    /** One call of the proxy, during which advice may proceed to the method several times. */
+    private static final class Call {
+        private int replayed;
+        private boolean hasRun;
+        private boolean isRunning;
+        private @Nullable Object result;
+        private volatile @Nullable Throwable failure;
+        private volatile boolean hasLeftThread;
+    }
+
     private final Thread thread = Thread.currentThread();
-    private boolean hasBegun;
-    private boolean isInside;
-    private @Nullable Object result;
-    private volatile @Nullable Throwable failure;
+    private final List<Throwable> replays = new ArrayList<>();
+    private Call call = new Call();
+    private @Nullable Throwable handledByAdvice;
 
-    private AdviceGuard(Method method) {
-        this.method = method;
+    private AdviceGuard() {
     }
 
-    private static Advisor advisor(MethodInterceptor advice) {
-        return new DefaultPointcutAdvisor(new AnnotationMatchingPointcut(null, LockstepListener.class, true), advice);
-    }
-
-    /** Puts the guard before and behind the advice of a bean. Throws an {@link IllegalArgumentException} if it cannot. */
-    static void install(Object bean) {
-        Object proxy = bean;
-        while (AopUtils.isAopProxy(AopProxyUtils.getSingletonTarget(proxy))) {
-            proxy = Objects.requireNonNull(AopProxyUtils.getSingletonTarget(proxy));
-        }
-        if (!AopUtils.isAopProxy(proxy) || proxy instanceof ScopedObject) {
-            return;
-        }
-        if (!(proxy instanceof Advised advised) || advised.isFrozen()) {
-            throw new IllegalArgumentException("its bean is a frozen or opaque proxy, whose advice could commit the work of a failed call."
-                + " Move the method to another bean");
-        }
-        synchronized (proxy) {
-            if (advised.indexOf(INNERMOST) < 0) {
-                advised.addAdvisor(0, OUTERMOST);
-                advised.addAdvisor(INNERMOST);
-            }
-        }
-    }
-
-    /** Returns what the advice has returned, unless that would commit after a call that has failed. */
-    static @Nullable Object call(Object bean, Method method, @Nullable Object[] arguments) throws Throwable {
-        Object callee = bean;
-        if (bean instanceof ScopedObject scoped) {
-            callee = scoped.getTargetObject();
-            install(callee);
-        }
-        AdviceGuard guard = new AdviceGuard(method);
+    /** Guards the listener calls on this thread until it is closed. */
+    static AdviceGuard open() {
+        AdviceGuard guard = new AdviceGuard();
         CURRENT.set(guard);
-        try {
-            return guard.judge(method.invoke(callee, arguments));
-        } catch (InvocationTargetException e) {
-            throw e.getTargetException();
-        } finally {
-            CURRENT.remove();
-        }
+        return guard;
     }
 
-    /** The mark goes along if advice takes the call to another thread. Calls that the listener makes itself get none. */
-    private static @Nullable Object mark(MethodInvocation call) throws Throwable {
+    /** Null inside the listener method: the calls that it makes itself are not guarded. */
+    static @Nullable AdviceGuard current() {
         AdviceGuard guard = CURRENT.get();
-        if (guard != null && !guard.isInside && call.getMethod().getName().equals(guard.method.getName())) {
-            ((ProxyMethodInvocation) call).setUserAttribute(ATTRIBUTE, guard);
-        }
-        return call.proceed();
+        return guard == null || guard.call.isRunning ? null : guard;
     }
 
-    private @Nullable Object enter(MethodInvocation call) throws Throwable {
-        if (!Thread.currentThread().equals(thread)) {
-            IllegalStateException outside = new IllegalStateException("advice calls the listener " + method.getName()
-                + " in another thread, where it would run outside the transaction of its ack");
-            failure = outside;
-            throw outside;
-        }
-        if (hasBegun) {
-            if (WARNED.add(method)) {
-                LOG.warn("Advice such as @Retryable repeats " + method + " in one transaction. The method is not called again before"
-                    + " that has rolled back. The queue's retryLimit says how often it is tried, so remove the advice");
-            }
-            // a success ends the repetitions at once
-            return method.getReturnType() == void.class ? null : HandlerResult.completed();
-        }
-        hasBegun = true;
-        isInside = true;
+    @Override
+    public void close() {
+        CURRENT.remove();
+    }
+
+    /** Called after a rollback. Returns whether advice has handled the failure, and so needs a new transaction. */
+    boolean prepareReplay() {
+        Throwable handled = handledByAdvice;
+        handledByAdvice = null;
+        return handled != null && replays.size() < MAX_REPLAYS && replays.add(handled);
+    }
+
+    /** Returns what the advice has returned, unless that would commit the work of a failed call. */
+    @Nullable Object invoke(Object proxy, Method method, @Nullable Object[] arguments) throws Throwable {
+        call = new Call();
+        Object advised;
         try {
-            result = call.proceed();
-            return result;
-        } catch (Throwable e) {
-            failure = e;
-            throw e;
-        } finally {
-            isInside = false;
+            advised = AopUtils.invokeJoinpointUsingReflection(proxy, method, arguments);
+        } catch (Exception e) {
+            Throwable failure = call.failure;
+            // a fallback cannot write in a transaction that the method's SQL has aborted
+            throw failure != null && isAborted(e) && !isAborted(failure) ? handled(failure) : e;
         }
-    }
-
-    private @Nullable Object judge(@Nullable Object advised) throws Throwable {
         if (advised instanceof HandlerResult chosen && chosen.kind() != HandlerResult.Kind.COMPLETED) {
             return advised;
         }
-        Throwable hidden = failure;
+        Throwable hidden = call.failure;
         if (hidden != null) {
-            throw hidden;
+            throw handled(hidden);
         }
-        return hasBegun ? result : advised;
+        return call.hasRun ? call.result : advised;
+    }
+
+    private Throwable handled(Throwable failure) {
+        handledByAdvice = call.hasLeftThread ? null : failure;
+        return failure;
+    }
+
+    private static boolean isAborted(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SQLException sql) {
+                return "25P02".equals(sql.getSQLState());
+            }
+        }
+        return false;
+    }
+
+    /** Whether the next {@link #enter} throws an earlier exception again. */
+    boolean isReplaying() {
+        return call.replayed < replays.size();
+    }
+
+    /** Runs between the innermost advice and the method. */
+    @Nullable Object enter(MethodInvocation invocation) throws Throwable {
+        if (!Thread.currentThread().equals(thread)) {
+            IllegalStateException outside = new IllegalStateException("advice calls the listener " + invocation.getMethod().getName()
+                + " in another thread, where it would run outside the transaction of its ack");
+            call.hasLeftThread = true;
+            call.failure = outside;
+            throw outside;
+        }
+        if (isReplaying()) {
+            throw replays.get(call.replayed++);
+        }
+        if (call.hasRun) {
+            // a success makes the advice stop retrying; invoke still reports the outcome of the real call
+            return invocation.getMethod().getReturnType() == void.class ? null : HandlerResult.completed();
+        }
+        call.hasRun = true;
+        call.isRunning = true;
+        try {
+            call.result = invocation.proceed();
+            return call.result;
+        } catch (Throwable e) {
+            call.failure = e;
+            throw e;
+        } finally {
+            call.isRunning = false;
+        }
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,8 @@ import org.springframework.util.ClassUtils;
 @NullMarked
 final class ApplicationBeans {
     private final ConfigurableListableBeanFactory factory;
+    /** Each new instance of a prototype or request-scoped bean is checked, so a class is scanned only once. */
+    private final Map<Class<?>, Boolean> scanned = new ConcurrentHashMap<>();
     private volatile @Nullable Map<String, Class<?>> found;
 
     ApplicationBeans(ConfigurableListableBeanFactory factory) {
@@ -100,7 +103,8 @@ final class ApplicationBeans {
     boolean hasMissed(String name, Object bean) {
         Map<String, Class<?>> classes = found;
         return classes != null && !classes.containsKey(name) && !ScopedProxyUtils.isScopedTarget(name)
-            && factory.containsBeanDefinition(name) && isAnnotated(AopProxyUtils.ultimateTargetClass(bean));
+            && factory.containsBeanDefinition(name)
+            && scanned.computeIfAbsent(AopProxyUtils.ultimateTargetClass(bean), ApplicationBeans::isAnnotated);
     }
 
     private @Nullable Class<?> classOf(String name) {

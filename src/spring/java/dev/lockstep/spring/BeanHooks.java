@@ -1,9 +1,12 @@
 package dev.lockstep.spring;
 
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -11,7 +14,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.sql.init.dependency.DatabaseInitializerDetector;
 import org.springframework.transaction.ConfigurableTransactionManager;
 
-/** What the starter does when beans of others are created. */
+/** Declares the queues before the first bean that may push, and reports listeners that are created too late to be found. */
 @NullMarked
 final class BeanHooks implements BeanPostProcessor {
     private static final Log LOG = LogFactory.getLog(BeanHooks.class);
@@ -19,6 +22,7 @@ final class BeanHooks implements BeanPostProcessor {
     private final ConfigurableListableBeanFactory factory;
     private final ApplicationBeans beans;
     private final AtomicBoolean hasDeclared = new AtomicBoolean();
+    private final AtomicReference<@Nullable ConfigurableTransactionManager> firstManager = new AtomicReference<>();
 
     BeanHooks(ConfigurableListableBeanFactory factory) {
         this.factory = factory;
@@ -31,16 +35,13 @@ final class BeanHooks implements BeanPostProcessor {
 
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {
-        if (bean instanceof ConfigurableTransactionManager manager) {
-            CommitCheck.installIn(manager);
-        }
-        if (mayPush(bean, name) && !LockstepRecording.isIn(factory) && !hasDeclared.getAndSet(true)) {
+        if (!hasDeclared.get() && mayPush(bean, name) && !LockstepRecording.isIn(factory) && !hasDeclared.getAndSet(true)) {
             declareQueues();
         }
         return bean;
     }
 
-    /** Spring Boot marks the beans of Flyway, Liquibase and {@code schema.sql} so. */
+    /** Spring Boot sets that attribute on the beans of Flyway, Liquibase and {@code schema.sql}. */
     private boolean mayPush(Object bean, String name) {
         return bean instanceof LockstepTemplate || factory.containsBeanDefinition(name)
             && factory.getBeanDefinition(name).hasAttribute(DatabaseInitializerDetector.class.getName());
@@ -59,6 +60,10 @@ final class BeanHooks implements BeanPostProcessor {
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
+        if (bean instanceof ConfigurableTransactionManager manager && !firstManager.compareAndSet(null, manager)) {
+            LatePushes.listenTo(Objects.requireNonNull(firstManager.get()));
+            LatePushes.listenTo(manager);
+        }
         if (beans.hasMissed(name, bean)) {
             LOG.error("The listeners and queues of the bean " + name + " are ignored, because its class was not known at the start. Make"
                 + " that class the return type of its @Bean method");

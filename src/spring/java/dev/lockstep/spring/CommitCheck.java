@@ -1,99 +1,83 @@
 package dev.lockstep.spring;
 
-import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceUtils;
-import org.springframework.orm.jpa.EntityManagerHolder;
-import org.springframework.transaction.ConfigurableTransactionManager;
-import org.springframework.transaction.TransactionExecution;
-import org.springframework.transaction.TransactionExecutionListener;
-import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
 /**
- * PostgreSQL's driver reports the commit of an aborted transaction as a success. So a transaction with a push or an ack is checked last:
- * after all of its synchronizations, and after the flush of JPA.
+ * PostgreSQL's driver reports the commit of an aborted transaction as a success. This makes such a commit fail, in each transaction that
+ * has a push or an ack. It checks before the application's synchronizations, after them, and after Hibernate's flush.
  */
 @NullMarked
 final class CommitCheck implements TransactionSynchronization {
-    private static final boolean HAS_DRIVER = isPresent("org.postgresql.core.BaseConnection");
-    private static final boolean HAS_JPA = isPresent("org.springframework.orm.jpa.EntityManagerHolder")
-        && isPresent("jakarta.persistence.EntityManager");
-    /** No synchronization can be sure to come last, and one that is registered before the commit is not even called. */
-    private static final TransactionExecutionListener LAST = new TransactionExecutionListener() {
-        @Override
-        public void beforeCommit(TransactionExecution transaction) {
-            // Spring also calls this before it releases the savepoint of a NESTED method
-            if (transaction.isNewTransaction() && TransactionSynchronizationManager.isSynchronizationActive()) {
-                LatePushes.noteCommit(transaction);
-                checks().forEach(check -> check.finish(transaction));
-            }
-        }
-    };
+    private static final Log LOG = LogFactory.getLog(CommitCheck.class);
+    private static final boolean HAS_DRIVER = ClassUtils.isPresent("org.postgresql.core.BaseConnection",
+        CommitCheck.class.getClassLoader());
+    private static final String ABORTED = "nothing was committed: a push or another statement has failed and aborted the transaction, and"
+        + " its exception was caught. Let it pass, or roll back to a savepoint";
 
     private final DataSource database;
-    private Runnable ending = () -> { };
+    private boolean isCommitting;
     private boolean isAborted;
+    private @Nullable UnexpectedRollbackException refusal;
 
     private CommitCheck(DataSource database) {
         this.database = database;
     }
 
-    private static boolean isPresent(String type) {
-        return ClassUtils.isPresent(type, CommitCheck.class.getClassLoader());
-    }
-
-    static void installIn(ConfigurableTransactionManager manager) {
-        if (!isInstalledIn(manager)) {
-            manager.addListener(LAST);
-        }
-    }
-
-    static boolean isInstalledIn(Object manager) {
-        return manager instanceof ConfigurableTransactionManager known && known.getTransactionExecutionListeners().contains(LAST);
-    }
-
     /** The check of the current transaction, which gets one if it has none. */
     static CommitCheck of(DataSource database) {
-        return checks().filter(check -> check.database.equals(database)).findFirst().orElseGet(() -> {
-            CommitCheck check = new CommitCheck(database);
-            TransactionSynchronizationManager.registerSynchronization(check);
-            return check;
+        for (TransactionSynchronization one : TransactionSynchronizationManager.getSynchronizations()) {
+            if (one instanceof CommitCheck known && known.database.equals(database)) {
+                return known;
+            }
+        }
+        CommitCheck check = new CommitCheck(database);
+        TransactionSynchronizationManager.registerSynchronization(check);
+        return check;
+    }
+
+    /**
+     * Runs an action after all {@code beforeCommit} callbacks and the flush, if the transaction can still commit. Call this right before
+     * the commit: of the synchronizations with the default order, Spring calls the newest last.
+     */
+    void endWith(Runnable action) {
+        Runnable ending = () -> {
+            requireCommittable();
+            action.run();
+        };
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) {
+                requireCommittable();
+                JpaSession jpa = JpaSession.on(database);
+                if (jpa == null) {
+                    action.run();
+                } else if (!jpa.checkAfterFlush(ending)) {
+                    jpa.flush();
+                    ending.run();
+                }
+            }
         });
     }
 
-    private static Stream<CommitCheck> checks() {
-        return TransactionSynchronizationManager.getSynchronizations().stream().filter(CommitCheck.class::isInstance)
-            .map(CommitCheck.class::cast);
-    }
-
-    /** Runs after the last check, if that is {@linkplain #isInstalledIn installed}. */
-    void endWith(Runnable action) {
-        ending = action;
-    }
-
-    private void finish(TransactionExecution transaction) {
-        requireIntact();
-        if (HAS_JPA && Jpa.flushesAtCommit() && transaction instanceof TransactionStatus status) {
-            status.flush();
-            requireIntact();
-        }
-        // with JDBC, Spring would commit before it throws
-        if (transaction.isRollbackOnly()) {
-            throw new UnexpectedRollbackException("nothing was committed: the transaction was marked as rollback-only");
-        }
-        ending.run();
+    /** Why this check has failed the commit; null if it has not. Hibernate and Spring may report that with an exception of their own. */
+    @Nullable UnexpectedRollbackException refusal() {
+        return refusal;
     }
 
     @Override
@@ -101,41 +85,81 @@ final class CommitCheck implements TransactionSynchronization {
         return HIGHEST_PRECEDENCE;
     }
 
-    /** For a transaction manager that is no bean. */
     @Override
     public void beforeCommit(boolean readOnly) {
-        requireIntact();
+        requireCommittable();
+        isCommitting = true;
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void beforeCompletion() {
+                checkAfterCallbacks();
+            }
+        });
     }
 
+    /** If the first push is made in a {@code beforeCommit} callback, Spring calls only this. */
     @Override
     public void beforeCompletion() {
-        if (isAborted) {
-            look();
+        if (!isCommitting) {
+            checkAfterCallbacks();
         }
     }
 
-    /** For a push that has failed after the last check, as in a callback of an entity. */
+    /** Spring ignores exceptions in this phase, but fails a commit that is marked as rollback-only. A rollback gets here too. */
+    private void checkAfterCallbacks() {
+        JpaSession jpa = JpaSession.on(database);
+        if (readIsAborted()) {
+            if (isCommitting) {
+                LOG.warn("A statement in a callback has failed and aborted the transaction, which is now marked as rollback-only");
+            }
+            setRollbackOnly();
+        } else if (jpa != null) {
+            jpa.checkAfterFlush(this::requireCommittable);
+        } else if (isRollbackOnly()) {
+            // with JDBC, Spring would commit first and then report a rollback
+            new JdbcTemplate(database).execute("rollback and chain; set transaction read only");
+        }
+    }
+
+    /** For a push that has failed after the last check, such as a first push in a callback of an entity. */
     @Override
     public void afterCommit() {
         if (isAborted) {
-            throw aborted();
+            throw refuse(ABORTED);
         }
     }
 
-    private void requireIntact() {
-        look();
-        if (isAborted) {
-            throw aborted();
+    private void requireCommittable() {
+        if (readIsAborted()) {
+            throw refuse(ABORTED);
+        }
+        if (isRollbackOnly()) {
+            throw refuse("nothing was committed: the transaction was marked as rollback-only");
         }
     }
 
-    private static UnexpectedRollbackException aborted() {
-        return new UnexpectedRollbackException("nothing was committed: a push or another statement has failed and aborted the transaction,"
-            + " and its exception was caught. Let it pass, or roll back to a savepoint");
+    private UnexpectedRollbackException refuse(String reason) {
+        refusal = new UnexpectedRollbackException(reason);
+        return refusal;
     }
 
-    /** Notes whether the transaction is aborted. PostgreSQL's driver knows that without a round trip. */
-    void look() {
+    void setRollbackOnly() {
+        JpaSession jpa = JpaSession.on(database);
+        if (jpa != null) {
+            jpa.setRollbackOnly();
+        } else if (TransactionSynchronizationManager.getResource(database) instanceof ConnectionHolder holder) {
+            holder.setRollbackOnly();
+        }
+    }
+
+    boolean isRollbackOnly() {
+        JpaSession jpa = JpaSession.on(database);
+        return jpa != null ? jpa.isRollbackOnly()
+            : TransactionSynchronizationManager.getResource(database) instanceof ConnectionHolder holder && holder.isRollbackOnly();
+    }
+
+    /** Finds out whether the transaction is aborted, and remembers it. PostgreSQL's driver knows that without a round trip. */
+    boolean readIsAborted() {
         Connection connection = DataSourceUtils.getConnection(database);
         try {
             if (HAS_DRIVER && connection.isWrapperFor(BaseConnection.class)) {
@@ -152,18 +176,6 @@ final class CommitCheck implements TransactionSynchronization {
         } finally {
             DataSourceUtils.releaseConnection(connection, database);
         }
-    }
-
-    private static final class Jpa {
-        static boolean flushesAtCommit() {
-            return TransactionSynchronizationManager.getResourceMap().values().stream().anyMatch(resource ->
-                resource instanceof EntityManagerHolder holder && !isManual(holder.getEntityManager().getDelegate()));
-        }
-
-        /** JPA's own modes both flush at the commit. It has no name for this one of Hibernate. */
-        private static boolean isManual(Object session) {
-            Method mode = ReflectionUtils.findMethod(session.getClass(), "getHibernateFlushMode");
-            return mode != null && String.valueOf(ReflectionUtils.invokeMethod(mode, session)).equals("MANUAL");
-        }
+        return isAborted;
     }
 }

@@ -1,22 +1,36 @@
 package dev.lockstep.spring;
 
 import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
+import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * In an {@code afterCommit} callback the transaction still looks open. A pool without autocommit would roll such a push back in silence, so
- * it gets a commit of its own.
+ * Commits a push that is made in an {@code afterCommit} callback. Spring still shows the transaction as open there, and a pool without
+ * autocommit would silently roll the push back.
  */
 @NullMarked
 final class LatePushes implements TransactionSynchronization {
-    /** Marks a transaction inside another, whose connection stays bound to the thread if it is of another data source. */
+    private static final TransactionExecutionListener MARKS_INNER = new TransactionExecutionListener() {
+        @Override
+        public void beforeCommit(TransactionExecution transaction) {
+            if (transaction instanceof DefaultTransactionStatus status && status.getSuspendedResources() != null
+                    && TransactionSynchronizationManager.isSynchronizationActive()) {
+                TransactionSynchronizationManager.registerSynchronization(new Inner(status.getTransaction()));
+            }
+        }
+    };
+
+    /** Marks a transaction that has suspended another. If their data sources differ, the outer connection stays bound to the thread. */
     private record Inner(Object transaction) implements TransactionSynchronization {
         boolean isOn(DataSource database) {
             return transaction instanceof JdbcTransactionObjectSupport own && own.hasConnectionHolder()
@@ -31,10 +45,16 @@ final class LatePushes implements TransactionSynchronization {
         this.jdbc = jdbc;
     }
 
-    /** Called before the commit of each transaction. */
-    static void noteCommit(TransactionExecution transaction) {
-        if (transaction instanceof DefaultTransactionStatus status && status.getSuspendedResources() != null) {
-            TransactionSynchronizationManager.registerSynchronization(new Inner(status.getTransaction()));
+    /**
+     * For applications with several transaction managers. There the callback may belong to another data source, while Lockstep's
+     * transaction is still open and must not be committed. Only an execution listener learns which transaction is committing.
+     */
+    static void listenTo(ConfigurableTransactionManager manager) {
+        // the application's own collection may be immutable
+        List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
+        if (!listeners.contains(MARKS_INNER)) {
+            listeners.add(MARKS_INNER);
+            manager.setTransactionExecutionListeners(listeners);
         }
     }
 

@@ -43,7 +43,8 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
         TransactionDefinition.PROPAGATION_SUPPORTS, TransactionDefinition.PROPAGATION_MANDATORY);
 
     /** {@code transactions} is null in regular mode. */
-    record Listener(String name, Subscription subscription, @Nullable Transactor transactions, ListenerMethod handler) {
+    record Listener(String name, Subscription subscription, @Nullable Transactor transactions, ListenerMethod handler,
+                    List<ListenerInterceptor<?>> interceptors) {
         /** The most connections that the starter holds for it. */
         int connections() {
             return transactions == null ? 0 : subscription.concurrency();
@@ -51,7 +52,7 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
 
         Consuming start(LockstepClient client) {
             if (transactions == null) {
-                return client.consume(subscription, new RegularListener(handler));
+                return client.consume(subscription, new RegularListener(handler, interceptors));
             }
             return handler.parameters().takesBatches() ? client.consumeLists(subscription, transactions, handler::call)
                 : client.consume(subscription, transactions, (message, transaction) -> handler.call(List.of(message), transaction));
@@ -95,7 +96,7 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
                 new ListenerArguments(type, method, mode, hasBatchSize, payloads, new AttributeResolver(beans.factory())));
             ListenerObserver observer = new ListenerObserver(name, subscription.group(), handler, observations, events);
             return new Listener(name, subscription.observer(observer),
-                mode == Mode.REGULAR ? null : observer.around(transactor(name, type, method)), handler);
+                mode == Mode.REGULAR ? null : observer.around(transactor(name, type, method)), handler, interceptors());
         } catch (IllegalArgumentException e) {
             throw new IllegalStateException("the @LockstepListener " + name + " is refused: " + e.getMessage(), e);
         }
@@ -150,6 +151,11 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
         PlatformTransactionManager manager = StringUtils.hasText(asked.getQualifier())
             ? BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans.factory(), PlatformTransactionManager.class, asked.getQualifier())
             : beans.factory().getBean(PlatformTransactionManager.class);
-        return new SpringTransactor(manager, definition, sql());
+        return new SpringTransactor(manager, definition, sql(), interceptors());
+    }
+
+    private List<ListenerInterceptor<?>> interceptors() {
+        return beans.factory().getBeanProvider(ListenerInterceptor.class).orderedStream().<ListenerInterceptor<?>>map(bean -> bean)
+            .toList();
     }
 }

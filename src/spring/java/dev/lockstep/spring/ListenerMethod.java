@@ -21,13 +21,13 @@ import org.springframework.util.ReflectionUtils;
 final class ListenerMethod {
     private final Object bean;
     private final Method method;
-    private final Mode mode;
+    /** Null in regular mode. */
+    private final @Nullable GuardedListener guarded;
     private final ListenerArguments parameters;
 
     /** Throws an {@link IllegalArgumentException} if the method cannot be a listener. */
     ListenerMethod(Object bean, Class<?> type, Method declared, Mode mode, ListenerArguments parameters) {
         this.bean = bean;
-        this.mode = mode;
         this.parameters = parameters;
         Assert.isTrue(declared.getReturnType() == void.class || declared.getReturnType() == HandlerResult.class,
             "it must return void or a HandlerResult");
@@ -38,9 +38,7 @@ final class ListenerMethod {
             "it is final, so it would run on the proxy of its bean, whose fields are empty");
         method = AopUtils.selectInvocableMethod(declared, bean.getClass());
         ReflectionUtils.makeAccessible(method);
-        if (mode == Mode.TRANSACTIONAL) {
-            AdviceGuard.install(bean);
-        }
+        guarded = mode == Mode.TRANSACTIONAL ? new GuardedListener(bean, method) : null;
     }
 
     ListenerArguments parameters() {
@@ -60,8 +58,7 @@ final class ListenerMethod {
             return HandlerResult.deadLetter(String.valueOf(unreadable.getMessage()));
         }
         try {
-            Object result = mode == Mode.TRANSACTIONAL ? AdviceGuard.call(bean, method, arguments)
-                : AopUtils.invokeJoinpointUsingReflection(bean, method, arguments);
+            Object result = guarded != null ? guarded.call(arguments) : AopUtils.invokeJoinpointUsingReflection(bean, method, arguments);
             return method.getReturnType() == void.class ? HandlerResult.completed()
                 : (HandlerResult) Objects.requireNonNull(result, "the listener returned no result");
         } catch (Exception | Error e) {

@@ -11,12 +11,13 @@ import org.springframework.util.Assert;
 
 /** Calls a listener outside any transaction. The consumer renews the lease meanwhile, and sends the ack over HTTP. */
 @NullMarked
-record RegularListener(ListenerMethod method) implements StepHandler {
+record RegularListener(ListenerMethod method, List<ListenerInterceptor<?>> interceptors) implements StepHandler {
     @Override
     public Step onMessage(Message message, Delivery delivery) throws Exception {
         HandlerResult result;
         boolean hasLeaked;
-        try {
+        try (InterceptorScope scope = new InterceptorScope()) {
+            scope.open(interceptors, message);
             result = method.call(List.of(message), delivery);
         } finally {
             hasLeaked = LeakedTransaction.rollBack();

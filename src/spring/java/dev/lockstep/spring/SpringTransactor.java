@@ -1,36 +1,44 @@
 package dev.lockstep.spring;
 
 import dev.lockstep.client.Transactor;
+import dev.lockstep.worker.spi.Message;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** The transactions of a listener. They are Spring's, so repositories, templates and {@code @Transactional} methods join them. */
 @NullMarked
-record SpringTransactor(PlatformTransactionManager manager, TransactionDefinition definition, SqlPushes sql) implements Transactor {
+final class SpringTransactor implements Transactor {
     private static final Log LOG = LogFactory.getLog(SpringTransactor.class);
 
     private static final class Outcome implements TransactionSynchronization {
         private boolean isCommitted;
+        private @Nullable CommitCheck check;
         private @Nullable SQLException refusal;
         private @Nullable Connection connection;
         private boolean isDisconnected;
 
         @Override
         public void afterCompletion(int status) {
-            isCommitted = status == STATUS_COMMITTED;
+            isCommitted = status == STATUS_COMMITTED && (check == null || check.refusal() == null);
             try {
                 isDisconnected = status == STATUS_UNKNOWN && connection != null && connection.isClosed();
             } catch (SQLException e) {
@@ -38,19 +46,79 @@ record SpringTransactor(PlatformTransactionManager manager, TransactionDefinitio
             }
         }
 
-        /** Spring rolls back after a failed commit. On a lost connection that fails too, and its exception hides the first. */
+        /** Finds the reason for a failed commit, which JPA wraps and a failed rollback hides. */
         Exception explain(RuntimeException thrown) {
-            return refusal != null ? refusal
-                : isDisconnected ? new SQLException("the connection was lost at the commit", "08006", thrown) : thrown;
+            Exception known = refusal != null || check == null ? refusal : check.refusal();
+            if (known != null) {
+                return known;
+            }
+            if (isDisconnected) {
+                return new SQLException("the connection was lost at the commit", "08006", thrown);
+            }
+            Throwable rollback = thrown instanceof TransactionSystemException ? thrown.getCause() : null;
+            return rollback instanceof RuntimeException && rollback.getCause() instanceof RuntimeException inFlush ? inFlush : thrown;
         }
+    }
+
+    private final PlatformTransactionManager manager;
+    private final TransactionDefinition definition;
+    private final SqlPushes sql;
+    private final List<ListenerInterceptor<?>> interceptors;
+    private final boolean isJdbc;
+
+    SpringTransactor(PlatformTransactionManager manager, TransactionDefinition definition, SqlPushes sql,
+                     List<ListenerInterceptor<?>> interceptors) {
+        this.manager = manager;
+        this.definition = definition;
+        this.sql = sql;
+        this.interceptors = interceptors;
+        this.isJdbc = DataSourceTransactionManager.class.isAssignableFrom(AopProxyUtils.ultimateTargetClass(manager));
     }
 
     @Override
     public void transact(Work work) throws Exception {
+        Optional<Message> first = work.firstMessage();
+        if (first.isEmpty()) {
+            checkDatabase(work);
+            return;
+        }
+        try (InterceptorScope scope = new InterceptorScope(); AdviceGuard guard = AdviceGuard.open()) {
+            try {
+                scope.open(interceptors, first.get());
+            } catch (Throwable failure) {
+                work.rejectFirstMessage();
+                throw failure;
+            }
+            while (true) {
+                try {
+                    transactOnce(work, scope);
+                    return;
+                } catch (Throwable failure) {
+                    if (!guard.prepareReplay() || !work.mayRepeatAfter(failure)) {
+                        throw failure;
+                    }
+                }
+            }
+        }
+    }
+
+    private void checkDatabase(Work check) throws Exception {
+        try {
+            transactOnce(check, new InterceptorScope());
+        } catch (CannotCreateTransactionException e) {
+            if (interceptors.isEmpty()) {
+                throw e;
+            }
+            // there is no message yet, and Hibernate opens no session without a tenant
+            Transactor.of(sql.database()).transact(check);
+        }
+    }
+
+    private void transactOnce(Work work, InterceptorScope scope) throws Exception {
         TransactionStatus status = manager.getTransaction(definition);
         Outcome outcome = new Outcome();
         try {
-            run(work, outcome);
+            run(work, new SpringSharing(sql.database(), isJdbc, scope, work), outcome);
         } catch (Throwable failure) {
             rollBack(status, failure);
             throw failure;
@@ -68,7 +136,7 @@ record SpringTransactor(PlatformTransactionManager manager, TransactionDefinitio
         }
     }
 
-    private void run(Work work, Outcome outcome) throws Exception {
+    private void run(Work work, SpringSharing sharing, Outcome outcome) throws Exception {
         if (!sql.isInTransaction()) {
             throw new IllegalTransactionStateException("the transaction manager of " + definition.getName() + " does not manage the data"
                 + " source of the LockstepTemplate. Name one that does, with @Transactional(transactionManager = …)");
@@ -78,18 +146,19 @@ record SpringTransactor(PlatformTransactionManager manager, TransactionDefinitio
         outcome.connection = connection;
         try {
             CommitCheck check = CommitCheck.of(sql.database());
-            if (CommitCheck.isInstalledIn(manager)) {
-                Ending ending = work.begin(connection);
-                check.endWith(() -> allowCommit(ending, outcome));
-            } else {
-                work.run(connection);
-            }
+            outcome.check = check;
+            Ending ending = work.begin(connection, sharing);
+            check.endWith(() -> {
+                sharing.requireUninterrupted();
+                allowCommit(ending, outcome);
+            });
         } finally {
+            sharing.restoreConnection();
             DataSourceUtils.releaseConnection(connection, sql.database());
         }
     }
 
-    /** The commit itself is left to the transaction manager, whose other listeners may still write or fail. */
+    /** Only the transaction manager commits, because its execution listeners may still fail the transaction. */
     private static void allowCommit(Ending ending, Outcome outcome) {
         try {
             ending.allowCommit();

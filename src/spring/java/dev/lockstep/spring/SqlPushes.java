@@ -25,10 +25,13 @@ final class SqlPushes {
 
     SqlPushes(RemoteLockstep client, DataSource database) {
         this.client = client;
-        // a transaction manager looks through this proxy too
-        this.database = database instanceof TransactionAwareDataSourceProxy proxy ? Objects.requireNonNull(proxy.getTargetDataSource())
-            : database;
+        this.database = targetOf(database);
         this.jdbc = new JdbcTemplate(this.database);
+    }
+
+    /** The data source under which a transaction manager binds its connection. */
+    static DataSource targetOf(DataSource database) {
+        return database instanceof TransactionAwareDataSourceProxy proxy ? Objects.requireNonNull(proxy.getTargetDataSource()) : database;
     }
 
     void push(Push message, @Nullable String traceparent) {
@@ -54,7 +57,7 @@ final class SqlPushes {
             LatePushes.watch(jdbc, database);
             return Boolean.TRUE.equals(result);
         } catch (RuntimeException e) {
-            check.look();
+            check.readIsAborted();
             throw e;
         }
     }

@@ -7,5 +7,6 @@ public interface ConsumerContract extends
     CallbackCases,
     OrderCases,
     OutcomeCases,
+    SharedTransactionCases,
     StopCases {
 }

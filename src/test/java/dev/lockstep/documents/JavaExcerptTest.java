@@ -38,7 +38,8 @@ class JavaExcerptTest {
     private static String tested() {
         return Stream.of("docs/examples", "docs/quickstart/src", "docs/quickstart/pom.xml", "docs/spring-shop/src",
                 "docs/spring-shop/pom.xml", "src/test/java/dev/lockstep/documents/recipes",
-                "src/test/java/dev/lockstep/client/OrdersExample.java", "src/test/java/dev/lockstep/spring/SpringExamplesIT.java")
+                "src/test/java/dev/lockstep/client/OrdersExample.java", "src/test/java/dev/lockstep/spring/SpringExamplesIT.java",
+                "src/test/java/dev/lockstep/spring/SpringHibernateIT.java")
             .flatMap(JavaExcerptTest::files).map(JavaExcerptTest::read).collect(Collectors.joining());
     }
 

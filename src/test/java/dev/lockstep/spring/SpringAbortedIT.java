@@ -160,6 +160,13 @@ class SpringAbortedIT extends OnSharedServer {
         Row.createTable();
         try (ConfigurableApplicationContext context = application.withJpa().start(Orders.class)) {
             producerLearns(context);
+            Application.assertSays("nothing was committed", assertThrows(DataAccessException.class,
+                () -> context.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
+                    Orders orders = context.getBean(Orders.class);
+                    context.getBean(LockstepTemplate.class).push(next.name(), "undone");
+                    orders.store("not announced", () -> orders.persist("a failed statement in the flush", orders::swallowAnError));
+                })));
+            assertEquals(List.of(), context.getBean(Orders.class).announced);
             assertRolledBack(context.getBean(TransactionTemplate.class),
                 () -> context.getBean(Orders.class).persist("in the flush", () -> swallowAPush(context)));
 
@@ -177,8 +184,9 @@ class SpringAbortedIT extends OnSharedServer {
         TransactionTemplate transactions = context.getBean(TransactionTemplate.class);
         Runnable push = () -> context.getBean(LockstepTemplate.class).push(next.name(), "undone");
         assertRolledBack(transactions, () -> orders.store("a failed push", () -> { }), () -> swallowAPush(context));
-        assertRolledBack(transactions, () -> orders.store("a failed push before the commit", () -> swallowAPush(context)));
-        assertRolledBack(transactions, push, () -> orders.store("a failed statement before the commit", orders::swallowAnError));
+        assertMarked(transactions, () -> orders.store("a failed push before the commit", () -> swallowAPush(context)));
+        assertMarked(transactions, push, () -> orders.store("a failed statement before the commit", orders::swallowAnError));
+        assertMarked(transactions, push, () -> orders.store("a rollback before the commit", orders::swallowARollback));
         assertEquals(List.of(), orders.announced);
     }
 
@@ -187,7 +195,16 @@ class SpringAbortedIT extends OnSharedServer {
     }
 
     private static void assertRolledBack(TransactionTemplate transactions, Runnable... steps) {
-        Application.assertSays("nothing was committed", assertThrows(UnexpectedRollbackException.class,
+        assertFails("nothing was committed", transactions, steps);
+    }
+
+    /** After the callbacks, the exception is Spring's own. */
+    private static void assertMarked(TransactionTemplate transactions, Runnable... steps) {
+        assertFails("marked as rollback-only", transactions, steps);
+    }
+
+    private static void assertFails(String reason, TransactionTemplate transactions, Runnable... steps) {
+        Application.assertSays(reason, assertThrows(UnexpectedRollbackException.class,
             () -> transactions.executeWithoutResult(status -> List.of(steps).forEach(Runnable::run))));
     }
 }

@@ -54,7 +54,7 @@ public final class SpringDriver implements Driver, AutoCloseable {
     public AutoCloseable start(Variant variant, Settings settings) {
         Listener declared = listener((variant.has(Trait.JPA) ? "jpa" : "jdbc") + (variant.has(Trait.SHARED) ? "Shared" : ""));
         Subscription subscription = settings.subscription(variant).observer(declared.subscription().observer());
-        return new Listener(declared.name(), subscription, declared.transactions(), declared.handler())
+        return new Listener(declared.name(), subscription, declared.transactions(), declared.handler(), declared.interceptors())
             .start(context.getBean(LockstepClient.class));
     }
 

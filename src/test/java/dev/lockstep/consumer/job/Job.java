@@ -78,6 +78,7 @@ public record Job(String run, int number, JobContext context) {
                 }
             }
             case "sql" -> context.withConnection(statement(argument));
+            case "deposit" -> JobRow.deposit(context.entities().orElseThrow(), argument);
             case "newTransaction" -> context.inNewTransaction(statement(argument));
             case "callbacks" -> context.synchronize(() -> note("beforeCommit", ""), () -> note("afterCommit", ""),
                 () -> note("afterRollback", ""));

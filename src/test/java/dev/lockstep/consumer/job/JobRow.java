@@ -1,6 +1,7 @@
 package dev.lockstep.consumer.job;
 
 import jakarta.persistence.Entity;
+import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.util.UUID;
@@ -11,7 +12,8 @@ import java.util.UUID;
 public class JobRow {
     public static final String TABLE = """
         create table if not exists public.consumer_row (id uuid, run text, job int, attempt int, place bigserial,
-            writer xid8 default pg_current_xact_id(), unique (run, place))""";
+            writer xid8 default pg_current_xact_id(), unique (run, place));
+        create table if not exists public.consumer_seat (run text unique deferrable initially deferred)""";
 
     @Id
     private UUID id;
@@ -27,5 +29,12 @@ public class JobRow {
         this.run = run;
         this.job = job;
         this.attempt = attempt;
+    }
+
+    /** Changes the entity, and adds 1 to its {@code attempt} in JPQL. A stale entity would write the old value back. */
+    static void deposit(EntityManager entities, String id) {
+        JobRow account = entities.find(JobRow.class, UUID.fromString(id));
+        account.job++;
+        entities.createQuery("update JobRow r set r.attempt = r.attempt + 1 where r.id = ?1").setParameter(1, account.id).executeUpdate();
     }
 }
