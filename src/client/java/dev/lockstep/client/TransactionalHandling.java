@@ -3,7 +3,7 @@ package dev.lockstep.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.client.AckingTransaction.NotCompleted;
 import dev.lockstep.client.AckingTransaction.Plan;
-import dev.lockstep.internal.ResultAcks;
+import dev.lockstep.client.internal.ResultAcks;
 import dev.lockstep.step.Ack;
 import java.lang.System.Logger.Level;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.lockstep.spring;
 
 import dev.lockstep.client.StepHandler;
-import dev.lockstep.internal.ResultAcks;
+import dev.lockstep.client.internal.ResultAcks;
 import dev.lockstep.step.Step;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Message;

@@ -1,4 +1,4 @@
-package dev.lockstep.internal;
+package dev.lockstep.client.internal;
 
 import dev.lockstep.step.Ack;
 import dev.lockstep.worker.spi.HandlerResult;
