@@ -34,13 +34,17 @@ class ConsumerTest {
     /** In a JVM of its own, because JBoss Modules on the class path of the tests swallows what is logged. */
     @Test
     void closingWhileAPopWaitsLogsNoFailure() throws IOException {
-        String classes = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-            .filter(entry -> !entry.endsWith(".jar") || new File(entry).getName().matches("(jackson|lockstep).*"))
-            .collect(Collectors.joining(File.pathSeparator));
+        String classes = classPathOfService();
         Process service = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-cp", classes, Service.class.getName())
             .redirectErrorStream(true).start();
         String logged = new String(service.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertTrue(logged.contains("all closed"), logged);
         assertFalse(logged.contains("a pop failed"), logged);
+    }
+
+    static String classPathOfService() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .filter(entry -> !entry.endsWith(".jar") || new File(entry).getName().matches("(jackson|lockstep).*"))
+            .collect(Collectors.joining(File.pathSeparator));
     }
 }

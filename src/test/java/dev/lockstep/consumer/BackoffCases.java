@@ -1,7 +1,9 @@
 package dev.lockstep.consumer;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.step.Step;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +19,19 @@ public interface BackoffCases extends Cases {
                 long least = failures == 1 && run.has(Trait.RESULTS) ? 500 : Driver.FIRST_DELAY.toMillis() << (failures - 1);
                 assertTrue(times.get(failures) - times.get(failures - 1) >= least, "after failure " + failures + " of " + times);
             }
+        });
+    }
+
+    /** If the 20 earlier deliveries were taken for failures, the message would wait for an hour. */
+    @Test
+    default void deliveriesWithoutAFailureDoNotLengthenTheDelay() {
+        variants().where(variant -> !variant.has(Trait.SHARED)).each(run -> {
+            run.push("throwOnce");
+            for (int i = 0; i < 20; i++) {
+                // what the client sends for an abandon, without its pause
+                run.client.apply(new Step().ack(await().until(run::pop, popped -> !popped.isEmpty()).get(0).ack().retry()));
+            }
+            run.start().assertCommitted("0@22");
         });
     }
 }

@@ -6,6 +6,7 @@ import dev.lockstep.consumer.job.Job;
 import dev.lockstep.consumer.job.JobContext;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,11 @@ final class ClientDriver implements Driver, AutoCloseable {
             Job.run(message.as(String.class), new Call(pool, delivery.attempt(), null));
             return null;
         });
+    }
+
+    @Override
+    public void connectionTimeout(Duration limit) {
+        pool.setConnectionTimeout(limit.toMillis());
     }
 
     @Override

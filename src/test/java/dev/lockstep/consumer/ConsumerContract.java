@@ -6,6 +6,7 @@ public interface ConsumerContract extends
     BackoffCases,
     CallbackCases,
     OrderCases,
+    OutageCases,
     OutcomeCases,
     SharedTransactionCases,
     StopCases {

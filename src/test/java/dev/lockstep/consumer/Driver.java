@@ -50,6 +50,10 @@ public interface Driver {
         return Journal.execute(run, command);
     }
 
+    /** Sets how long a consumer with a pool of its own waits for a connection, so that a short outage is enough to make it give up. */
+    default void connectionTimeout(Duration limit) {
+    }
+
     default URI server() {
         return URI.create("http://localhost:" + Integer.getInteger("test.http.port"));
     }

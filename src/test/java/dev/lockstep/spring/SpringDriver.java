@@ -1,5 +1,6 @@
 package dev.lockstep.spring;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.client.Subscription;
 import dev.lockstep.client.TransactionalHandler.Transaction;
@@ -15,6 +16,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceContext;
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
@@ -61,6 +63,11 @@ public final class SpringDriver implements Driver, AutoCloseable {
     private Listener listener(String method) {
         List<?> all = (List<?>) ReflectionTestUtils.getField(context.getBean(LockstepListeners.class), "listeners");
         return all.stream().map(Listener.class::cast).filter(one -> one.name().endsWith("." + method)).findFirst().orElseThrow();
+    }
+
+    @Override
+    public void connectionTimeout(Duration limit) {
+        context.getBean(HikariDataSource.class).setConnectionTimeout(limit.toMillis());
     }
 
     @Override
