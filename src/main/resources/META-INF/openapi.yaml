@@ -114,6 +114,27 @@ paths:
         '204': {$ref: '#/components/responses/NothingToPop'}
         '400': {$ref: '#/components/responses/PopRefused'}
         '413': {$ref: '#/components/responses/TooLarge'}
+  /api/v1/pop/queue/{queue}/ready:
+    get:
+      operationId: awaitMessages
+      tags: [Messages]
+      summary: Waits until a pop may find messages, and leases none
+      description: Creates the queue and registers the group if they are new.
+      parameters:
+        - {$ref: '#/components/parameters/query.consumerGroup'}
+        - {name: timeout, in: query, description: 'How many milliseconds to wait, at most 60000. Without it the call does not wait', schema: {type: integer}}
+        - {$ref: '#/components/parameters/query.subscriptionMode'}
+        - {$ref: '#/components/parameters/query.subscriptionFrom'}
+        - {$ref: '#/components/parameters/query.where'}
+      responses:
+        '200':
+          description: Whether it is time to pop
+          content:
+            application/json:
+              schema: {type: object, required: [ready], properties: {ready: {type: boolean}}}
+              example: {ready: true}
+        '400': {$ref: '#/components/responses/PopRefused'}
+        '413': {$ref: '#/components/responses/TooLarge'}
   /api/v1/pop:
     get:
       operationId: popDiscovered
@@ -3393,6 +3414,7 @@ components:
         leaseId: {type: string}
         consumerGroup: {type: string}
         deliveryAttempt: {type: integer, minimum: 1}
+        failedAttempts: {type: integer, minimum: 0, description: How many earlier deliveries count toward retryLimit. Absent at the first delivery}
         offset: {type: integer}
         receipt: {type: string, description: 'Opaque. Acks the message in SQL, with `lockstep.ack`. Absent after `autoAck`'}
         traceparent: {type: string, description: W3C trace context of the request that pushed it; absent without one}

@@ -86,7 +86,7 @@ final class Assignment implements AutoCloseable {
     @Override
     public void close() {
         if (!unsettled.isEmpty()) {
-            Leased.giveBack(unsettled);
+            context.releases().release(unsettled);
             buffer.drop(unsettled);
         }
     }

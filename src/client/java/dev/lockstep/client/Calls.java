@@ -3,7 +3,6 @@ package dev.lockstep.client;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +19,7 @@ import java.util.function.Supplier;
 final class Calls {
     private static final Set<Integer> UNAVAILABLE = Set.of(502, 503, 504);
 
-    private final HttpClient http;
+    private final Transport http;
     private final List<String> servers;
     private final AtomicInteger current;
     private final Duration timeout;
@@ -31,12 +30,12 @@ final class Calls {
     private final String keyPrefix = UUID.randomUUID() + "-";
     private final AtomicLong keys = new AtomicLong();
 
-    Calls(HttpClient http, List<URI> servers, Supplier<String> token, Supplier<String> traceparent, Duration timeout, Duration patience) {
+    Calls(Transport http, List<URI> servers, Supplier<String> token, Supplier<String> traceparent, Duration timeout, Duration patience) {
         this(http, servers.stream().map(server -> server.toString().replaceFirst("/$", "")).toList(), new AtomicInteger(), token,
             traceparent, timeout, patience);
     }
 
-    private Calls(HttpClient http, List<String> servers, AtomicInteger current, Supplier<String> token, Supplier<String> traceparent,
+    private Calls(Transport http, List<String> servers, AtomicInteger current, Supplier<String> token, Supplier<String> traceparent,
                   Duration timeout, Duration patience) {
         this.http = http;
         this.servers = servers;
@@ -96,7 +95,7 @@ final class Calls {
         HttpRequest.Builder request = request(server, path, wait).method(method, HttpRequest.BodyPublishers.ofString(body));
         headers.forEach(request::header);
         try {
-            HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response = http.send(request.build());
             if (UNAVAILABLE.contains(response.statusCode())) {
                 leave(server);
             }

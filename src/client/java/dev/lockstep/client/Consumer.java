@@ -1,16 +1,17 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.client.Demand.Sizes;
+import dev.lockstep.client.PopSizer.Sizes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Failures are logged under the name of this class: those of handlers and of the server as warnings.
  */
 public final class Consumer implements RemoteLockstep.Consuming {
+    private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long TICK_MILLIS = 100;
     /** So that a failure that lasts is logged about once a minute. */
     private static final int FAILURES_PER_WARNING = 12;
@@ -38,25 +40,79 @@ public final class Consumer implements RemoteLockstep.Consuming {
     private final Fetcher fetcher;
     private final ExecutorService fetching;
     private final ExecutorService threads;
-    private final ScheduledExecutorService leases;
+    private final ExecutorService leases;
     private volatile Exception failure;
 
     Consumer(ConsumerContext context, @Nullable ThreadFactory handlerThreads, boolean takesLists, Handler handler) {
         Subscription subscription = context.subscription();
         this.context = context;
         this.handler = handler;
-        this.buffer = new PrefetchBuffer(subscription.concurrency(), new Demand(subscription, takesLists));
+        this.buffer = new PrefetchBuffer(context, takesLists);
         this.fetcher = new Fetcher(context, buffer);
         this.fetching = Executors.newSingleThreadExecutor(named("lockstep-pops-of-" + subscription.queue() + "-"));
         this.threads = Executors.newFixedThreadPool(subscription.concurrency(),
             handlerThreads != null ? handlerThreads : named("lockstep-" + subscription.queue() + "-"));
-        this.leases = Executors.newScheduledThreadPool(2, named("lockstep-leases-of-" + subscription.queue() + "-"));
-        leases.scheduleWithFixedDelay(() -> buffer.leases().forEach(Lease::renewIfDue), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
-        leases.scheduleWithFixedDelay(() -> Leased.giveBack(buffer.removeStale()), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        this.leases = Executors.newFixedThreadPool(2, named("lockstep-leases-of-" + subscription.queue() + "-"));
+        keepRunning(leases, this::renewLeases);
+        keepRunning(leases, this::releaseStale);
         for (int i = 0; i < subscription.concurrency(); i++) {
-            threads.execute(this::work);
+            keepRunning(threads, this::work);
         }
-        fetching.execute(this::fetch);
+        keepRunning(fetching, this::fetch);
+    }
+
+    /** Starts a loop again after any error, such as a full heap. The catch block allocates nothing, so it cannot fail itself. */
+    private void keepRunning(ExecutorService executor, Runnable loop) {
+        executor.execute(() -> {
+            Throwable error = null;
+            while (true) {
+                try {
+                    LockSupport.parkNanos(error == null ? 0 : RESTART_NANOS);
+                    if (error != null) {
+                        report(error);
+                    }
+                    loop.run();
+                    return;
+                } catch (Throwable e) {
+                    if (error != null && context.isClosing()) {
+                        return;
+                    }
+                    error = e;
+                }
+            }
+        });
+    }
+
+    private void report(Throwable error) {
+        try {
+            failure = new ExecutionException(error);
+            ConsumerContext.LOG.log(System.Logger.Level.WARNING,
+                "Queue " + context.subscription().queue() + ": a thread of the consumer starts again after " + error, error);
+        } catch (Throwable ignored) {
+            // the consumer must go on even if logging does not
+        }
+    }
+
+    private void renewLeases() {
+        while (!threads.isTerminated()) {
+            buffer.leases().forEach(Lease::renewIfDue);
+            try {
+                threads.awaitTermination(TICK_MILLIS, TimeUnit.MILLISECONDS);
+            } catch (InterruptedException stopped) {
+                return;
+            }
+        }
+    }
+
+    private void releaseStale() {
+        while (!threads.isTerminated()) {
+            buffer.evictStale();
+            try {
+                threads.awaitTermination(context.releases().sendPending() ? TICK_MILLIS : 10 * TICK_MILLIS, TimeUnit.MILLISECONDS);
+            } catch (InterruptedException stopped) {
+                return;
+            }
+        }
     }
 
     private static ThreadFactory named(String prefix) {
@@ -73,10 +129,14 @@ public final class Consumer implements RemoteLockstep.Consuming {
         long start = System.nanoTime();
         context.close();
         buffer.close();
+        if (fetcher.isInIdleWait()) {
+            fetching.shutdownNow();
+        }
         boolean interrupted = end(threads, Long.MAX_VALUE, true);
         interrupted |= end(fetching, MAX_POP_NANOS - (System.nanoTime() - start), false);
-        Leased.giveBack(buffer.removeStale());
         interrupted |= end(leases, MAX_POP_NANOS, false);
+        buffer.evictStale();
+        context.releases().finish();
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -115,6 +175,10 @@ public final class Consumer implements RemoteLockstep.Consuming {
                     failure = null;
                 }
                 failures = 0;
+                if (!hasMessages) {
+                    // after a failure, only a pop can show that the consumer works again
+                    fetcher.awaitMessages(() -> failure == null);
+                }
             } catch (RuntimeException | IOException | InterruptedException e) {
                 if (!context.isClosing()) {
                     pauseAfter(e, ++failures);
@@ -124,6 +188,8 @@ public final class Consumer implements RemoteLockstep.Consuming {
     }
 
     private void work() {
+        // an error may have ended the last round before it could clean up
+        buffer.leave();
         int failures = 0;
         for (List<Leased> run = buffer.take(); !run.isEmpty(); run = buffer.take()) {
             try (Assignment assignment = new Assignment(context, buffer, run)) {

@@ -1,5 +1,6 @@
 package dev.lockstep.client;
 
+import dev.lockstep.internal.PrefetchPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -16,6 +17,8 @@ final class ConsumerContext {
     private final Calls calls;
     private final Subscription subscription;
     private final RepeatableCalls briefCalls;
+    private final PrefetchPolicy prefetch = new PrefetchPolicy(PrefetchPolicy.Refill.FULL, Duration.ofMillis(400), System::nanoTime);
+    private final Releases releases = new Releases();
     private final CountDownLatch closing = new CountDownLatch(1);
 
     ConsumerContext(Calls calls, Subscription subscription) {
@@ -28,7 +31,7 @@ final class ConsumerContext {
         return calls;
     }
 
-    /** For calls whose failure does no more harm than the end of a lease. */
+    /** Calls that are retried for only two seconds, for renewals and releases. */
     RepeatableCalls briefCalls() {
         return briefCalls;
     }
@@ -37,12 +40,21 @@ final class ConsumerContext {
         return subscription;
     }
 
-    /** Calls the handler, under the eyes of the observer. */
+    /** Only the {@link PrefetchBuffer} changes it, under its lock. */
+    PrefetchPolicy prefetch() {
+        return prefetch;
+    }
+
+    Releases releases() {
+        return releases;
+    }
+
+    /** Calls the handler through the subscription's observer. */
     <T> @Nullable T call(List<ReceivedMessage> messages, Callable<T> handler) throws Exception {
         try {
             return subscription.observer().aroundCall(messages, handler);
         } finally {
-            // only the interrupt of a stop may end the calls that follow
+            // an interrupt that the handler leaves behind would fail the ack, so it is kept only during a stop
             if (Thread.interrupted() && isClosing()) {
                 Thread.currentThread().interrupt();
             }

@@ -1,24 +1,28 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.client.Demand.Sizes;
+import dev.lockstep.client.PopSizer.Sizes;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /** Pops for all threads of a consumer. */
 @NullMarked
 final class Fetcher {
-    /** Short, because a stop waits for the answer: a pop that is cancelled may have leased messages that nobody hears of. */
+    /** Short, because a stop waits for the response. Cancelling a pop could leave its messages leased to nobody. */
     private static final Duration WAIT = Duration.ofMillis(500);
+    private static final Duration IDLE_WAIT = Duration.ofSeconds(30);
     private static final int OK = 200;
     private static final int NOTHING = 204;
 
     private final ConsumerContext context;
     private final PrefetchBuffer buffer;
     private final HotPartitionWarning hotPartitionWarning;
+    private long nextIdleWaitAt = System.nanoTime();
+    private volatile boolean isInIdleWait;
 
     Fetcher(ConsumerContext context, PrefetchBuffer buffer) {
         this.context = context;
@@ -43,11 +47,40 @@ final class Fetcher {
         return !body.path("messages").isEmpty();
     }
 
-    /** Takes in the response to a pop, also to that of a step. */
+    /**
+     * Waits until the queue may have messages, in long requests that lease nothing. If such a request fails, as it does on a server before
+     * 1.2.0, the consumer only pops for a while. The pops then report any real failure.
+     */
+    void awaitMessages(BooleanSupplier goesOn) throws InterruptedException {
+        isInIdleWait = true;
+        try {
+            boolean isReady = System.nanoTime() - nextIdleWaitAt < 0;
+            while (!isReady && goesOn.getAsBoolean() && !context.isClosing()) {
+                String body = context.calls().send("GET", context.subscription().readyPath(IDLE_WAIT), "", Map.of(), IDLE_WAIT).body();
+                JsonNode ready = ResponseJson.read(body).path("ready");
+                if (!ready.isBoolean()) {
+                    throw new IOException("the response was " + body);
+                }
+                isReady = ready.asBoolean();
+            }
+        } catch (IOException e) {
+            ConsumerContext.LOG.log(System.Logger.Level.DEBUG, "The consumer cannot wait without a pop", e);
+            nextIdleWaitAt = System.nanoTime() + IDLE_WAIT.toNanos();
+        } finally {
+            isInIdleWait = false;
+        }
+    }
+
+    /** Whether no pop is in flight, so that a stop may interrupt the fetching thread. */
+    boolean isInIdleWait() {
+        return isInIdleWait;
+    }
+
+    /** Buffers the messages of a pop, which may have been part of a step. */
     void store(JsonNode response) {
         PoppedBatch.of(context, response).ifPresent(popped -> {
             if (!buffer.add(popped)) {
-                Leased.giveBack(popped.messages());
+                context.releases().release(popped.messages());
             }
             hotPartitionWarning.note(popped);
         });

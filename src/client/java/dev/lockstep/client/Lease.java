@@ -11,9 +11,6 @@ import org.jspecify.annotations.NullMarked;
 /** The lease of the messages of one pop. Times are those of {@link System#nanoTime}. */
 @NullMarked
 final class Lease {
-    /** What is not begun by then goes back, for other consumers. */
-    private static final long MAX_WAIT = TimeUnit.MILLISECONDS.toNanos(400);
-
     private final ConsumerContext context;
     private final String id;
     private final int size;
@@ -41,10 +38,10 @@ final class Lease {
     }
 
     boolean isStale() {
-        return System.nanoTime() - poppedAt > MAX_WAIT;
+        return context.prefetch().isStale(poppedAt);
     }
 
-    /** Unless it is renewed. The server cannot do that for a message that a transaction has acked. */
+    /** When it expires unless it is renewed. The server cannot renew it for a message that a transaction has acked. */
     long endsAt() {
         return renewedAt + length;
     }
@@ -69,17 +66,17 @@ final class Lease {
         }
     }
 
-    /** Undoes the delivery, so that not even the number of the attempt rises. Of a partition, these must be all that are not settled. */
-    void giveBack(List<ReceivedMessage> messages) {
+    /** Undoes the delivery, including its attempt number. On an ordered partition, pass all unsettled messages of the lease. */
+    void release(List<ReceivedMessage> messages) {
         if (!isOrdered || messages.size() == size) {
-            context.briefCalls().post("/api/v1/pull/release", release(messages));
+            context.briefCalls().post("/api/v1/pull/release", releaseBody(messages));
         } else {
             messages.stream().collect(Collectors.groupingBy(one -> one.message().partitionId())).forEach((partition, own) ->
-                context.briefCalls().post("/api/v1/pull/release", release(own).put("partitionId", partition.toString())));
+                context.briefCalls().post("/api/v1/pull/release", releaseBody(own).put("partitionId", partition.toString())));
         }
     }
 
-    private ObjectNode release(List<ReceivedMessage> messages) {
+    private ObjectNode releaseBody(List<ReceivedMessage> messages) {
         return JsonNodeFactory.instance.objectNode().put("consumerGroup", context.subscription().group()).put("leaseId", id)
             .putPOJO("offsets", messages.stream().map(one -> one.message().offset()).toList());
     }

@@ -37,14 +37,12 @@ record PoppedBatch(Lease lease, List<Leased> messages, @Nullable Prefetch prefet
         Prefetch prefetch = mark.isMissingNode() ? null
             : new Prefetch(mark.path("ordered").asBoolean(), mark.path("allowed").asBoolean(), mark.path("backlog").asLong());
         Lease lease = new Lease(context, all.get(0).path("leaseId").asText(), all.size(), prefetch != null && prefetch.ordered());
-        return Optional.of(new PoppedBatch(lease,
-            StepJson.stream(all).map(one -> new Leased(StepJson.received(one), one.path("receipt").textValue(), lease)).toList(),
-            prefetch));
+        return Optional.of(new PoppedBatch(lease, StepJson.stream(all).map(one -> Leased.of(one, lease)).toList(), prefetch));
     }
 
     /**
-     * Each list is for one thread, in its order: the messages of an ordered partition, or those of a work queue that have one
-     * transactionId, because a failure that names it means the oldest.
+     * Splits the messages into runs, each of which one thread handles in order. A run has the messages of an ordered partition. On a work
+     * queue it has those with the same transactionId, because the server applies a failed ack to the oldest message with that id.
      */
     List<List<Leased>> runs() {
         Map<Object, List<Leased>> runs = new LinkedHashMap<>();

@@ -1,12 +1,13 @@
 package dev.lockstep.client;
 
-import dev.lockstep.client.Demand.Sizes;
+import dev.lockstep.client.PopSizer.Sizes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,29 +17,35 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The messages that a consumer has leased, from their pop until they are settled or given back. Threads take them as whole runs. */
+/**
+ * The messages that a consumer has leased, from their pop until they are settled or released. A thread takes a whole
+ * {@linkplain PoppedBatch#runs run} at a time.
+ *
+ * <p>Any allocation may fail on a full heap. So the buffer records which thread has which messages, and {@link #leave} can always clean up.
+ */
 @NullMarked
 final class PrefetchBuffer {
     private final Lock lock = new ReentrantLock();
     private final Condition hasWork = lock.newCondition();
     private final Condition isLow = lock.newCondition();
-    private final int threads;
-    private final Demand demand;
-    private final Deque<List<Leased>> runs = new ArrayDeque<>();
-    /** Each with the number of its messages that are still here. */
-    private final Map<Lease, Integer> leases = new HashMap<>();
-    /** A message whose lease has ended may be popped again before its failure has counted. It waits for that. */
+    private final ConsumerContext context;
+    private final PopSizer sizer;
+    @SuppressWarnings("JdkObsolete") // an ArrayDeque loses its content if it cannot grow
+    private final Deque<List<Leased>> runs = new LinkedList<>();
+    /** The busy threads, and their unsettled messages. */
+    private final Map<Thread, Map<UUID, Leased>> busy = new HashMap<>();
+    /** A message whose lease has expired may be popped again while a thread still has it. The new delivery then waits in the buffer. */
     private final Set<UUID> inWork = new HashSet<>();
     private int waiting;
-    private int busy;
     private boolean isClosed;
 
-    PrefetchBuffer(int threads, Demand demand) {
-        this.threads = threads;
-        this.demand = demand;
+    PrefetchBuffer(ConsumerContext context, boolean takesLists) {
+        this.context = context;
+        this.sizer = new PopSizer(context.subscription(), takesLists, context.prefetch());
     }
 
     /** Waits until it is time for a pop. Empty once the buffer is closed. */
@@ -56,21 +63,22 @@ final class PrefetchBuffer {
     }
 
     private Optional<Sizes> wanted() {
-        return demand.next(Math.max(0, threads - busy - runs.size()), waiting, System.nanoTime());
+        return sizer.next(Math.max(0, context.subscription().concurrency() - busy.size() - runs.size()), waiting);
     }
 
     /** Returns false if it refuses the messages, because an old server has not said which of them are in order. */
     boolean add(PoppedBatch popped) {
         List<List<Leased>> added = popped.runs();
         return locked(() -> {
-            demand.notePop(popped.prefetch());
+            sizer.notePop(popped.prefetch());
             if (popped.prefetch() == null && popped.messages().size() > 1) {
                 return false;
             }
-            leases.put(popped.lease(), popped.messages().size());
-            waiting += popped.messages().size();
-            runs.addAll(added);
-            added.forEach(run -> hasWork.signal());
+            for (List<Leased> run : added) {
+                runs.add(run);
+                waiting += run.size();
+                hasWork.signal();
+            }
             return true;
         });
     }
@@ -83,7 +91,6 @@ final class PrefetchBuffer {
                     List<Leased> run = all.next();
                     if (!inWork.contains(run.get(0).id())) {
                         all.remove();
-                        busy++;
                         return taken(run);
                     }
                 }
@@ -93,7 +100,7 @@ final class PrefetchBuffer {
         });
     }
 
-    /** One more message of a work queue for the transaction of a busy thread. One that was delivered before gets its own. */
+    /** One more message of a work queue for the transaction of a busy thread. Redelivered messages never share one. */
     @Nullable Leased takeAnother() {
         return locked(() -> {
             List<Leased> run = runs.peek();
@@ -105,37 +112,49 @@ final class PrefetchBuffer {
 
     private List<Leased> taken(List<Leased> run) {
         waiting -= run.size();
-        run.forEach(one -> inWork.add(one.id()));
+        Map<UUID, Leased> own = ownMessages();
+        for (Leased one : run) {
+            own.put(one.id(), one);
+            inWork.add(one.id());
+        }
         return run;
     }
 
-    /** A thread has settled messages in so many nanoseconds. */
+    private Map<UUID, Leased> ownMessages() {
+        return busy.computeIfAbsent(Thread.currentThread(), thread -> new HashMap<>());
+    }
+
+    /** This thread has settled the messages, which took the given nanoseconds. */
     void settled(List<Leased> messages, long took) {
         change(() -> {
-            demand.noteDone(messages.size(), took, System.nanoTime());
+            context.prefetch().recordCompleted(messages.size(), took);
             forget(messages);
         });
     }
 
-    /** A thread has no more use for messages that it has taken. */
+    /** This thread has released the messages, or lost their lease. */
     void drop(List<Leased> messages) {
         change(() -> forget(messages));
     }
 
     private void forget(List<Leased> messages) {
-        messages.forEach(one -> inWork.remove(one.id()));
-        endLeases(messages);
-    }
-
-    private void endLeases(List<Leased> messages) {
-        messages.forEach(one -> leases.computeIfPresent(one.lease(), (lease, left) -> left == 1 ? null : left - 1));
+        Map<UUID, Leased> own = ownMessages();
+        for (Leased one : messages) {
+            own.remove(one.id());
+            inWork.remove(one.id());
+        }
         wakeFetcher();
     }
 
-    /** A thread is no longer busy. */
+    /** This thread is no longer busy. Messages that it still has after an error are released. It is safe to call this again. */
     void leave() {
         change(() -> {
-            busy--;
+            Map<UUID, Leased> own = busy.get(Thread.currentThread());
+            if (own != null && !own.isEmpty()) {
+                context.releases().releaseLater(own.values());
+                forget(List.copyOf(own.values()));
+            }
+            busy.remove(Thread.currentThread());
             wakeFetcher();
         });
     }
@@ -147,25 +166,26 @@ final class PrefetchBuffer {
     }
 
     boolean isIdle() {
-        return locked(() -> busy == 0);
+        return locked(busy::isEmpty);
     }
 
-    /** Removes the messages that have waited too long, or all once the buffer is closed. They have to be given back. */
-    List<Leased> removeStale() {
-        return locked(() -> {
+    /** Hands the messages that have waited too long to {@link Releases}, or all once the buffer is closed. */
+    void evictStale() {
+        change(() -> {
             List<Leased> stale = new ArrayList<>();
             while (!runs.isEmpty() && (isClosed || runs.getFirst().get(0).lease().isStale())) {
+                waiting -= runs.getFirst().size();
                 stale.addAll(runs.remove());
             }
-            waiting -= stale.size();
-            endLeases(stale);
-            return stale;
+            context.releases().releaseLater(stale);
+            wakeFetcher();
         });
     }
 
-    /** Those that have to be renewed. */
+    /** The leases that have to be renewed. */
     List<Lease> leases() {
-        return locked(() -> List.copyOf(leases.keySet()));
+        return locked(() -> Stream.concat(runs.stream().map(run -> run.get(0)),
+            busy.values().stream().flatMap(own -> own.values().stream())).map(Leased::lease).distinct().toList());
     }
 
     void close() {

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Brings one delivery of a message to its end over HTTP, for any kind of handler. */
+/** Reports the outcome of one delivery over HTTP, for any kind of handler. */
 @NullMarked
 final class Settlement {
     static final JsonNode NO_RESPONSE = MissingNode.getInstance();
@@ -27,13 +27,15 @@ final class Settlement {
 
     private final ConsumerContext context;
     private final ReceivedMessage received;
+    private final int earlierFailures;
     private final boolean takesNext;
     private @Nullable Throwable cause;
 
     /** @param takesNext whether its steps also pop a message */
-    Settlement(ConsumerContext context, ReceivedMessage received, boolean takesNext) {
+    Settlement(ConsumerContext context, Leased leased, boolean takesNext) {
         this.context = context;
-        this.received = received;
+        this.received = leased.received();
+        this.earlierFailures = leased.failures();
         this.takesNext = takesNext;
     }
 
@@ -76,7 +78,7 @@ final class Settlement {
         ConsumerContext.LOG.log(Level.WARNING, "The handler of queue " + received.message().queue() + " failed for message "
             + received.message().transactionId() + (failure == null ? ": " + error : ""), failure);
         return failure != null && Failures.isFinal(failure) ? received.ack().deadLetter(error)
-            : received.ack().failed(error).delay(context.subscription().delayAfter(received.attempt()));
+            : received.ack().failed(error).delay(context.subscription().delayAfter(earlierFailures + 1));
     }
 
     /** Returns {@link #NO_RESPONSE} if the lease is lost. */
@@ -120,7 +122,7 @@ final class Settlement {
     private Submission submission(Calls calls, Step step) {
         ObjectNode body = StepJson.body(step);
         if (context.subscription().group().isEmpty()) {
-            // or the server would warn of a forgotten group whenever a lease is lost
+            // without an explicit group, the server warns of a missing one whenever a lease is lost
             StepJson.stream(body.path("operations")).filter(part -> part.path("type").asText().equals("ack") && !part.has("consumerGroup"))
                 .forEach(ack -> ((ObjectNode) ack).put("consumerGroup", Ack.QUEUE_MODE));
         }

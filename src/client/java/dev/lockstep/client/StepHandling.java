@@ -20,10 +20,10 @@ final class StepHandling {
     private final Ack ack;
     private final Conflicts conflicts;
 
-    private StepHandling(ConsumerContext context, ReceivedMessage received) {
+    private StepHandling(ConsumerContext context, Leased leased) {
         this.context = context;
-        this.settlement = new Settlement(context, received, true);
-        this.received = received;
+        this.settlement = new Settlement(context, leased, true);
+        this.received = leased.received();
         this.ack = received.ack();
         this.conflicts = new Conflicts(ack);
     }
@@ -34,7 +34,7 @@ final class StepHandling {
         if (leased == null) {
             return Settlement.NO_RESPONSE;
         }
-        StepHandling handling = new StepHandling(context, leased.received());
+        StepHandling handling = new StepHandling(context, leased);
         JsonNode response = handling.settlement.repeat(() -> handling.attempt(handler));
         if (response == null) {
             return Settlement.NO_RESPONSE;

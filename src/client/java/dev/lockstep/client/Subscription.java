@@ -125,9 +125,9 @@ public record Subscription(String queue, String group, boolean fromStart, int co
             messagesPerTransaction, isOn);
     }
 
-    Duration delayAfter(int attempt) {
+    Duration delayAfter(int failures) {
         return firstDelay == null ? null
-            : Duration.ofMillis((long) Math.min(Math.scalb((double) firstDelay.toMillis(), attempt - 1), (double) maxDelay.toMillis()));
+            : Duration.ofMillis((long) Math.min(Math.scalb((double) firstDelay.toMillis(), failures - 1), (double) maxDelay.toMillis()));
     }
 
     private String mode() {
@@ -151,8 +151,15 @@ public record Subscription(String queue, String group, boolean fromStart, int co
 
     private String popQuery(int batch, int partitions, Duration wait) {
         return "?batch=" + batch + "&partitions=" + Math.min(partitions, MAX_PARTITIONS)
-            + (wait.isZero() ? "" : "&wait=true&timeout=" + wait.toMillis()) + "&leaseSeconds=" + leaseSeconds
-            + "&subscriptionMode=" + mode() + "&consumerGroup=" + Calls.encoded(group)
+            + (wait.isZero() ? "" : "&wait=true&timeout=" + wait.toMillis()) + "&leaseSeconds=" + leaseSeconds + groupQuery();
+    }
+
+    String readyPath(Duration wait) {
+        return "/api/v1/pop/queue/" + Calls.encoded(queue) + "/ready?timeout=" + wait.toMillis() + groupQuery();
+    }
+
+    private String groupQuery() {
+        return "&subscriptionMode=" + mode() + "&consumerGroup=" + Calls.encoded(group)
             + (where.isBlank() ? "" : "&where=" + Calls.encoded(where));
     }
 }

@@ -60,7 +60,7 @@ final class TransactionalHandling implements Consumer.Handler {
             this.assignment = assignment;
             this.leased = leased;
             this.received = leased.received();
-            this.settlement = new Settlement(plan.context(), received, false);
+            this.settlement = new Settlement(plan.context(), leased, false);
             this.mayHaveCommitted = mayHaveCommitted;
         }
 

@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
 public record Candidate(long partitionId, String partition, long queueId, String queue, UUID tenant, long logStart, long nextOffset,
                  Instant lastCreatedAt, DeliveryRule rule, boolean registered, boolean hasCursor, boolean locked, long nextRead,
                  long ripeEnd, @Nullable Instant ripeAt, @Nullable Instant quietAt, boolean conflation, boolean isAging,
-                 @Nullable Lease lease, @Nullable Instant notBefore, @Nullable Long attemptOffset, int attemptCount, long largestMessage,
-                 @Nullable Measured measured, @Nullable List<Long> notForGroup, @Nullable DeliveryCap cap,
+                 @Nullable Lease lease, @Nullable Instant notBefore, @Nullable Long attemptOffset, int attemptCount, int failures,
+                 long largestMessage, @Nullable Measured measured, @Nullable List<Long> notForGroup, @Nullable DeliveryCap cap,
                  @Nullable String limitValue, @Nullable Sharing sharing, @Nullable MatchWindow window) {
     /** What a message needs besides its payload and its transactionId. */
     public static final int BYTES_PER_MESSAGE = 512;
@@ -52,7 +52,7 @@ public record Candidate(long partitionId, String partition, long queueId, String
     Candidate with(MatchWindow scanned) {
         return new Candidate(partitionId, partition, queueId, queue, tenant, logStart, nextOffset, lastCreatedAt, rule,
             registered, hasCursor, locked, nextRead, ripeEnd, ripeAt, quietAt, conflation, isAging, lease, notBefore, attemptOffset,
-            attemptCount, largestMessage, measured, notForGroup, cap, limitValue, sharing, scanned);
+            attemptCount, failures, largestMessage, measured, notForGroup, cap, limitValue, sharing, scanned);
     }
 
     /** Null if the queue has none. */

@@ -47,7 +47,7 @@ public class CandidateRepository extends PipelineRepository {
     /** Locks the candidates' cursors that are free, in lock order, and reads them under the lock. */
     private static final String LOCK = """
         select c.partition_id, c.committed, c.lease_id, c.lease_start, c.lease_end, c.lease_until, c.not_before, c.attempt_offset,
-            c.attempt_count
+            c.attempt_count, c.retries_used
         from (%s) as a (consumer_group, partition_id)
         cross join lateral %s newest
         join lockstep.cursor c on c.ctid = newest.place
@@ -152,7 +152,8 @@ public class CandidateRepository extends PipelineRepository {
     }
 
     /** What only the lock of a cursor guarantees. */
-    private record LockedCursor(long partitionId, long committed, Lease lease, Instant notBefore, Long attemptOffset, int attemptCount) {
+    private record LockedCursor(long partitionId, long committed, Lease lease, Instant notBefore, Long attemptOffset, int attemptCount,
+                                int failures) {
     }
 
     /**
@@ -218,7 +219,7 @@ public class CandidateRepository extends PipelineRepository {
         Lease lease = token == null ? null
             : new Lease(token, row.getLong("lease_start"), row.getLong("lease_end"), Columns.instant(row, "lease_until"));
         return new LockedCursor(row.getLong("partition_id"), row.getLong("committed"), lease, Columns.instant(row, "not_before"),
-            Columns.longOrNull(row, "attempt_offset"), row.getInt("attempt_count"));
+            Columns.longOrNull(row, "attempt_offset"), row.getInt("attempt_count"), row.getInt("retries_used"));
     }
 
     private Candidate candidate(ResultSet row, LockedCursor locked, boolean mustBeRegistered, long askedAt) throws SQLException {
@@ -234,7 +235,7 @@ public class CandidateRepository extends PipelineRepository {
             Columns.instant(row, "ripe_at"), Columns.instant(row, "quiet_at"), row.getBoolean("conflation"), row.getBoolean("is_aging"),
             isLocked ? locked.lease() : null,
             isLocked ? ClaimDecision.latest(locked.notBefore(), Columns.instant(row, "reserved_until")) : null,
-            isLocked ? locked.attemptOffset() : null, isLocked ? locked.attemptCount() : 0,
+            isLocked ? locked.attemptOffset() : null, isLocked ? locked.attemptCount() : 0, isLocked ? locked.failures() : 0,
             row.getLong("largest_message"), filter == null ? measured(row) : null,
             filter == null ? Columns.longs(row, "not_for_group") : null, isLocked ? cap(row) : null,
             run == null ? null : run.get(0), sharing(row, askedAt),

@@ -22,15 +22,17 @@ public final class Claims {
     /** A message of a claimed batch, as it is stored. */
     public record MessageRow(long partitionId, long offset, UUID id, String transactionId, String payload, Instant createdAt,
                       MessageAttributes attributes) {
-        public PoppedMessage popped(String queue, String partition, int attempt, String leaseId, String group) {
-            return popped(queue, partition, attempt, leaseId, group, -1);
+        public PoppedMessage popped(String queue, String partition, int attempt, int failures, String leaseId, String group) {
+            return popped(queue, partition, attempt, failures, leaseId, group, -1);
         }
 
-        private PoppedMessage popped(String queue, String partition, int attempt, String leaseId, String group, long previous) {
+        private PoppedMessage popped(String queue, String partition, int attempt, int failures, String leaseId, String group,
+            long previous) {
             TraceContext trace = attributes.trace();
             return new PoppedMessage(id, transactionId, attributes.traceId(), payload, attributes.producerSub(), createdAt,
                 Long.toString(partitionId), partition, queue, leaseId, group, attempt, offset,
-                trace == null ? null : trace.traceparent(), trace == null ? null : trace.tracestate(), attributes.headers(), previous);
+                trace == null ? null : trace.traceparent(), trace == null ? null : trace.tracestate(), attributes.headers(), previous,
+                failures);
         }
     }
 
@@ -59,8 +61,8 @@ public final class Claims {
             for (Claim claim : kept) {
                 long previous = -1;
                 for (MessageRow row : byPartition.get(claim.partitionId())) {
-                    messages.add(row.popped(claim.candidate().queue(), claim.candidate().partition(), claim.attempt(), leaseId,
-                        request.group(), previous));
+                    messages.add(row.popped(claim.candidate().queue(), claim.candidate().partition(), claim.attempt(),
+                        claim.attempt() > 1 ? claim.candidate().failures() : 0, leaseId, request.group(), previous));
                     previous = row.offset();
                 }
             }

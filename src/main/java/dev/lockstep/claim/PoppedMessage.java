@@ -18,6 +18,7 @@ import java.util.UUID;
  * @param leaseId empty when delivery settled it
  * @param traceparent of the request that pushed it, absent when that had none, as tracestate is
  * @param headers JSON text; absent without any
+ * @param failures how many earlier deliveries count toward the retryLimit
  * @param previous the offset of the message that has to be settled before it, or -1
  */
 public record PoppedMessage(UUID id, String transactionId, UUID traceId, @JsonRawValue String data, String producerSub,
@@ -27,7 +28,14 @@ public record PoppedMessage(UUID id, String transactionId, UUID traceId, @JsonRa
                             @JsonInclude(JsonInclude.Include.NON_NULL) String traceparent,
                             @JsonInclude(JsonInclude.Include.NON_NULL) String tracestate,
                             @JsonInclude(JsonInclude.Include.NON_NULL) @JsonRawValue String headers,
-                            @JsonIgnore long previous) {
+                            @JsonIgnore long previous, @JsonIgnore int failures) {
+    /** Absent at the first delivery. */
+    @JsonProperty
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public Integer failedAttempts() {
+        return deliveryAttempt > 1 || failures > 0 ? failures : null;
+    }
+
     /** What the function {@code ack} takes; absent when delivery settled the message. */
     @JsonProperty
     @JsonInclude(JsonInclude.Include.NON_NULL)

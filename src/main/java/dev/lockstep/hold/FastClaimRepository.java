@@ -80,7 +80,7 @@ public class FastClaimRepository extends PipelineRepository {
             MessageRow message = ClaimedMessageRepository.message(row,
                 (id, payload) -> cipher.decryptJson(payload, new PayloadCipher.Place(tenant, queue, partition, id)));
             long offset = message.offset();
-            HeldMessage.Taken taken = new HeldMessage.Taken(message.popped(queue, partition, 1, lease.text(), cursor.group()), cursor,
+            HeldMessage.Taken taken = new HeldMessage.Taken(message.popped(queue, partition, 1, 0, lease.text(), cursor.group()), cursor,
                 lease.token(), offset - 1, offset, row.getLong("next_offset") - offset - 1);
             return new HeldMessage.Locked(taken, row.getString("session"), true, null);
         }, cursor.partitionId(), version.queueId(), version.place(), version.writer(), cursor.partitionId(), cursor.group(),

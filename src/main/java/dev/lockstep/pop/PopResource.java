@@ -70,6 +70,10 @@ public class PopResource {
         }
     }
 
+    /** Whether a pop may find messages now. */
+    public record Readiness(boolean ready) {
+    }
+
     @Inject
     private Pops pops;
     @Inject
@@ -124,6 +128,32 @@ public class PopResource {
         await(PopTarget.partition(Names.ofSegment(queue), Names.ofSegment(partition)), request(queue), response);
     }
 
+    /** Waits like a pop, but leases nothing, so the client may cancel it at any moment. */
+    @GET
+    @Path("queue/{queue}/ready")
+    @QueueFrom(Source.CODE)
+    public void awaitReady(@Encoded @PathParam("queue") String queue, @Suspended AsyncResponse response) {
+        PopRequest request = request(queue);
+        suspend(request, response, () -> watch(PopTarget.queue(Names.ofSegment(queue)), request, response));
+    }
+
+    private void watch(PopTarget target, PopRequest request, AsyncResponse response) {
+        ClientConnection connection = ClientConnection.of(CurrentRequest.http());
+        Consumer<Boolean> answer = ready -> {
+            connection.endWatch();
+            response.resume(Response.ok(new Readiness(ready), MediaType.APPLICATION_JSON_TYPE).build());
+        };
+        WaitingPop watcher = WaitingPop.ofWatcher(caller.get(), target, request, () -> answer.accept(true));
+        pops.admit(caller.get(), target, request);
+        boolean isReady = pops.areClosed() || waiting.isReady(watcher);
+        LockWait.keepThread();
+        if (isReady || !uri.getQueryParameters().containsKey("timeout")) {
+            answer.accept(isReady);
+        } else {
+            park(watcher, response, connection, () -> answer.accept(false));
+        }
+    }
+
     private UnaryOperator<String> query() {
         MultivaluedMap<String, String> parameters = uri.getQueryParameters();
         PopRequest.PARAMETERS.checkQuery(parameters);
@@ -173,8 +203,16 @@ public class PopResource {
     }
 
     private void await(PopTarget target, PopRequest request, AsyncResponse response) {
+        suspend(request, response, () -> attemptOrWait(target, request, response));
+    }
+
+    private static void suspend(PopRequest request, AsyncResponse response, Runnable begin) {
+        if (request.contradiction() != null) {
+            response.resume(PopRefusal.response(request.contradiction()));
+            return;
+        }
         try {
-            attemptOrWait(target, request, response);
+            begin.run();
         } catch (Refusal e) {
             response.resume(queueNotFound(e));
         } catch (PostponedException e) {
@@ -184,10 +222,6 @@ public class PopResource {
     }
 
     private void attemptOrWait(PopTarget target, PopRequest request, AsyncResponse response) {
-        if (request.contradiction() != null) {
-            response.resume(PopRefusal.response(request.contradiction()));
-            return;
-        }
         if (pops.areClosed()) {
             Response nothing = inMaintenance(target, request);
             respondAtTimeout(response, () -> response.resume(nothing));
@@ -207,12 +241,15 @@ public class PopResource {
             return;
         }
         PopRequest waitingRequest = target.isPinned() ? request.waitingFrom(delivery.decision().nextCreatedAt()) : request;
-        WaitingPop pop = WaitingPop.ofClient(by, target, waitingRequest, answer);
+        park(WaitingPop.ofClient(by, target, waitingRequest, answer), response, connection, () -> answer.accept(delivery));
+    }
+
+    private void park(WaitingPop pop, AsyncResponse response, ClientConnection connection, Runnable atTimeout) {
         respondAtTimeout(response, () -> {
             waiting.leave(pop);
-            answer.accept(delivery);
+            atTimeout.run();
         });
-        response.setTimeout(request.timeoutMillis(), TimeUnit.MILLISECONDS);
+        response.setTimeout(pop.request().timeoutMillis(), TimeUnit.MILLISECONDS);
         connection.watch(contexts.contextualRunnable(() -> response.setTimeout(1, TimeUnit.MILLISECONDS)));
         waiting.await(pop);
     }

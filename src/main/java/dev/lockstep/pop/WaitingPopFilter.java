@@ -40,13 +40,14 @@ public class WaitingPopFilter implements ContainerRequestFilter, ContainerRespon
 
     @Override
     public void filter(ContainerRequestContext request) {
-        if (HttpMethod.GET.equals(request.getMethod()) && isPop(request.getUriInfo().getPath()) && waits(request)) {
+        if (HttpMethod.GET.equals(request.getMethod()) && isPop(request.getUriInfo().getPath(false)) && waits(request)) {
             request.setMethod(METHOD);
         }
     }
 
     private static boolean isPop(String path) {
-        return path.startsWith(POPS, path.startsWith("/") ? 1 : 0);
+        int start = path.startsWith("/") ? 1 : 0;
+        return path.startsWith(POPS, start) && !path.substring(Math.max(0, path.indexOf('/', start + POPS.length()))).equals("/ready");
     }
 
     private static boolean waits(ContainerRequestContext request) {

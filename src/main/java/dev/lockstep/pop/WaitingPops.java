@@ -60,6 +60,13 @@ public class WaitingPops implements PeriodicJob {
         dismissAll();
     }
 
+    /** Whether the pop may find messages now. Creates its queue and registers its group if they are missing. */
+    boolean isReady(WaitingPop pop) {
+        ReadinessIndex index = index(pop);
+        indexes.prepare(index, pop.request());
+        return index.ready() > 0;
+    }
+
     /** Lets a pop wait. It may be served before this returns. */
     public void await(WaitingPop pop) {
         ReadinessIndex index = index(pop);
@@ -197,6 +204,11 @@ public class WaitingPops implements PeriodicJob {
     private void serve(ReadinessIndex index, WaitingPop pop) {
         index.arrive();
         try {
+            if (pop.isWatcher() && !pop.isEnded()) {
+                // its client pops now; if it does not, the next tick wakes another
+                pop.answerNothing();
+                return;
+            }
             // after a failure the next tick goes on: without a pause, a database that refuses every call would keep the threads busy
             if (pop.isEnded() || attempt(pop)) {
                 serveWoken(index);

@@ -10,29 +10,36 @@ import org.jspecify.annotations.NullMarked;
 /** A client's pop, or an idle worker, that waits for a ready partition. It holds no thread and no connection. */
 @NullMarked
 public final class WaitingPop {
+    private enum Kind { POP, WATCHER, WORKER }
+
     private final Caller caller;
     private final PopTarget target;
     private final PopRequest request;
     private final Consumer<Delivery> answer;
-    private final boolean ofClient;
+    private final Kind kind;
     private volatile boolean ended;
 
-    private WaitingPop(Caller caller, PopTarget target, PopRequest request, Consumer<Delivery> answer, boolean ofClient) {
+    private WaitingPop(Caller caller, PopTarget target, PopRequest request, Consumer<Delivery> answer, Kind kind) {
         this.caller = caller;
         this.target = target;
         this.request = request;
         this.answer = answer;
-        this.ofClient = ofClient;
+        this.kind = kind;
     }
 
     /** @param answer gets the delivery, once */
     public static WaitingPop ofClient(Caller caller, PopTarget target, PopRequest request, Consumer<Delivery> answer) {
-        return new WaitingPop(caller, target, request, answer, true);
+        return new WaitingPop(caller, target, request, answer, Kind.POP);
     }
 
     /** @param whenReady starts a thread that claims for itself */
     public static WaitingPop ofWorker(Caller caller, PopTarget target, PopRequest request, Runnable whenReady) {
-        return new WaitingPop(caller, target, request, nothing -> whenReady.run(), false);
+        return new WaitingPop(caller, target, request, nothing -> whenReady.run(), Kind.WORKER);
+    }
+
+    /** A client that only wants to know when to pop. */
+    public static WaitingPop ofWatcher(Caller caller, PopTarget target, PopRequest request, Runnable whenReady) {
+        return new WaitingPop(caller, target, request, nothing -> whenReady.run(), Kind.WATCHER);
     }
 
     public Caller caller() {
@@ -48,7 +55,11 @@ public final class WaitingPop {
     }
 
     public boolean isOfClient() {
-        return ofClient;
+        return kind != Kind.WORKER;
+    }
+
+    public boolean isWatcher() {
+        return kind == Kind.WATCHER;
     }
 
     /** The pop waits no longer. */

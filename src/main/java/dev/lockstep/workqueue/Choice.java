@@ -42,7 +42,7 @@ final class Choice {
             if (item.source() != Source.OPEN) {
                 committed = item.source() == Source.NEXT ? Math.max(committed, item.offset()) : committed;
                 items.add(new Item(Source.RANKED, item.offset(), item.priority(), item.dueAt(), item.isWanted(), item.isExpired(),
-                    item.bytes(), item.limitValue(), item.attempts(), item.expiries()));
+                    item.bytes(), item.limitValue(), item.attempts(), item.failures(), item.expiries()));
             }
         }
         return new State(read.now(), committed, read.scanned(), read.ahead() - (committed - read.committed()), hasAllNext,

@@ -61,15 +61,15 @@ final class HandOutDecision {
      * @param limitValue what it counts for if limits go by a field
      */
     record Item(Source source, long offset, int priority, Instant dueAt, boolean isWanted, boolean isExpired,
-                long bytes, String limitValue, int attempts, @Nullable Integer expiries) {
+                long bytes, String limitValue, int attempts, int failures, @Nullable Integer expiries) {
         Item unwanted() {
-            return new Item(source, offset, priority, dueAt, false, isExpired, bytes, limitValue, attempts, expiries);
+            return new Item(source, offset, priority, dueAt, false, isExpired, bytes, limitValue, attempts, failures, expiries);
         }
 
         /** The same while a consumer has it or is settling it, so that it is neither due nor given up. */
         Item leasedAt(Instant now) {
             Instant until = ClaimDecision.latest(dueAt, now.plus(ClaimDecision.BUSY));
-            return new Item(source, offset, priority, until, true, false, bytes, limitValue, attempts, null);
+            return new Item(source, offset, priority, until, true, false, bytes, limitValue, attempts, failures, null);
         }
     }
 

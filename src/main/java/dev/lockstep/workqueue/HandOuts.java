@@ -189,7 +189,8 @@ public class HandOuts {
         LeaseId lease = share.lease();
         String leaseId = lease == null ? "" : lease.text();
         List<PoppedMessage> popped = share.items().stream().flatMap(item -> Stream.ofNullable(rows.get(item.offset()))
-            .map(row -> row.popped(partition.queue(), partition.partition(), item.attempts() + 1, leaseId, pop.request().group())))
+            .map(row -> row.popped(partition.queue(), partition.partition(), item.attempts() + 1, item.failures(), leaseId,
+                pop.request().group())))
             .toList();
         if (popped.isEmpty()) {
             return Delivery.nothing(pop);

@@ -61,11 +61,11 @@ public class SharedCursorRepository extends PipelineRepository {
 
     private static final String FROM_LOG = """
         select '%s', m.message_offset, coalesce(m.priority, %d), case when s.delay > '0' or m.created_at < s.now
-                then m.created_at + s.delay else s.now end, 0, null::int, %s
+                then m.created_at + s.delay else s.now end, 0, 0::bigint, null::int, %s
         from lockstep.message m where m.partition_id = s.partition_id and m.message_offset <= s.scan_end""";
 
     private static final String FROM_OPEN = """
-        select 'OPEN' as source, o.message_offset, o.priority, o.due_at, o.attempts, o.expiries, %s
+        select 'OPEN' as source, o.message_offset, o.priority, o.due_at, o.attempts, o.failures, o.expiries, %s
         from %%s o
         left join lateral (
             select message_id, transaction_id, payload, headers, limit_key, only_group, expires_at from lockstep.message
@@ -74,7 +74,7 @@ public class SharedCursorRepository extends PipelineRepository {
 
     private static final String DUE_BY_PRIORITY = FROM_OPEN.formatted("""
         (select o.* from generate_series(0, 9) lane
-         cross join lateral (select o.partition_id, o.message_offset, o.priority, o.due_at, o.attempts, o.expiries
+         cross join lateral (select o.partition_id, o.message_offset, o.priority, o.due_at, o.attempts, o.failures, o.expiries
                              from lockstep.open_message o where %s and o.due_at between s.next_due and s.now
                              order by o.due_at, o.message_offset + 0 limit s.most) o)""".formatted(SharedCursors.inLane("s", "lane")));
 
@@ -135,7 +135,7 @@ public class SharedCursorRepository extends PipelineRepository {
               from %s cross join lockstep.queue q where q.id = ? offset 0) s
         cross join unnest(?) wanted (message_offset)
         cross join lateral (%s and m.message_offset = wanted.message_offset offset 0)
-            i (source, message_offset, priority, due_at, attempts, expiries)"""
+            i (source, message_offset, priority, due_at, attempts, failures, expiries)"""
         .formatted(DELAY, EXPIRY_HEADER, WANTED, FROM_LOG.formatted(Source.NEXT, HandOutDecision.USUAL_PRIORITY, MESSAGE));
 
     /**
@@ -229,7 +229,7 @@ public class SharedCursorRepository extends PipelineRepository {
         }
         if (last > Math.max(state.committed(), offsets(items, Source.NEXT).getMax())) {
             // takes the cursor to the end of what was judged
-            items.add(new Item(Source.NEXT, last, HandOutDecision.USUAL_PRIORITY, state.now(), false, false, 0, "", 0, null));
+            items.add(new Item(Source.NEXT, last, HandOutDecision.USUAL_PRIORITY, state.now(), false, false, 0, "", 0, 0, null));
         }
         return locked.with(last >= state.scanned(), items);
     }
@@ -245,7 +245,7 @@ public class SharedCursorRepository extends PipelineRepository {
         return new Item(Source.valueOf(row.getString("source")), row.getLong("message_offset"), row.getInt("priority"),
             Columns.instant(row, "due_at"), row.getBoolean("is_wanted"), row.getBoolean("is_expired"),
             row.getLong("bytes"), Objects.toString(Columns.uuid(row, "limit_key"), ""), row.getInt("attempts"),
-            row.getObject("expiries", Integer.class));
+            row.getInt("failures"), row.getObject("expiries", Integer.class));
     }
 
     private static Locked locked(ResultSet row, List<Item> items, long most, DeliveryRule rule) throws SQLException {

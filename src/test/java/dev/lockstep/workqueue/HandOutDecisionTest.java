@@ -17,7 +17,7 @@ class HandOutDecisionTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
     private static Item item(Source source, long offset, int priority, long dueInSeconds) {
-        return new Item(source, offset, priority, NOW.plusSeconds(dueInSeconds), true, false, 488, "", 0, null);
+        return new Item(source, offset, priority, NOW.plusSeconds(dueInSeconds), true, false, 488, "", 0, 0, null);
     }
 
     private static HandOutDecision upTo(long scanned, boolean hasAllNext, Item... items) {

@@ -1,0 +1,91 @@
+package dev.lockstep.client;
+
+import java.lang.System.Logger.Level;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** Returns unhandled messages to their queue. A release that fails during an outage is retried, so they need not wait for their lease. */
+@NullMarked
+final class Releases {
+    /** Even after a lease has expired, its release still undoes the delivery attempt. */
+    private static final long RETRY_AFTER_EXPIRY = TimeUnit.MINUTES.toNanos(10);
+
+    /** Each list has messages of one lease. */
+    private final Queue<List<Leased>> pending = new ConcurrentLinkedQueue<>();
+
+    /** Releases the messages now, or else at a later {@link #sendPending}. */
+    void release(List<Leased> messages) {
+        boolean isAvailable = true;
+        for (List<Leased> some : byLease(messages)) {
+            isAvailable = isAvailable && send(some);
+            if (!isAvailable) {
+                pending.add(some);
+            }
+        }
+    }
+
+    /** Leaves the messages to the next {@link #sendPending}. It does not block. */
+    void releaseLater(Collection<Leased> messages) {
+        pending.addAll(byLease(messages));
+    }
+
+    /** Returns false at the first release that has to be retried. */
+    synchronized boolean sendPending() {
+        for (List<Leased> next = pending.peek(); next != null; next = pending.peek()) {
+            if (!send(next)) {
+                pending.add(next);
+                pending.remove();
+                return false;
+            }
+            pending.remove();
+        }
+        return true;
+    }
+
+    /** Makes the last try, when the consumer stops. */
+    synchronized void finish() {
+        if (!sendPending()) {
+            warn(pending.element(), "the server is unavailable");
+            pending.clear();
+        }
+    }
+
+    private static Collection<List<Leased>> byLease(Collection<Leased> messages) {
+        return messages.stream().collect(Collectors.groupingBy(Leased::lease, LinkedHashMap::new, Collectors.toList())).values();
+    }
+
+    /** Returns false if the release has to be retried. */
+    private static boolean send(List<Leased> messages) {
+        Lease lease = messages.get(0).lease();
+        // a stop that interrupts must leave no lease either
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            lease.release(messages.stream().map(Leased::received).toList());
+            return true;
+        } catch (RuntimeException e) {
+            boolean isRejected = e instanceof CallFailedException failed && Set.of(400, 403, 404).contains(failed.status());
+            if (isRejected || System.nanoTime() - lease.endsAt() > RETRY_AFTER_EXPIRY) {
+                warn(messages, e.toString());
+                return true;
+            }
+            ConsumerContext.LOG.log(Level.DEBUG, "A release failed, and is retried", e);
+            return false;
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private static void warn(List<Leased> messages, String reason) {
+        ConsumerContext.LOG.log(Level.WARNING, "Messages of queue " + messages.get(0).received().message().queue()
+            + " were not given back, and come again when their lease ends: " + reason);
+    }
+}
