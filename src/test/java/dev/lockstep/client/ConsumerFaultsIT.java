@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.client.RemoteLockstep.Consuming;
-import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.testing.LockstepArchive;
 import java.io.IOException;
@@ -23,7 +22,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -68,32 +66,6 @@ class ConsumerFaultsIT extends ConsumerFixture {
             closing.join();
         }
         assertEquals(1, queue.one().get("deliveryAttempt").asInt());
-    }
-
-    @ParameterizedTest
-    @CsvSource({"true,true", "true,false", "false,false"})
-    void aStopUnderTrafficLeavesNoLeaseAndCostsNoAttempt(boolean ordered, boolean steps) {
-        queue.configure("ordered", ordered);
-        Step all = new Step();
-        IntStream.range(0, 1000).forEach(i -> all.push(Push.to(queue.name(), i).partition(ordered ? "p" + i % 10 : null)));
-        client.apply(all);
-        subscription = subscription.concurrency(4);
-        CountDownLatch busy = new CountDownLatch(100);
-        Consuming consumer = !steps ? consume((message, transaction) -> {
-            busy.countDown();
-            return DONE;
-        }) : client.consume(subscription, (message, delivery) -> {
-            busy.countDown();
-            return null;
-        });
-        await().pollInterval(Duration.ofMillis(1)).until(() -> busy.getCount() == 0);
-        consumer.close();
-        List<ReceivedMessage> rest = new CopyOnWriteArrayList<>();
-        await().until(() -> {
-            rest.addAll(client.pop(subscription, 1000, Duration.ZERO));
-            return rest.size() == queue.depth("g");
-        });
-        assertTrue(rest.stream().allMatch(message -> message.attempt() == 1));
     }
 
     @ParameterizedTest

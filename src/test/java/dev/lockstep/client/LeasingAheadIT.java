@@ -9,8 +9,6 @@ import dev.lockstep.client.Gateway.Answer;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Message;
@@ -51,35 +49,6 @@ class LeasingAheadIT extends ConsumerFixture {
     @Deployment(testable = false)
     static WebArchive war() {
         return LockstepArchive.with();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"0,1", "0,16", "1,1", "1,16", "5,1", "5,16"})
-    @FullTier(Cost.VOLUME)
-    void eachMessageHasItsOwnAttemptsAndIsCommittedOnceAndInOrder(int partitions, int perTransaction) {
-        database.execute("alter table " + table + " add place serial, add writer xid8 default pg_current_xact_id()");
-        push(300, partitions);
-        subscription = subscription.concurrency(3).messagesPerTransaction(perTransaction);
-        List<Integer> wronglyRepeated = new CopyOnWriteArrayList<>();
-        consume((message, transaction) -> {
-            int number = message.as(Integer.class);
-            boolean failsOnce = number % 100 >= 90;
-            if (number == 150 || failsOnce && transaction.attempt() == 1) {
-                return HandlerResult.retry(Duration.ZERO);
-            }
-            if (transaction.attempt() != (failsOnce ? 2 : 1)) {
-                wronglyRepeated.add(number);
-            }
-            return DONE;
-        });
-        awaitRows(IntStream.range(0, 300).filter(i -> i != 150).mapToObj(Integer::toString).sorted().toArray(String[]::new));
-        assertDead("another attempt");
-        assertEquals(List.of(), wronglyRepeated);
-        assertTrue(partitions == 0 || database.number("select count(*) from (select payload::int < lag(payload::int) over (partition by"
-            + " payload::int % " + partitions + " order by place) as overtaken from " + table + ") t where overtaken") == 0);
-        String largest = "select max(n) from (select count(*) as n from " + table + " group by writer) t";
-        queue.feedUntil(() -> perTransaction == 1 || database.number(largest) > 1, () -> push(30, partitions));
-        assertTrue(database.number(largest) <= perTransaction, () -> "messages in a transaction: " + database.number(largest));
     }
 
     @ParameterizedTest

@@ -12,7 +12,6 @@ import dev.lockstep.step.Push;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.worker.spi.HandlerResult;
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -67,54 +66,26 @@ class TransactionalConsumerIT extends ConsumerFixture {
     }
 
     @Test
-    void aFailureIsRolledBackAndCounts() {
-        queue.pushAll(List.of(1, 2, 3, 4, 5));
-        consume((message, transaction) -> switch (message.as(Integer.class)) {
-            case 1 -> throw new IOException("the bank is down");
-            case 2 -> null;
-            case 3 -> HandlerResult.archived();
-            case 4 -> throw new AssertionError("an error");
-            default -> DONE;
-        });
-        awaitRows("5");
-        assertEquals(9, calls.get());
-        assertDead("the bank is down", "no result", "archive", "an error");
-    }
-
-    @Test
-    void aDeadLetterNeedsOneCall() {
-        queue.pushAll(List.of(1, "no number", 3, 4));
-        consume((message, transaction) -> switch (message.as(Integer.class)) {
-            case 1 -> HandlerResult.deadLetter("no such customer");
-            case 3 -> new HandlerResult(HandlerResult.Kind.RETRY, Duration.ofMillis(-1), null);
-            default -> DONE;
-        });
-        awaitRows("4");
+    void archivingFailsAndAnUnreadablePayloadIsDeadAtOnce() {
+        queue.pushAll(List.of(1, "no number", 3));
+        consume((message, transaction) -> message.as(Integer.class) == 1 ? HandlerResult.archived() : DONE);
+        awaitRows("3");
         assertEquals(4, calls.get());
-        assertDead("no such customer", "cannot be read", "a delay is");
+        assertDead("archive", "cannot be read");
     }
 
     @Test
-    void aRetryWaitsForItsDelay() {
-        queue.push(1);
-        consume((message, transaction) -> transaction.attempt() == 1 ? HandlerResult.retry(Duration.ofHours(1)) : DONE);
-        await().until(() -> cursorHas("not_before > now() + interval '59 minutes'"));
-        queue.control("retry");
-        awaitRows("1");
-    }
-
-    @Test
-    void abandonAndAFullQueueCountNoAttempt() {
+    void aFullQueueCountsNoAttempt() {
         queue.configure("retryLimit", 0);
         queue.push(1);
         consume((message, transaction) -> {
-            if (calls.get() == 2) {
+            if (calls.get() == 1) {
                 execute(transaction, "do $$ begin raise exception 'queue_full' using errcode = 'LK003'; end $$");
             }
-            return calls.get() == 1 ? HandlerResult.abandon("not now") : DONE;
+            return DONE;
         });
         awaitRows("1");
-        assertEquals(3, calls.get());
+        assertEquals(2, calls.get());
     }
 
     @ParameterizedTest

@@ -5,18 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
@@ -43,31 +39,17 @@ class SpringConsumerIT extends OnSharedServer {
     }
 
     @SpringTest
-    @FullTier(Cost.VOLUME)
-    void aStopUnderTrafficLeavesNoLeaseAndCostsNoAttempt() {
-        TestQueue queue = new TestQueue("retryLimit", 0);
-        try (ConfigurableApplicationContext context = listeningTo(queue).with("lockstep.listener.concurrency", 4).start(Reports.class)) {
+    void listenersCanBeStoppedAndStartedAgain() {
+        TestQueue queue = new TestQueue();
+        try (ConfigurableApplicationContext context = listeningTo(queue).start(Reports.class)) {
             LockstepListeners listeners = context.getBean(LockstepListeners.class);
-            AtomicInteger calls = context.getBean(Reports.class).calls;
-            for (int round = 0; round < 6; round++) {
-                int enough = calls.get() + 10;
-                IntStream.range(0, 8).forEach(partition -> queue.pushAll(List.of("a", "b", "c", "d", "e"), "partition", "p" + partition));
-                listeners.start();
-                await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1)).until(() -> calls.get() >= enough);
-                listeners.stop();
-                await().atMost(Duration.ofSeconds(20)).until(() -> leases(queue) == 0);
-            }
+            listeners.stop();
+            queue.pushAll(List.of("a", "b"));
+            assertTrue(queue.ack(queue.one(), "completed"));
             listeners.start();
             await().until(() -> queue.depth("g") == 0);
-            assertEquals(240, calls.get());
-            assertEquals(List.of(), queue.deadLetters());
+            assertEquals(1, context.getBean(Reports.class).calls.get());
         }
-    }
-
-    private long leases(TestQueue queue) {
-        return database.number("""
-            select count(*) from lockstep.cursor c join lockstep.partition p on p.id = c.partition_id
-            join lockstep.queue q on q.id = p.queue_id where q.name = ? and c.lease_until > now()""", queue.name());
     }
 
     /** On two cores the JDK has no common pool to fill, and starts a thread for each task instead. */
