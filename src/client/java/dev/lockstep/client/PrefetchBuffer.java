@@ -1,7 +1,6 @@
 package dev.lockstep.client;
 
 import dev.lockstep.client.PopSizer.Sizes;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Scanner;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -63,14 +64,18 @@ class FullHeapIT {
         }
 
         private static void fillHeap() {
-            long end = System.nanoTime() + 3_000_000_000L;
-            for (int size = 1 << 16; System.nanoTime() < end;) {
+            int size = 1 << 16;
+            // links the method while there is memory for that
+            LockSupport.parkNanos(1);
+            for (int errors = 0; errors < 30;) {
                 try {
                     Object[] more = new Object[size];
                     more[0] = ballast;
                     ballast = more;
                 } catch (OutOfMemoryError full) {
                     size = size > 16 ? size / 16 : 1;
+                    errors++;
+                    LockSupport.parkNanos(100_000_000);
                 }
             }
             ballast = null;

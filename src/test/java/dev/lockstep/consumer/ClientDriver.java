@@ -14,13 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The Java client, with a {@code DataSource} or with a handler that returns steps. */
 final class ClientDriver implements Driver, AutoCloseable {
     private final LockstepClient client = new LockstepClient(server());
-    private final HikariDataSource pool = new HikariDataSource();
-
-    ClientDriver() {
-        pool.setDataSource(database().dataSource());
-        pool.setMinimumIdle(0);
-        pool.setMaximumPoolSize(20);
-    }
+    private final HikariDataSource pool = new AdjustablePool();
 
     @Override
     public List<Variant> variants() {

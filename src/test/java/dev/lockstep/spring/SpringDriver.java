@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.client.Subscription;
 import dev.lockstep.client.TransactionalHandler.Transaction;
+import dev.lockstep.consumer.AdjustablePool;
 import dev.lockstep.consumer.Driver;
 import dev.lockstep.consumer.Trait;
 import dev.lockstep.consumer.Variant;
@@ -42,7 +43,6 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 public final class SpringDriver implements Driver, AutoCloseable {
     private final ConfigurableApplicationContext context = new Application().withJpa().with("lockstep.listener.auto-startup", false)
-        .with("spring.datasource.hikari.maximum-pool-size", 20).with("spring.datasource.hikari.auto-commit", true)
         .start(Managers.class, Jobs.class);
 
     @Override
@@ -77,6 +77,11 @@ public final class SpringDriver implements Driver, AutoCloseable {
 
     @AutoConfigurationPackage(basePackageClasses = JobRow.class)
     static class Managers {
+        @Bean
+        HikariDataSource pool() {
+            return new AdjustablePool();
+        }
+
         @Bean
         PlatformTransactionManager jdbc(DataSource database) {
             return new JdbcTransactionManager(database);

@@ -24,8 +24,7 @@ interface RightsOnAllRoutes {
     String ANY = "GET /api/v1/resources/queues/\\{queue}";
     String PUSHES = "POST /api/v1/(push|timers)";
     /** The example of {@code pull/open} gives a new queue options and a lifetime, which a consumer may not. */
-    String CONSUMES = "awaitMessages|"
-        + "GET /api/v1/pop/queue/.*|POST /api/v1/(ack.*|lease/.*|pull/(?!open).*)";
+    String CONSUMES = "GET /api/v1/pop/queue/.*|POST /api/v1/(ack.*|lease/.*|pull/(?!open).*)";
     String READS = "GET /api/v1/(resources/(queues/.+|partitions.*|backlogs)|status(/queues/.+|/analytics)?|attention|workers|archive"
         + "|analytics/(dlq-signatures|partition-liveness|queue-lag|queue-ops|retention|worker-metrics|workload)"
         + "|bundles/.*|dlq.*|messages.*|timers.*|kv/.*"
