@@ -6,20 +6,23 @@ import dev.lockstep.claim.Delivery;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopRequest.Subscription;
 import dev.lockstep.claim.PopTarget;
+import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.hold.HeldMessage.LeasedBatch;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.platform.security.Caller;
+import dev.lockstep.pop.PopCall;
 import dev.lockstep.pop.Pops;
 import dev.lockstep.pop.WaitingPops;
 import dev.lockstep.ready.ReadinessIndex;
 import dev.lockstep.ready.ReadinessIndexes;
 import dev.lockstep.ready.WaitingPop;
+import dev.lockstep.step.Push;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,6 +49,10 @@ public final class HandlerQueue {
         private ReadinessIndexes indexes;
         @Inject
         private Settings settings;
+        @Inject
+        private Transactions transactions;
+        @Inject
+        private HeldRepository held;
 
         /**
          * A queue for the handlers of a group.
@@ -64,24 +71,24 @@ public final class HandlerQueue {
         }
     }
 
-    /**
-     * What a look at a partition has brought.
-     *
-     * @param messages in order; maybe none
-     * @param lookAgain when to look again, null to wait for an event
-     */
-    public record Found(List<HeldMessage> messages, @Nullable Duration lookAgain) {
+    /** The messages that a poll of a partition has found, in order; maybe none. */
+    public record Found(List<HeldMessage> messages, Recheck recheck) {
+        public static Found nothing(Recheck recheck) {
+            return new Found(List.of(), recheck);
+        }
+
         static Found of(List<HeldMessage> messages, ClaimDecision decision) {
             // if the group was deleted, the index will notice and register it
-            return new Found(messages, decision.isUnregistered() ? ClaimDecision.BUSY
-                : decision.later().stream().map(ClaimDecision.Later::delay).findFirst().orElse(null));
+            return new Found(messages, decision.isUnregistered() ? Recheck.after(ClaimDecision.BUSY)
+                : decision.later().stream().map(later -> Recheck.after(later.delay())).findFirst().orElse(Recheck.ON_EVENT));
         }
     }
 
     private final Factory node;
     private final PopTarget target;
     private final PopRequest request;
-    private volatile @Nullable Candidate lastLeased;
+    private volatile boolean hasLimits;
+    private volatile boolean allowsPrefetch;
     /** Until when the filter of the group need not be compared again, by {@link System#nanoTime()}. */
     private volatile long admittedUntil = System.nanoTime();
     private Set<Long> upcoming = Set.of();
@@ -120,9 +127,9 @@ public final class HandlerQueue {
         return index().hold();
     }
 
-    /** Releases a partition. It is looked at again after that time, or without one at the next event. */
-    public void release(long partitionId, @Nullable Duration lookAgain) {
-        index().release(partitionId, lookAgain);
+    /** Returns a partition to the other consumers of this node. */
+    public void release(long partitionId, Recheck recheck) {
+        index().release(partitionId, recheck instanceof Recheck.After after ? after.delay() : null);
     }
 
     /** Whether consumers share the partition message by message, as far as this node knows. */
@@ -130,9 +137,14 @@ public final class HandlerQueue {
         return !index().shared(List.of(partitionId)).isEmpty();
     }
 
-    /** The partition that a lease has read last, with the options of the queue at that time. */
-    public Optional<Candidate> lastLeased() {
-        return Optional.ofNullable(lastLeased);
+    /** Whether the queue has a rate limit or a concurrency limit. Each lease updates this. */
+    public boolean hasLimits() {
+        return hasLimits;
+    }
+
+    /** Whether this is a work queue where a prefetched message counts toward no limit. Each lease updates this. */
+    public boolean allowsPrefetch() {
+        return allowsPrefetch;
     }
 
     /** Leases messages of any partition, as a client's pop does. */
@@ -149,10 +161,24 @@ public final class HandlerQueue {
         return lease(() -> node.pops.attempt(index(), request.withBatch(most), partitionId));
     }
 
+    /** Leases one particular message of a work queue, if it is due. */
+    Found leaseOffset(long offset) {
+        return lease(() -> node.pops.claimAlone(new PopCall(Caller.DEFAULT_TENANT, request.withBatch(1),
+            new PopCall.Named(PopTarget.partition(name(), Push.DEFAULT_PARTITION), List.of(offset)))));
+    }
+
+    /** See {@link HeldRepository#firstRetry}. */
+    Optional<HeldRepository.PendingRetry> firstRetry(long partitionId, long offset, boolean orAnyFailed) {
+        return node.transactions.call(() -> node.held.firstRetry(new CursorKey(partitionId, request.group()), offset, orAnyFailed));
+    }
+
     private Found lease(Supplier<Delivery> pop) {
         try {
             Delivery delivery = pop.get();
-            delivery.decision().candidates().forEach(candidate -> lastLeased = candidate);
+            for (Candidate candidate : delivery.decision().candidates()) {
+                hasLimits = candidate.limits() != null;
+                allowsPrefetch = candidate.sharing() != null && !candidate.rule().countsDeliveries();
+            }
             return Found.of(new LeasedBatch(request, delivery).messages(), delivery.decision());
         } finally {
             // the number of handlers limits what they hold

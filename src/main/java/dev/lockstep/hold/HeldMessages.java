@@ -22,7 +22,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -74,12 +73,12 @@ public class HeldMessages {
         Optional<HeldMessage> next = most == 1 && request.where() == null
             ? fast.holdNext(Caller.DEFAULT_TENANT, queue.name(), request.group(), partitionId) : Optional.empty();
         if (next.isPresent()) {
-            return Optional.of(new Found(List.of(next.get()), null));
+            return Optional.of(new Found(List.of(next.get()), Recheck.ON_EVENT));
         }
         Supplier<Candidates> load = () -> partitions.lockById(Caller.DEFAULT_TENANT, List.of(request), List.of(partitionId));
         MessageSkipper.Skipped skipped = skipper.skip(load.get(), List.of(request), load);
         if (skipped.moved()) {
-            return Optional.of(new Found(List.of(), Duration.ZERO));
+            return Optional.of(Found.nothing(Recheck.NOW));
         }
         ClaimDecision decision = skipped.candidates().decide(request);
         if (decision.claims().stream().anyMatch(claim -> claim.attempt() > 1 || claim.candidate().cap() != null)) {
@@ -102,10 +101,10 @@ public class HeldMessages {
             String session = held.beginHandler(pipeline);
             Delivery delivery = claimed.get().get(0);
             return new Found(delivery.messages().stream().<HeldMessage>map(message ->
-                new HeldMessage.Locked(HeldMessage.Taken.of(delivery, message), session, false, null)).toList(), ClaimDecision.BUSY);
+                new HeldMessage.Locked(HeldMessage.Taken.of(delivery, message), session, false, null)).toList(), Recheck.ON_EVENT);
         }
         held.run(pipeline);
-        return decision.claims().isEmpty() ? Found.of(List.of(), decision) : new Found(List.of(), Duration.ZERO);
+        return decision.claims().isEmpty() ? Found.of(List.of(), decision) : Found.nothing(Recheck.NOW);
     }
 
     /** Also for the partitions that come next. Beside a handler's work nobody would see the row, so others would wait, not skip it. */
@@ -125,7 +124,7 @@ public class HeldMessages {
         CursorLockRepository.lock(pipeline, cursor);
         Rows<Instant> kept = CursorWriteRepository.extend(pipeline, cursor, leased.token(), null, lease.isLimited());
         HeldMessage locked = new HeldMessage.Locked(leased.taken(), held.beginHandler(pipeline), false, lease);
-        return new Found(kept.count() == 0 ? List.of() : List.of(locked), ClaimDecision.BUSY);
+        return new Found(kept.count() == 0 ? List.of() : List.of(locked), Recheck.after(ClaimDecision.BUSY));
     }
 
     /** Prepares the transaction for messages that only their lease holds. Returns the settings of its session. */

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /** Guards the transactions of handlers and their database sessions, and renews their leases. */
@@ -47,9 +48,25 @@ public class HeldRepository extends PipelineRepository {
               offset 0) r
         where r.is_live is not null""";
 
+    private static final String FIRST_RETRY = """
+        select message_offset, ceil(1000 * extract(epoch from due_at - statement_timestamp()))::bigint as millis
+        from lockstep.open_message
+        where partition_id = ? and consumer_group = ? and lease_id is null and (message_offset = ? or ? and failures > 0)
+        order by message_offset limit 1""";
+
     private static final RowReader<String> SETTINGS = row -> row.getString("session");
 
     private record Renewal(UUID token, boolean isLive) {
+    }
+
+    /** A message of a work queue that waits for its next delivery. It is due unless the time left is positive. */
+    record PendingRetry(long offset, long millisLeft) {
+    }
+
+    /** Finds the message with this offset, or optionally the oldest one that has failed. Leased messages are left out. */
+    Optional<PendingRetry> firstRetry(CursorKey cursor, long offset, boolean orAnyFailed) {
+        return select(FIRST_RETRY, row -> new PendingRetry(row.getLong("message_offset"), row.getLong("millis")),
+            cursor.partitionId(), cursor.group(), offset, orAnyFailed).first();
     }
 
     /** Begins the transaction of a handler whose messages only their lease holds. Returns the settings of the session. */

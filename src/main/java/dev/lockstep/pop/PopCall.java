@@ -1,5 +1,6 @@
 package dev.lockstep.pop;
 
+import dev.lockstep.claim.Delivery;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
 import dev.lockstep.cursor.CursorKey;
@@ -7,10 +8,12 @@ import dev.lockstep.limit.Limits;
 import dev.lockstep.platform.batch.BatchedCall;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** An attempt of a pop to claim messages, in one transaction and under one lease. */
 @NullMarked
@@ -46,6 +49,7 @@ public final class PopCall implements BatchedCall {
     private final Target target;
     private Set<Long> shared = Set.of();
     private List<Limits.Key> limits = List.of();
+    private volatile @Nullable Delivery claimed;
 
     /**
      * @param partitionIds what it may claim from, in this order
@@ -63,6 +67,16 @@ public final class PopCall implements BatchedCall {
 
     static PopCall named(UUID tenant, PopRequest request, PopTarget partition) {
         return new PopCall(tenant, request, new Named(partition, List.of()));
+    }
+
+    /** Records what was claimed, before the commit. */
+    void claimed(Delivery delivery) {
+        claimed = delivery;
+    }
+
+    /** What the latest transaction has claimed under a lease, whether or not it has committed. */
+    Optional<Delivery> leased() {
+        return Optional.ofNullable(claimed).filter(delivery -> !delivery.isEmpty() && delivery.leaseToken() != null);
     }
 
     Target target() {

@@ -8,6 +8,8 @@ import dev.lockstep.claim.MessageSkipper;
 import dev.lockstep.claim.PopRepository;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
+import dev.lockstep.cursor.LeaseId;
+import dev.lockstep.cursor.LeaseRepository;
 import dev.lockstep.group.GrouplessRepository;
 import dev.lockstep.pause.Pauses;
 import dev.lockstep.platform.database.Pipeline;
@@ -77,6 +79,8 @@ public class PopService {
     private AfterCommit afterCommit;
     @Inject
     private Pauses pauses;
+    @Inject
+    private LeaseRepository leases;
 
     /**
      * Claims for each call what it would claim alone. A single call takes this thread's {@link CallMemory}, which its caller must release.
@@ -99,6 +103,7 @@ public class PopService {
                 Iterator<Optional<Delivery>> claimed = claim(some.get(0), decisions.get(), company, calls.size() == 1).iterator();
                 some.forEach(call -> deliveries.put(call, claimed.next()));
             });
+            deliveries.forEach((call, delivery) -> delivery.ifPresent(call::claimed));
             return calls.stream()
                 .map(call -> call.mayClaim() ? deliveries.get(call) : Optional.of(Delivery.nothing(call.request()))).toList();
         };
@@ -197,6 +202,13 @@ public class PopService {
             .collect(Collectors.groupingBy(decision -> decision.shared().partitionId(), TreeMap::new, Collectors.toList())).values()
             .forEach(some -> handOuts.serve(some, together).forEach(delivery -> handedOut.put(delivery.decision(), delivery)));
         return pops.claim(decisions, together).stream().map(delivery -> handedOut.getOrDefault(delivery.decision(), delivery)).toList();
+    }
+
+    /** Releases a lease that may never have been committed. */
+    public void releaseIfLive(UUID tenant, PopRequest request, Delivery delivery) {
+        if (leases.isLive(tenant, new LeaseId(delivery.leaseToken(), delivery.claims().stream().map(claim -> claim.partitionId()).toList()))) {
+            release(request, delivery);
+        }
     }
 
     /** Releases what a client did not receive. The attempt does not count. */

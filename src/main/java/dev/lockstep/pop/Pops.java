@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Claims messages for pops: the readiness index says where to look, the database what there is.
@@ -56,6 +57,8 @@ public class Pops {
     private OrderedQueues ordered;
     @Inject
     private PopGroups groups;
+    @Inject
+    private ReleaseRetries releases;
 
     private BatchCommitter<PopCall, Delivery> batches;
 
@@ -147,7 +150,8 @@ public class Pops {
         Set<Long> shared = index.shared(call.partitionIds());
         try {
             Optional<Delivery> batched = call.fitsBatch() && !index.isFiltered()
-                ? batches.commit(call.sharing(shared).under(index.limits(call.partitionIds()))) : Optional.empty();
+                ? releasingOnFailure(call, () -> batches.commit(call.sharing(shared).under(index.limits(call.partitionIds()))))
+                : Optional.empty();
             Delivery delivery = batched.orElseGet(() -> claimAlone(call));
             if (!shared.isEmpty()) {
                 index.forgetSharing(shared.stream()
@@ -163,7 +167,19 @@ public class Pops {
 
     /** Claims in a transaction of its own. */
     public Delivery claimAlone(PopCall call) {
-        return transactions.retry(() -> service.claim(List.of(call), PopService.Company.NONE)).get(0).orElseThrow();
+        return releasingOnFailure(call, () -> transactions.retry(() -> service.claim(List.of(call), PopService.Company.NONE)))
+            .get(0).orElseThrow();
+    }
+
+    /** If the connection is lost during the commit, the lease may exist although no consumer knows of it. */
+    private <T> T releasingOnFailure(PopCall call, Supplier<T> claim) {
+        try {
+            return claim.get();
+        } catch (RuntimeException e) {
+            call.leased().ifPresent(delivery -> releases.runLater(() -> service.releaseIfLive(call.tenant(), call.request(), delivery),
+                delivery.claims().get(0).leaseSeconds()));
+            throw e;
+        }
     }
 
     /** A pop of one partition needs no index to find it, only to wait for it. */

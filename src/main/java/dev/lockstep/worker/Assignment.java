@@ -1,43 +1,51 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.hold.HeldMessage;
+import dev.lockstep.hold.Recheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** The messages that one slot has taken, in the order in which it handles them. */
 @NullMarked
 final class Assignment {
     /**
-     * What became of them.
+     * How an assignment ended.
      *
-     * @param lookAgain when to look at their partition again, null to wait for an event
-     * @param undone all that were handled, if they shared a transaction that was rolled back
+     * @param undone the messages of a shared transaction that was rolled back. They run again one by one, so that only the one that
+     *     fails loses an attempt
      */
-    record Ending(@Nullable Duration lookAgain, List<HeldMessage> undone) {
-        static Ending after(@Nullable Duration lookAgain) {
-            return new Ending(lookAgain, List.of());
+    record Ending(Recheck recheck, List<HeldMessage> undone) {
+        static Ending of(Recheck recheck) {
+            return new Ending(recheck, List.of());
+        }
+
+        static Ending after(Duration delay) {
+            return of(Recheck.after(delay));
         }
     }
 
     private final List<HeldMessage> messages;
-    private final @Nullable Long partitionId;
     private final Supplier<Optional<HeldMessage>> more;
+    private final BiConsumer<List<HeldMessage>, Ending> onEnd;
     private int begun;
 
-    /** The partition is null unless the slot has to release it. {@code more} is asked when the messages are used up. */
-    Assignment(List<HeldMessage> messages, @Nullable Long partitionId, Supplier<Optional<HeldMessage>> more) {
+    /** {@code more} is asked when the messages are used up. {@code onEnd} gets all messages, including those. */
+    Assignment(List<HeldMessage> messages, Supplier<Optional<HeldMessage>> more, BiConsumer<List<HeldMessage>, Ending> onEnd) {
         this.messages = new ArrayList<>(messages);
-        this.partitionId = partitionId;
         this.more = more;
+        this.onEnd = onEnd;
     }
 
-    static Optional<Assignment> of(List<HeldMessage> messages, @Nullable Long partitionId) {
-        return messages.isEmpty() ? Optional.empty() : Optional.of(new Assignment(messages, partitionId, Optional::empty));
+    /** An assignment of exactly these messages; empty if there are none. */
+    static Optional<Assignment> of(List<HeldMessage> messages, Consumer<Ending> onEnd) {
+        return messages.isEmpty() ? Optional.empty()
+            : Optional.of(new Assignment(messages, Optional::empty, (all, ending) -> onEnd.accept(ending)));
     }
 
     /** Whether there is another message. If so, the caller has to handle it or give it back. */
@@ -56,7 +64,8 @@ final class Assignment {
         return messages;
     }
 
-    @Nullable Long partitionId() {
-        return partitionId;
+    /** Tells the source that the slot is done. Must be called exactly once. */
+    void end(Ending ending) {
+        onEnd.accept(messages, ending);
     }
 }

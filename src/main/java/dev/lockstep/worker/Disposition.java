@@ -104,7 +104,7 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
         boolean causedByDatabase = switch (DatabaseFailure.of(thrown)) {
             case CONTENTION -> !DatabaseFailure.isViolation(thrown) || isOfOwnStatement(thrown);
             case LOCKED -> isOfOwnStatement(thrown);
-            case DISCONNECTED -> DatabaseFailure.isReportedByDatabase(thrown);
+            case DISCONNECTED -> DatabaseFailure.isReportedByDatabase(thrown) && !DatabaseFailure.isIdleTimeout(thrown);
             case POOL_EXHAUSTED -> true;
             default -> false;
         };

@@ -1,5 +1,6 @@
 package dev.lockstep.worker;
 
+import dev.lockstep.hold.Recheck;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.worker.Assignment.Ending;
@@ -21,19 +22,15 @@ public class RegularMode {
     @Inject
     private UncountedFailures uncounted;
 
-    /** Takes messages, calls the handler and settles. False if there are none. In order, the first that is not completed is the last. */
-    boolean handleNext(RunningHandler worker, MessageSource source) {
-        Assignment taken = source.next().orElse(null);
-        if (taken == null) {
-            return false;
-        }
+    /** Calls the handler and settles. On an ordered partition it stops at the first message that is not completed. */
+    void handle(RunningHandler worker, LeasingSource source, Assignment taken) {
         boolean isHandedOver = false;
         try {
             boolean goesOn = true;
             while (goesOn && taken.hasNext() && worker.isWorking()) {
                 HandlerCall call = worker.call(taken.next(), null);
                 Disposition disposition = worker.application().inRequest(call::run, call::dispositionOf);
-                isHandedOver = call.held().isShared() && !taken.hasNext() && source.prefetch().size() > 0;
+                isHandedOver = call.held().isShared() && !taken.hasNext() && source.buffered() > 0 && !worker.keepsOrder();
                 if (isHandedOver) {
                     worker.completer().submit(() -> settleAndEnd(worker, source, taken, new Handled(call, disposition)));
                 } else {
@@ -44,37 +41,45 @@ public class RegularMode {
             if (goesOn && taken.hasNext()) {
                 source.release(taken.messages(), Duration.ZERO);
             }
-            return true;
+        } catch (RuntimeException | Error e) {
+            source.redeliver(taken.messages());
+            throw e;
         } finally {
             if (!isHandedOver) {
-                source.end(taken, Ending.after(null));
+                taken.end(Ending.of(Recheck.ON_EVENT));
             }
         }
     }
 
-    private void settleAndEnd(RunningHandler worker, MessageSource source, Assignment taken, Handled last) {
+    private void settleAndEnd(RunningHandler worker, LeasingSource source, Assignment taken, Handled last) {
         try {
             settle(worker, source, taken, last);
+        } catch (RuntimeException | Error e) {
+            source.redeliver(taken.messages());
+            throw e;
         } finally {
-            source.end(taken, Ending.after(null));
+            taken.end(Ending.of(Recheck.ON_EVENT));
         }
     }
 
     /** Returns whether the rest of the lease can be handled. */
-    private boolean settle(RunningHandler worker, MessageSource source, Assignment taken, Handled handled) {
+    private boolean settle(RunningHandler worker, LeasingSource source, Assignment taken, Handled handled) {
         HandlerCall call = handled.call();
         Disposition disposition = handled.disposition();
-        if (source.prefetch().isLost(call.held())) {
+        if (source.isLost(call.held())) {
             call.reportAbandoned(disposition, "the lease is lost");
             return false;
         }
         if (disposition.action() == Action.ABANDON) {
-            source.release(taken.messages(), MessageSource.PAUSE);
+            source.redeliver(taken.messages());
             call.reportAbandoned(disposition, disposition.reason());
             return false;
         }
         try {
-            Kind outcome = commit(handled, () -> worker.isWorking() && !source.prefetch().isLost(call.held()));
+            Kind outcome = commit(handled, () -> worker.isWorking() && !source.isLost(call.held()));
+            if (outcome == Kind.RETRIED) {
+                source.awaitRedelivery(call.held());
+            }
             uncounted.forget(call);
             call.report(disposition, outcome);
             return outcome == Kind.SUCCEEDED || call.held().isShared();
@@ -83,7 +88,7 @@ public class RegularMode {
             if (disposition.keepsWork() && !isLost) {
                 return settle(worker, source, taken, new Handled(call, uncounted.judge(call, call.dispositionOfStep(e))));
             }
-            // the message is delivered again when the lease ends
+            source.redeliver(taken.messages());
             call.reportAbandoned(disposition, isLost ? "the lease is lost" : Disposition.text(e));
             return false;
         }

@@ -17,10 +17,13 @@ interface RunningHandler {
     /** Whether the next message may be taken. */
     boolean isWorking();
 
+    /** Whether the messages of a work queue must be handled in order, even after a failure. */
+    boolean keepsOrder();
+
     /** Whether running handlers were abandoned, so that their results have no effect. */
     boolean isAbandoned();
 
-    /** Starts at most so many slots that have nothing to do. */
+    /** Starts up to this number of idle slots. */
     void wake(int most);
 
     /** Prepares a call. {@code hasTransaction} says whether the current thread has the handler's transaction; null in regular mode. */

@@ -3,6 +3,7 @@ package dev.lockstep.worker;
 import dev.lockstep.append.Detours;
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.hold.HeldMessages;
+import dev.lockstep.hold.Recheck;
 import dev.lockstep.platform.database.BeforeCommit;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.NewTransactionService;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class TransactionalMode {
-    /** To settle a failed message while connections are lost. */
+    /** How often the settlement of a failed message is tried if its connection is lost. */
     private static final int MAX_TRIES = 3;
     private static final System.Logger LOG = System.getLogger(TransactionalMode.class.getName());
 
@@ -46,15 +47,8 @@ public class TransactionalMode {
     @Inject
     private HandlerSqlRepository sql;
 
-    /**
-     * Takes the messages of one transaction, calls the handler and settles. False if there are none. If the deadline expires, the thread
-     * that notices it settles instead.
-     */
-    boolean handleNext(RunningHandler worker, MessageSource source, Deadline deadline) {
-        Assignment taken = source.next().orElse(null);
-        if (taken == null) {
-            return false;
-        }
+    /** Calls the handler and settles. If the deadline expires, the thread that notices it settles instead. */
+    void handle(RunningHandler worker, LeasingSource source, Assignment taken, Deadline deadline) {
         Ending ending = Ending.after(MessageSource.PAUSE);
         try {
             HandlerTransaction work = new HandlerTransaction(worker, taken, deadline,
@@ -62,14 +56,19 @@ public class TransactionalMode {
             start(deadline, worker.plan(), work, timeout -> timeOut(source, taken, work, deadline, timeout));
             Disposition disposition = work.run();
             if (deadline.meet()) {
-                ending = disposition.keepsWork() ? reportCommit(worker, work) : undo(source, work, explained(work, disposition));
+                ending = disposition.keepsWork() ? reportCommit(worker, work) : undo(source, work, checkMarkers(work, disposition));
             }
-            return true;
+        } catch (RuntimeException | Error e) {
+            if (deadline.meet()) {
+                transaction.rollBack();
+                source.redeliver(taken.messages());
+            }
+            throw e;
         } finally {
             boolean isInTime = deadline.meet();
             transaction.rollBack();
             if (isInTime) {
-                source.end(taken, ending);
+                taken.end(ending);
             }
         }
     }
@@ -87,13 +86,13 @@ public class TransactionalMode {
         }
     }
 
-    private void timeOut(MessageSource source, Assignment taken, HandlerTransaction work, Deadline deadline, Throwable timeout) {
+    private void timeOut(LeasingSource source, Assignment taken, HandlerTransaction work, Deadline deadline, Throwable timeout) {
         Ending ending = Ending.after(MessageSource.PAUSE);
         try {
             ending = undo(source, work, work.last().timeOut(timeout));
         } finally {
             transaction.rollBack();
-            source.end(taken, ending);
+            taken.end(ending);
             // while a thread hangs in the flush, WildFly rolls back without telling anybody
             transaction.rollbackDelay().ifPresent(deadline::assumeEndWithin);
         }
@@ -102,11 +101,11 @@ public class TransactionalMode {
     private Ending reportCommit(RunningHandler worker, HandlerTransaction work) {
         Runnable reports = () -> work.completed().forEach(one -> report(one.call(), one.disposition(), Kind.SUCCEEDED));
         work.appended().ifPresentOrElse(condition -> worker.completer().after(condition, reports), reports);
-        return whenMore(work.last());
+        return afterSettling(work.last());
     }
 
-    /** The step's preconditions outrank a failed flush: work that a marker declares as done may well violate a unique key. */
-    private Disposition explained(HandlerTransaction work, Disposition failure) {
+    /** After a failed flush, checks the step's markers: if the work was applied before, a unique key violation is no failure. */
+    private Disposition checkMarkers(HandlerTransaction work, Disposition failure) {
         HandlerCall call = work.last();
         if (!work.hasFailedInFlush() || !failure.failed() || work.calls().size() > 1 || call.output().step().keys().isEmpty()) {
             return failure;
@@ -121,30 +120,33 @@ public class TransactionalMode {
         }
     }
 
-    private Ending undo(MessageSource source, HandlerTransaction work, Disposition disposition) {
+    private Ending undo(LeasingSource source, HandlerTransaction work, Disposition disposition) {
         if (work.calls().size() == 1) {
             return settleUndone(source, work.last(), disposition);
         }
         Disposition again = Disposition.abandoned("its shared transaction was undone: " + disposition.reason());
         work.calls().forEach(call -> call.reportAbandoned(again, again.reason()));
-        return new Ending(Duration.ZERO, work.calls().stream().map(HandlerCall::held).toList());
+        return new Ending(Recheck.NOW, work.calls().stream().map(HandlerCall::held).toList());
     }
 
     /** Settles a message whose work is rolled back, at the same attempt. */
-    private Ending settleUndone(MessageSource source, HandlerCall call, Disposition disposition) {
+    private Ending settleUndone(LeasingSource source, HandlerCall call, Disposition disposition) {
         if (disposition.action() == Action.ABANDON) {
-            return lose(source, call, disposition, disposition.reason());
+            return abandon(source, call, disposition, disposition.reason());
         }
         for (int tries = 1; ; tries++) {
             try {
                 transaction.begin(0);
                 Kind outcome = messages.takeBack(call.held()) ? settlements.settle(call, disposition) : null;
                 transaction.commit();
-                return outcome == null ? lose(source, call, disposition, "another worker has the message now")
+                if (outcome == Kind.RETRIED) {
+                    source.awaitRedelivery(call.held());
+                }
+                return outcome == null ? abandon(source, call, disposition, "another worker has the message now")
                     : report(call, disposition, outcome);
             } catch (RuntimeException e) {
                 if (tries == MAX_TRIES || !DatabaseFailure.of(e).isOutage()) {
-                    return lose(source, call, disposition, Disposition.text(e));
+                    return abandon(source, call, disposition, Disposition.text(e));
                 }
             }
         }
@@ -162,9 +164,9 @@ public class TransactionalMode {
         }
     }
 
-    private Ending lose(MessageSource source, HandlerCall call, Disposition disposition, String why) {
+    private Ending abandon(LeasingSource source, HandlerCall call, Disposition disposition, String why) {
         transaction.rollBack();
-        source.release(List.of(call.held()), MessageSource.PAUSE);
+        source.redeliver(List.of(call.held()));
         call.reportAbandoned(disposition, why);
         return Ending.after(MessageSource.PAUSE);
     }
@@ -172,10 +174,10 @@ public class TransactionalMode {
     private Ending report(HandlerCall call, Disposition disposition, Kind outcome) {
         uncounted.forget(call);
         call.report(disposition, outcome);
-        return outcome == Kind.RETRIED ? Ending.after(Duration.ofMillis(disposition.delayMillis())) : whenMore(call);
+        return outcome == Kind.RETRIED ? Ending.after(Duration.ofMillis(disposition.delayMillis())) : afterSettling(call);
     }
 
-    private static Ending whenMore(HandlerCall call) {
-        return Ending.after(call.held().more() ? Duration.ZERO : null);
+    private static Ending afterSettling(HandlerCall call) {
+        return Ending.of(call.held().more() ? Recheck.NOW : Recheck.ON_EVENT);
     }
 }

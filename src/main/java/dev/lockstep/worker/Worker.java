@@ -2,13 +2,13 @@ package dev.lockstep.worker;
 
 import dev.lockstep.hold.HandlerQueue;
 import dev.lockstep.hold.HeldMessage;
+import dev.lockstep.internal.SequentialHandler;
 import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.health.DeploymentState;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.worker.spi.DeployedHandler;
 import dev.lockstep.worker.spi.HandlerRegistration.Selecting;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs a deployed handler on this node, with as many slots as its concurrency. A slot repeats its mode's loop, or waits for messages. */
 @NullMarked
 final class Worker implements RunningHandler {
-    /** What all workers share. {@code suspended} says whether the server is, so that no message may be taken. */
+    /** The beans that all workers use. No message is taken while the server is {@code suspended}. */
     record Services(TransactionalMode transactional, RegularMode regular, MessageSource.Services sources, HandlerCall.Services calls,
                     WorkerThreads threads, BooleanSupplier suspended) {
     }
@@ -31,7 +31,9 @@ final class Worker implements RunningHandler {
     private final ApplicationCode application;
     private final HandlerQueue queue;
     private final Services services;
-    private final MessageSource source;
+    private final LeasingSource source;
+    private final MessageDispatcher dispatcher;
+    private final boolean isSequential;
     private final Completer completer;
     /** The state of a slot without work. No event tells which messages a handler selects, so its slots do not wait for one. */
     private final State resting;
@@ -54,7 +56,9 @@ final class Worker implements RunningHandler {
         this.resting = selecting == null ? State.WAITING : State.IDLE;
         this.departure = new Departure(() -> DeploymentState.isIncomplete(handler.type()), System::nanoTime);
         this.completer = new Completer(services.threads()::execute, () -> plan().concurrency(), e -> FAILURES.add(plan.name(), e));
-        this.source = new MessageSource(this, queue, selecting, services.sources());
+        this.source = new LeasingSource(this, queue, selecting, services.sources());
+        this.dispatcher = new MessageDispatcher(this, queue, source, services.sources());
+        this.isSequential = (selecting == null ? handler.handler() : selecting.handler()) instanceof SequentialHandler;
         addSlots();
     }
 
@@ -100,6 +104,11 @@ final class Worker implements RunningHandler {
         return started && !services.suspended().getAsBoolean() && !departure.isUnderWay();
     }
 
+    @Override
+    public boolean keepsOrder() {
+        return isSequential && plan.concurrency() == 1;
+    }
+
     void markStarted() {
         abandoned = false;
         started = true;
@@ -116,15 +125,14 @@ final class Worker implements RunningHandler {
     }
 
     /**
-     * Enforces timeouts, and starts the slots that neither run nor wait: after a failure, a timeout or a suspension, and one to look for
-     * selected messages.
+     * Runs several times a second. Enforces timeouts, releases stale messages, and restarts slots that stopped after a failure, a timeout
+     * or a suspension. For a handler with a selector, it starts one slot to poll.
      */
     void resume() {
         slots.forEach(Slot::checkDeadline);
         departure.refresh();
-        List<HeldMessage> stale = source.prefetch().removeStale(false);
-        if (!stale.isEmpty()) {
-            services.threads().execute(() -> source.release(stale, Duration.ZERO));
+        if (source.hasStale()) {
+            services.threads().execute(source::releaseStale);
         }
         if (isWorking() && !queue.isClosed()) {
             start(State.IDLE, resting == State.IDLE ? 1 : slots.size());
@@ -170,7 +178,7 @@ final class Worker implements RunningHandler {
             idleSlots.advice().ifPresent(text -> LOG.log(System.Logger.Level.WARNING, "Handler {0}: {1}", plan.name(), LogText.of(text)));
         }
         return new HandlerCall(handler, application, plan, message, Caller.ANONYMOUS, services.calls(),
-            new CallContext.Signals(() -> !isWorking(), () -> source.prefetch().isLost(message), hasTransaction), activity, departure);
+            new CallContext.Signals(() -> !isWorking(), () -> source.isLost(message), hasTransaction), activity, departure);
     }
 
     HandlerActivity.Report report() {
@@ -200,8 +208,8 @@ final class Worker implements RunningHandler {
                 try {
                     services.threads().execute(this::run);
                 } catch (RuntimeException | Error e) {
-                    LOG.log(System.Logger.Level.WARNING, "a handler got no thread", e);
                     state.set(State.IDLE);
+                    LOG.log(System.Logger.Level.WARNING, "a handler got no thread", e);
                 }
             }
         }
@@ -248,23 +256,26 @@ final class Worker implements RunningHandler {
         private void run() {
             thread = Thread.currentThread();
             boolean waits = false;
-            Deadline own = new Deadline();
+            Deadline own = null;
             try {
-                boolean found = true;
-                while (found && own.meet() && mayTake()) {
+                while ((own == null || own.meet()) && mayTake()) {
+                    own = new Deadline();
+                    deadline = own;
+                    Assignment taken = dispatcher.next().orElse(null);
+                    if (taken == null) {
+                        break;
+                    }
                     if (plan.isTransactional()) {
-                        own = new Deadline();
-                        deadline = own;
-                        found = services.transactional().handleNext(Worker.this, source, own);
+                        services.transactional().handle(Worker.this, source, taken, own);
                     } else {
-                        found = services.regular().handleNext(Worker.this, source);
+                        services.regular().handle(Worker.this, source, taken);
                     }
                 }
                 waits = resting == State.WAITING && mayTake();
             } catch (RuntimeException | Error e) {
                 FAILURES.add(plan.name(), e);
             } finally {
-                if (own.meet()) {
+                if (own == null || own.meet()) {
                     rest(waits);
                 } else {
                     overdue.remove();
@@ -272,25 +283,37 @@ final class Worker implements RunningHandler {
             }
         }
 
+        /** Whatever fails here, the slot does not stay running, so that {@link #resume} can start it again. */
         private void rest(boolean waits) {
             thread = null;
-            if (waits) {
-                await();
-            } else {
-                source.release(source.prefetch().removeStale(!isWorking() || queue.isClosed()), Duration.ZERO);
-                state.set(State.IDLE);
+            HandlerQueue.Wait wait = null;
+            try {
+                if (waits) {
+                    wait = queue.waiting(() -> startFrom(State.WAITING));
+                    endWait = wait.end();
+                } else if (!isWorking() || queue.isClosed()) {
+                    source.releaseBuffered();
+                }
+            } finally {
+                state.set(wait == null ? State.IDLE : State.WAITING);
+            }
+            if (wait != null) {
+                await(wait);
             }
         }
 
-        /** An event may start the slot before this returns. A stop that came before it was waiting has not ended it, hence the check. */
-        private void await() {
-            HandlerQueue.Wait wait = queue.waiting(() -> startFrom(State.WAITING));
-            endWait = wait.end();
-            state.set(State.WAITING);
-            wait.begin().run();
+        /** An event may start the slot before this returns. */
+        private void await(HandlerQueue.Wait wait) {
+            try {
+                wait.begin().run();
+            } catch (RuntimeException | Error e) {
+                cancelWait();
+                throw e;
+            }
+            // a stop or a wake-up that came before the wait began has missed this slot
             if (!started || !isWanted()) {
                 cancelWait();
-            } else if (source.prefetch().size() > 0) {
+            } else if (source.buffered() > 0) {
                 wake();
             }
         }

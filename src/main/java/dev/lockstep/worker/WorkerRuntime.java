@@ -2,12 +2,14 @@ package dev.lockstep.worker;
 
 import dev.lockstep.hold.HandlerQueue;
 import dev.lockstep.hold.HeldMessages;
+import dev.lockstep.hold.LeaseRenewals;
 import dev.lockstep.hold.LeaseService;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.metrics.ConnectionPool;
+import dev.lockstep.pop.ReleaseRetries;
 import dev.lockstep.pull.Pulls;
 import dev.lockstep.schedule.ScheduleDefinition;
 import dev.lockstep.schedule.ScheduleJob;
@@ -76,6 +78,8 @@ public class WorkerRuntime extends HandlerHost {
     @Inject
     private LeaseRenewals renewals;
     @Inject
+    private ReleaseRetries releases;
+    @Inject
     private WorkerTransactionService transaction;
     @Inject
     private Pulls pulls;
@@ -112,7 +116,8 @@ public class WorkerRuntime extends HandlerHost {
 
     private void deployInCell(HandlerDeployment deployment, List<DeployedHandler> handlers) {
         Worker.Services services = new Worker.Services(transactional, regular,
-            new MessageSource.Services(messages, leases, renewals, transaction, pulls), new HandlerCall.Services(steps, sql, metrics), threads,
+            new MessageSource.Services(messages, leases, renewals, releases, transaction, pulls),
+            new HandlerCall.Services(steps, sql, metrics), threads,
             Cell.bound(threads::isSuspended)::get);
         List<Worker> workers = handlers.stream().map(handler -> {
             HandlerPlan plan = HandlerPlan.of(handler.type(), handler.options());

@@ -1,5 +1,6 @@
 package dev.lockstep.worker;
 
+import dev.lockstep.hold.LeaseRenewals;
 import dev.lockstep.platform.OwnThreads;
 import dev.lockstep.platform.health.ServerSuspension;
 import dev.lockstep.platform.job.PeriodicJob;

@@ -16,6 +16,7 @@ import jakarta.transaction.UserTransaction;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.jspecify.annotations.NullMarked;
@@ -87,6 +88,17 @@ public class WorkerTransactionService {
             }
         } catch (NotSupportedException | SystemException e) {
             throw new IllegalStateException(e);
+        }
+    }
+
+    /** Begins a transaction and runs its first statements. Rolls back if they fail. */
+    <T> T beginWith(int timeoutSeconds, Supplier<T> statements) {
+        try {
+            begin(timeoutSeconds);
+            return statements.get();
+        } catch (RuntimeException | Error e) {
+            rollBack();
+            throw e;
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.jms.adapter;
 
+import dev.lockstep.internal.SequentialHandler;
 import dev.lockstep.jms.broker.Source;
 import dev.lockstep.jms.message.AllowedClasses;
 import dev.lockstep.jms.message.JmsMessage;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record BeanHandler(MessageEndpointFactory beans, Source source, ServerTransport transport, AllowedClasses allowed,
-                   BeanContext beanContext) implements MessageHandler<Message> {
+                   BeanContext beanContext) implements MessageHandler<Message>, SequentialHandler {
     static boolean isTransacted(MessageEndpointFactory beans) throws NoSuchMethodException {
         return beans.isDeliveryTransacted(MessageListener.class.getMethod("onMessage", jakarta.jms.Message.class));
     }

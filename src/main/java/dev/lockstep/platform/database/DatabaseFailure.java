@@ -100,6 +100,16 @@ public enum DatabaseFailure {
         return failure == LOCKED || failure == DEADLINE && String.valueOf(thrown.getMessage()).contains("due to user request");
     }
 
+    /** Whether the database ended the session because of {@code idle_in_transaction_session_timeout}. */
+    public static boolean isIdleTimeout(Throwable thrown) {
+        for (Throwable t = thrown; t != null; t = t.getCause() == t ? null : t.getCause()) {
+            if (t instanceof SQLException e && "25P03".equals(e.getSQLState())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Whether the database refused a row that violates a constraint. The same row would be refused again. */
     public static boolean isViolation(Throwable thrown) {
         for (Throwable t = thrown; t != null; t = t.getCause() == t ? null : t.getCause()) {

@@ -1,8 +1,6 @@
-package dev.lockstep.worker;
+package dev.lockstep.hold;
 
 import dev.lockstep.hold.HeldMessage.LeasedBatch;
-import dev.lockstep.hold.LeaseService;
-import dev.lockstep.hold.RunningLease;
 import dev.lockstep.platform.error.FailureLog;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -25,7 +23,7 @@ public class LeaseRenewals {
     private static final int RENEWALS_PER_LEASE = 3;
 
     /** A lease of a running handler. It is lost if it ends before it was renewed, or if another consumer has taken it. */
-    static final class RenewedLease {
+    public static final class RenewedLease {
         private final RunningLease lease;
         private volatile long renewedAt = System.nanoTime();
         private volatile boolean lost;
@@ -34,7 +32,7 @@ public class LeaseRenewals {
             this.lease = lease;
         }
 
-        boolean isLost() {
+        public boolean isLost() {
             return lost || System.nanoTime() - renewedAt >= lengthNanos();
         }
 
@@ -52,26 +50,26 @@ public class LeaseRenewals {
     private final Map<UUID, RenewedLease> running = new ConcurrentHashMap<>();
     private final AtomicBoolean renewing = new AtomicBoolean();
 
-    RenewedLease begin(LeasedBatch batch) {
+    public RenewedLease begin(LeasedBatch batch) {
         RenewedLease lease = new RenewedLease(batch.lease());
         running.put(batch.token(), lease);
         return lease;
     }
 
     /** From now on the lease counts as lost. */
-    void end(RenewedLease lease) {
+    public void end(RenewedLease lease) {
         lease.lost = true;
         running.remove(lease.lease.token());
     }
 
     /** Whether a lease must be renewed and no renewal is running. */
-    boolean isRenewalDue() {
+    public boolean isRenewalDue() {
         long now = System.nanoTime();
         return !renewing.get() && running.values().stream().anyMatch(lease -> lease.isDue(now));
     }
 
     /** Renews all leases that are due, in one transaction. */
-    void renewLeases() {
+    public void renewLeases() {
         if (!renewing.compareAndSet(false, true)) {
             return;
         }
@@ -82,7 +80,7 @@ public class LeaseRenewals {
                 Map<UUID, Boolean> live = leases.renew(due.stream().map(lease -> lease.lease).toList());
                 due.forEach(lease -> renewed(lease, live.get(lease.lease.token()), now));
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             FAILURES.add("they will be tried again", e);
         } finally {
             renewing.set(false);

@@ -1,0 +1,144 @@
+package dev.lockstep.worker;
+
+import dev.lockstep.hold.HeldMessage;
+import dev.lockstep.hold.LeaseRenewals;
+import dev.lockstep.hold.LeaseRenewals.RenewedLease;
+import dev.lockstep.internal.PrefetchPolicy;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** The messages that a handler has leased on this node: those that are running, and those that wait for a slot. */
+@NullMarked
+final class PrefetchBuffer {
+    private static final Duration MAX_WAIT = Duration.ofMillis(250);
+
+    /** A message that needs a transaction of its own never becomes stale, because its next consumer would share one again. */
+    record Waiting(HeldMessage message, long since, boolean isAlone) {
+    }
+
+    /** A lease is renewed while it has messages. They are keyed by offset. */
+    private record Leased(RenewedLease lease, Map<Long, HeldMessage> messages) {
+    }
+
+    private final LeaseRenewals renewals;
+    private final Map<UUID, Leased> leases = new HashMap<>();
+    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private final PrefetchPolicy policy = new PrefetchPolicy(PrefetchPolicy.Refill.TOP_UP, MAX_WAIT, System::nanoTime);
+
+    PrefetchBuffer(LeaseRenewals renewals) {
+        this.renewals = renewals;
+    }
+
+    /** Adds the messages of a new lease, for any slot. */
+    synchronized void add(List<HeldMessage> leased) {
+        addRunning(leased);
+        long now = policy.now();
+        leased.forEach(held -> waiting.add(new Waiting(held, now, false)));
+    }
+
+    /** Adds the messages of a new lease that a slot has taken already. */
+    synchronized void addRunning(List<HeldMessage> leased) {
+        for (HeldMessage held : leased) {
+            leases.computeIfAbsent(held.token(), any -> new Leased(renewals.begin(Objects.requireNonNull(held.lease())), new TreeMap<>()))
+                .messages().put(held.message().offset(), held);
+        }
+    }
+
+    /** Puts the messages of a shared transaction that was rolled back at the front, each for a transaction of its own. */
+    synchronized void repeatAlone(List<HeldMessage> undone) {
+        for (int i = undone.size() - 1; i >= 0; i--) {
+            waiting.addFirst(new Waiting(undone.get(i), 0, true));
+        }
+    }
+
+    /** The number of waiting messages. */
+    synchronized int size() {
+        return waiting.size();
+    }
+
+    synchronized boolean isLow(int slots) {
+        return policy.isLow(waiting.size(), slots);
+    }
+
+    /** How many messages to lease: enough to fill the idle slots, and those to prefetch. */
+    synchronized int wanted(HandlerPlan plan) {
+        int running = leases.values().stream().mapToInt(leased -> leased.messages().size()).sum() - waiting.size();
+        int capacity = Math.min(plan.concurrency() * plan.batch(), PrefetchPolicy.MAX_MESSAGES);
+        return Math.max(1, Math.max(0, capacity - running) + policy.prefetchCount(waiting.size(), plan.concurrency()));
+    }
+
+    /** The next message. It counts as running until it is {@link #done} or forgotten. */
+    synchronized Optional<Waiting> take() {
+        return Optional.ofNullable(waiting.poll());
+    }
+
+    /** The next message, unless it needs a transaction of its own. */
+    synchronized Optional<Waiting> takeToShare() {
+        return waiting.isEmpty() || waiting.getFirst().isAlone() || waiting.getFirst().message().message().deliveryAttempt() > 1
+            ? Optional.empty() : take();
+    }
+
+    synchronized void done(List<HeldMessage> taken) {
+        forget(taken);
+        policy.recordCompleted(taken.size());
+    }
+
+    synchronized boolean hasStale() {
+        return waiting.stream().anyMatch(this::isStale);
+    }
+
+    private boolean isStale(Waiting one) {
+        return !one.isAlone() && policy.isStale(one.since());
+    }
+
+    /** Removes the messages that have waited too long, always whole leases. The caller must release them. */
+    synchronized List<HeldMessage> removeStale() {
+        Set<UUID> stale = waiting.stream().filter(this::isStale).map(one -> one.message().token()).collect(Collectors.toSet());
+        return remove(one -> !one.isAlone() && stale.contains(one.message().token()));
+    }
+
+    /** Removes all waiting messages. The caller must release them. */
+    synchronized List<HeldMessage> removeAll() {
+        return remove(one -> true);
+    }
+
+    private List<HeldMessage> remove(Predicate<Waiting> which) {
+        List<HeldMessage> removed = waiting.stream().filter(which).map(Waiting::message).toList();
+        waiting.removeIf(which);
+        return removed;
+    }
+
+    synchronized List<HeldMessage> all() {
+        return leases.values().stream().flatMap(leased -> leased.messages().values().stream()).toList();
+    }
+
+    /** Whether another consumer may have a message that only its lease held. */
+    synchronized boolean isLost(HeldMessage held) {
+        Leased leased = leases.get(held.token());
+        return held instanceof HeldMessage.Leased
+            && (leased == null || !leased.messages().containsKey(held.message().offset()) || leased.lease().isLost());
+    }
+
+    /** Stops renewing the lease for these messages. From now on they count as lost. */
+    synchronized void forget(List<HeldMessage> messages) {
+        for (HeldMessage held : messages) {
+            Leased leased = leases.get(held.token());
+            if (leased != null && leased.messages().remove(held.message().offset()) != null && leased.messages().isEmpty()) {
+                leases.remove(held.token());
+                renewals.end(leased.lease());
+            }
+        }
+    }
+}
