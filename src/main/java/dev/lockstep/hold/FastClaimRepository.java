@@ -4,6 +4,7 @@ import dev.lockstep.claim.ClaimedMessageRepository;
 import dev.lockstep.claim.Claims.MessageRow;
 import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.LeaseId;
+import dev.lockstep.hold.HeldRepository.DatabaseSession;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -82,7 +83,7 @@ public class FastClaimRepository extends PipelineRepository {
             long offset = message.offset();
             HeldMessage.Taken taken = new HeldMessage.Taken(message.popped(queue, partition, 1, 0, lease.text(), cursor.group()), cursor,
                 lease.token(), offset - 1, offset, row.getLong("next_offset") - offset - 1);
-            return new HeldMessage.Locked(taken, row.getString("session"), true, null);
+            return new HeldMessage.Locked(taken, DatabaseSession.of(row), true, null);
         }, cursor.partitionId(), version.queueId(), version.place(), version.writer(), cursor.partitionId(), cursor.group(),
             retention == null ? null : Long.toString(retention - AGING_SECONDS));
         pipeline.command(HeldRepository.GUARD);

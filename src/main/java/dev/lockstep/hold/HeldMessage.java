@@ -10,6 +10,7 @@ import dev.lockstep.cursor.CursorWrites.Move;
 import dev.lockstep.cursor.LeaseRepository;
 import dev.lockstep.cursor.OpenMessageWriteRepository;
 import dev.lockstep.cursor.OpenMessageWriteRepository.Closed;
+import dev.lockstep.hold.HeldRepository.DatabaseSession;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.wake.PartitionsReady;
@@ -48,7 +49,7 @@ public sealed interface HeldMessage {
      * @param isSettled whether the claim has completed the message already, so that only a rollback brings it back
      * @param lease null unless it had to be leased before the transaction
      */
-    record Locked(Taken taken, String session, boolean isSettled, @Nullable LeasedBatch lease) implements HeldMessage {
+    record Locked(Taken taken, DatabaseSession session, boolean isSettled, @Nullable LeasedBatch lease) implements HeldMessage {
         @Override
         public Supplier<Optional<String>> complete(Pipeline pipeline, List<HeldMessage> all) {
             if (isSettled) {
@@ -73,7 +74,7 @@ public sealed interface HeldMessage {
     }
 
     /** A message that nothing but its lease holds: in regular mode, and on a work queue in both modes. */
-    record Leased(Taken taken, @Nullable String session, LeasedBatch lease) implements HeldMessage {
+    record Leased(Taken taken, @Nullable DatabaseSession session, LeasedBatch lease) implements HeldMessage {
         @Override
         public Supplier<Optional<String>> complete(Pipeline pipeline, List<HeldMessage> all) {
             HeldRepository.endGuard(pipeline);
@@ -144,8 +145,8 @@ public sealed interface HeldMessage {
 
     Taken taken();
 
-    /** The settings of the database session at the beginning of the handler's transaction; null outside one. */
-    @Nullable String session();
+    /** The database session of the handler's transaction; null outside one. */
+    @Nullable DatabaseSession session();
 
     /** Null if nothing but the transaction holds the message. */
     @Nullable LeasedBatch lease();
@@ -196,8 +197,8 @@ public sealed interface HeldMessage {
         return Ack.of(message().transactionId(), partitionId(), group(), token().toString());
     }
 
-    /** A leased message in a transaction whose session has these settings. */
-    default HeldMessage in(String newSession) {
+    /** A leased message in a transaction of this session. */
+    default HeldMessage in(DatabaseSession newSession) {
         return new Leased(taken(), newSession, Objects.requireNonNull(lease()));
     }
 }

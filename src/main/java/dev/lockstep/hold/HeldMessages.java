@@ -13,6 +13,7 @@ import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.CursorLockRepository;
 import dev.lockstep.cursor.CursorWriteRepository;
 import dev.lockstep.hold.HandlerQueue.Found;
+import dev.lockstep.hold.HeldRepository.DatabaseSession;
 import dev.lockstep.platform.database.BeforeCommit;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
@@ -98,7 +99,7 @@ public class HeldMessages {
             createCursors(pipeline, queue, partitionId);
         } else {
             Supplier<List<Delivery>> claimed = pops.claim(pipeline, Claims.of(List.of(decision)), true);
-            String session = held.beginHandler(pipeline);
+            DatabaseSession session = held.beginHandler(pipeline);
             Delivery delivery = claimed.get().get(0);
             return new Found(delivery.messages().stream().<HeldMessage>map(message ->
                 new HeldMessage.Locked(HeldMessage.Taken.of(delivery, message), session, false, null)).toList(), Recheck.ON_EVENT);
@@ -127,8 +128,8 @@ public class HeldMessages {
         return new Found(kept.count() == 0 ? List.of() : List.of(locked), Recheck.after(ClaimDecision.BUSY));
     }
 
-    /** Prepares the transaction for messages that only their lease holds. Returns the settings of its session. */
-    public String guard() {
+    /** Prepares the transaction for messages that only their lease holds. */
+    public DatabaseSession guard() {
         return held.guard();
     }
 
@@ -156,7 +157,7 @@ public class HeldMessages {
             afterCommit.fire(List.of(message.lease().released()));
         }
         return () -> {
-            if (session.get().filter(settings -> !settings.equals(message.session())).isPresent()) {
+            if (session.get().filter(settings -> !settings.equals(Objects.requireNonNull(message.session()).settings())).isPresent()) {
                 // not at once: a persistence context may still write with the handler's settings
                 beforeCommit.run(held::resetSession);
             }

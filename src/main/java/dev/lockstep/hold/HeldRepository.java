@@ -10,12 +10,16 @@ import dev.lockstep.platform.database.RowReader;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.postgresql.PGConnection;
 
 /** Guards the transactions of handlers and their database sessions, and renews their leases. */
 @ApplicationScoped
@@ -31,7 +35,8 @@ public class HeldRepository extends PipelineRepository {
     static final String SESSION = """
         concat_ws('|', current_user, current_setting('search_path'), current_setting('TimeZone'), current_setting('DateStyle'),
             current_setting('IntervalStyle'), current_setting('statement_timeout'), current_setting('lock_timeout'),
-            current_setting('default_transaction_read_only'), current_setting('work_mem'), pg_my_temp_schema()) as session""";
+            current_setting('default_transaction_read_only'), current_setting('work_mem'), pg_my_temp_schema()) as session,
+        pg_backend_pid() as pid""";
 
     /** Makes a COMMIT fail that the handler sends itself. After its own ROLLBACK there is nothing to close. */
     static final String GUARD = "declare lockstep_guard cursor with hold for select lockstep.refuse_commit()";
@@ -56,6 +61,34 @@ public class HeldRepository extends PipelineRepository {
 
     private static final RowReader<String> SETTINGS = row -> row.getString("session");
 
+    /**
+     * The database session of a handler's transaction.
+     *
+     * @param settings at the beginning of the transaction
+     */
+    public record DatabaseSession(String settings, String applicationName, int pid, PGConnection driver) {
+        static DatabaseSession of(ResultSet row) throws SQLException {
+            PGConnection driver = row.getStatement().getConnection().unwrap(PGConnection.class);
+            return new DatabaseSession(row.getString("session"), driver.getParameterStatus("application_name"), row.getInt("pid"), driver);
+        }
+
+        /**
+         * Ends the transaction from any thread: cancels the running statement and closes the connection. It must not be called after the
+         * JTA transaction has ended, when somebody else may have the connection.
+         */
+        public void disconnect() {
+            try {
+                try {
+                    driver.cancelQuery();
+                } finally {
+                    ((Connection) driver).abort(Runnable::run);
+                }
+            } catch (SQLException e) {
+                System.getLogger(HeldRepository.class.getName()).log(System.Logger.Level.DEBUG, "the connection was closed already", e);
+            }
+        }
+    }
+
     private record Renewal(UUID token, boolean isLive) {
     }
 
@@ -69,18 +102,18 @@ public class HeldRepository extends PipelineRepository {
             cursor.partitionId(), cursor.group(), offset, orAnyFailed).first();
     }
 
-    /** Begins the transaction of a handler whose messages only their lease holds. Returns the settings of the session. */
-    String guard() {
+    /** Begins the transaction of a handler whose messages only their lease holds. */
+    DatabaseSession guard() {
         Pipeline pipeline = Pipeline.ofCommand(GUARD);
-        Rows<String> session = pipeline.query("select " + SESSION, SETTINGS);
+        Rows<DatabaseSession> session = pipeline.query("select " + SESSION, DatabaseSession::of);
         run(pipeline);
         planner.share();
         return session.list().get(0);
     }
 
-    /** Runs the statements of a claim, and behind them what a handler needs. Returns the settings of the session. */
-    String beginHandler(Pipeline claim) {
-        Rows<String> session = claim.query("select " + SESSION, SETTINGS);
+    /** Runs the statements of a claim, and behind them what a handler needs. */
+    DatabaseSession beginHandler(Pipeline claim) {
+        Rows<DatabaseSession> session = claim.query("select " + SESSION, DatabaseSession::of);
         planner.restoration().ifPresent(sql -> claim.query(sql, row -> null));
         claim.update(SAVEPOINT);
         run(claim);

@@ -116,7 +116,7 @@ public final class TimerParser {
 
     /** The first timer whose payload its sender has encrypted although its queue encrypts what it stores. */
     public static OptionalInt encryptedTwice(List<Timer> timers, Set<String> encryptingQueues) {
-        return IntStream.range(0, timers.size())
+        return timers.isEmpty() ? OptionalInt.empty() : IntStream.range(0, timers.size())
             .filter(i -> timers.get(i) instanceof Schedule schedule && schedule.isEncrypted() && encryptingQueues.contains(schedule.queue()))
             .findFirst();
     }

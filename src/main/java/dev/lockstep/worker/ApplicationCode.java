@@ -1,5 +1,6 @@
 package dev.lockstep.worker;
 
+import dev.lockstep.internal.NoObservers;
 import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.worker.spi.DeployedHandler;
 import dev.lockstep.worker.spi.FailureClassifier;
@@ -67,6 +68,9 @@ final class ApplicationCode {
 
     /** Calls the observers of an event. Their failure is only logged. */
     void fire(WorkerEvent event) {
+        if (handler.events() instanceof NoObservers) {
+            return;
+        }
         try {
             call("an observer of worker events", () -> {
                 handler.events().accept(event);

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
@@ -40,7 +40,7 @@ public final class HandlerActivity {
     private record Failure(Running call, String error) {
     }
 
-    private final Set<Running> running = ConcurrentHashMap.newKeySet();
+    private final Map<Thread, Running> running = new ConcurrentHashMap<>();
     private final LongAdder handled = new LongAdder();
     private final LongAdder failed = new LongAdder();
     private volatile Failure lastFailure;
@@ -48,11 +48,11 @@ public final class HandlerActivity {
     /** Runs the handler's call of a message. */
     <T> T during(Message message, int attempt, Supplier<T> call) {
         Running entry = new Running(message, attempt, System.nanoTime());
-        running.add(entry);
+        running.put(Thread.currentThread(), entry);
         try {
             return call.get();
         } finally {
-            running.remove(entry);
+            running.remove(Thread.currentThread());
         }
     }
 
@@ -69,7 +69,7 @@ public final class HandlerActivity {
     Report report(HandlerPlan plan, boolean started, String advice) {
         long now = System.nanoTime();
         Failure failure = lastFailure;
-        List<Running> calls = running.stream().sorted(Comparator.comparingLong(call -> call.since() - now)).toList();
+        List<Running> calls = running.values().stream().sorted(Comparator.comparingLong(call -> call.since() - now)).toList();
         return new Report(plan.queue(), plan.group(), plan.name(), plan.mode().name().toLowerCase(Locale.ROOT), plan.concurrency(),
             started, calls.size(), calls.stream().limit(MAX_MESSAGES).map(call -> call.seen(now, null)).toList(), handled.sum(), failed.sum(),
             failure == null ? null : failure.call().seen(now, failure.error()), advice);

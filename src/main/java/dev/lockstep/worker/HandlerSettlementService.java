@@ -5,6 +5,8 @@ import dev.lockstep.message.NewMessage;
 import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.step.Ack;
+import dev.lockstep.step.KeyOperation;
+import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.step.StepResult;
@@ -21,6 +23,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -58,10 +61,17 @@ public class HandlerSettlementService implements ContextSteps {
     Runnable completion(List<Handled> all) {
         HandlerCall last = all.get(all.size() - 1).call();
         Step step = all.size() == 1 ? last.output().step() : HandlerOutput.together(all.stream().map(one -> one.call().output()).toList());
-        List<NewMessage> traced = all.stream().map(one -> one.call().output())
-            .flatMap(output -> output.pushes().stream().map(push -> NewMessage.of(push, last.caller().producerSub(), output.trace()))).toList();
+        List<NewMessage> traced = new ArrayList<>();
+        List<HeldMessage> held = new ArrayList<>(all.size());
+        for (Handled one : all) {
+            HandlerOutput output = one.call().output();
+            for (Push push : output.pushes()) {
+                traced.add(NewMessage.of(push, last.caller().producerSub(), output.trace()));
+            }
+            held.add(one.call().held());
+        }
         StepCall own = StepCall.of(last.caller(), step, null).withMessages(traced);
-        return atCommit.including(checked(own, all, all.stream().map(one -> one.call().held()).toList()));
+        return atCommit.including(checked(own, all, held));
     }
 
     /** Applies only the keys of a call's step, in a transaction that the caller rolls back. Returns what their refusal means. */
@@ -108,9 +118,17 @@ public class HandlerSettlementService implements ContextSteps {
 
     private StepCall checked(StepCall step, List<Handled> all, List<HeldMessage> held) {
         rules.requireNotPaused(step.step());
-        return step.with(new HandlerPart(held, held.isEmpty() ? all.get(0).call().held() : null,
-            all.stream().filter(one -> one.disposition().action() == Disposition.Action.ARCHIVE).map(one -> one.call().held()).toList(),
-            all.stream().filter(one -> one.disposition().keepsWork()).flatMap(one -> one.call().output().writes().stream()).toList(),
+        List<HeldMessage> archived = new ArrayList<>();
+        List<KeyOperation.Write> writes = new ArrayList<>();
+        for (Handled one : all) {
+            if (one.disposition().action() == Disposition.Action.ARCHIVE) {
+                archived.add(one.call().held());
+            }
+            if (one.disposition().keepsWork()) {
+                writes.addAll(one.call().output().writes());
+            }
+        }
+        return step.with(new HandlerPart(held, held.isEmpty() ? all.get(0).call().held() : null, archived, writes,
             all.get(0).disposition().detail()));
     }
 }

@@ -4,7 +4,6 @@ import dev.lockstep.platform.database.PipelineRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
-import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -14,13 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.hibernate.Session;
-import org.postgresql.PGConnection;
 
 /** Runs the SQL of handlers on the connection of their transaction. */
 @ApplicationScoped
 public class HandlerSqlRepository extends PipelineRepository {
-    private static final System.Logger LOG = System.getLogger(HandlerSqlRepository.class.getName());
-
     @FunctionalInterface
     private interface Work<T> {
         T with(PreparedStatement statement) throws SQLException;
@@ -29,25 +25,6 @@ public class HandlerSqlRepository extends PipelineRepository {
     /** Payara finds the persistence unit in the deployment that first uses it, which must not be that of a handler. */
     void start(@Observes @Initialized(ApplicationScoped.class) Object started) {
         entities.getEntityManagerFactory();
-    }
-
-    /**
-     * Returns what ends the current transaction in the database, from any thread: it cancels the running statement and closes the connection.
-     * It must not run after the JTA transaction has ended, when somebody else may have the connection.
-     */
-    Runnable disconnection() {
-        PGConnection driver = entities.unwrap(Session.class).doReturningWork(connection -> connection.unwrap(PGConnection.class));
-        return () -> {
-            try {
-                try {
-                    driver.cancelQuery();
-                } finally {
-                    ((Connection) driver).abort(Runnable::run);
-                }
-            } catch (SQLException e) {
-                LOG.log(System.Logger.Level.DEBUG, "the connection of a handler was closed already", e);
-            }
-        };
     }
 
     /** The number of changed rows. */

@@ -2,11 +2,13 @@ package dev.lockstep.worker;
 
 import dev.lockstep.append.Detours;
 import dev.lockstep.hold.HeldMessage;
+import dev.lockstep.hold.HeldRepository.DatabaseSession;
+import dev.lockstep.internal.PrefetchPolicy;
 import dev.lockstep.platform.database.BeforeCommit;
 import jakarta.transaction.RollbackException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -21,10 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class HandlerTransaction {
-    /** After so long a transaction takes no further message. */
-    private static final Duration MAX_SHARED = Duration.ofMillis(100);
-
-    /** What all share. {@code reserve} keeps other consumers from a message whose cursor is about to be unlocked. */
+    /** The beans that all transactions use. {@code reserve} keeps other consumers from a message whose cursor is about to be unlocked. */
     record Services(WorkerTransactionService transaction, HandlerSettlementService settlements, BeforeCommit beforeCommit, Detours detours,
                     UncountedFailures uncounted, Consumer<HeldMessage> reserve) {
     }
@@ -38,6 +37,8 @@ final class HandlerTransaction {
     private final List<HandlerCall> calls = new ArrayList<>();
     private final List<Handled> completed = new ArrayList<>();
     private Supplier<Optional<CompletableFuture<?>>> appended = Optional::empty;
+    /** Null if the transaction has only one message. */
+    private TransactionSharing.@Nullable Shared shared;
     private boolean isFlushing;
     /** Null unless the step has failed. */
     private @Nullable Disposition ofStep;
@@ -55,11 +56,21 @@ final class HandlerTransaction {
 
     /** Calls the handler and ends the transaction. It has committed if the result keeps the work. */
     Disposition run() {
-        Optional<Disposition> outcome;
-        do {
-            outcome = worker.application().inRequest(this::handleLast, failure -> Optional.of(rollBack(last().dispositionOf(failure))));
-        } while (outcome.isEmpty());
-        return outcome.get();
+        // a message that has failed before is likely to fail again, and would undo the others
+        shared = worker.plan().batch() > 1 && last().attempt() == 1 ? worker.sharing().begin(session()) : null;
+        try {
+            Optional<Disposition> outcome;
+            do {
+                outcome = worker.application().inRequest(this::handleLast, failure -> Optional.of(rollBack(last().dispositionOf(failure))));
+            } while (outcome.isEmpty());
+            return outcome.get();
+        } finally {
+            endSharing();
+        }
+    }
+
+    DatabaseSession session() {
+        return Objects.requireNonNull(last().held().session());
     }
 
     List<HandlerCall> calls() {
@@ -74,7 +85,7 @@ final class HandlerTransaction {
         return completed;
     }
 
-    /** After the commit, what completes when the pushes that took a detour are in their queues. */
+    /** After the commit, a future that completes once the pushes that took a detour are in their queues. */
     Optional<CompletableFuture<?>> appended() {
         return appended.get();
     }
@@ -102,15 +113,35 @@ final class HandlerTransaction {
             return Optional.of(rollBack(disposition));
         }
         completed.add(new Handled(last(), disposition));
-        return hasRoom() && deadline.unlessExpired(this::takeNext) ? Optional.empty() : Optional.of(commit(disposition));
+        boolean mayShare;
+        try {
+            mayShare = shared != null && hasRoom() && shared.endMessage() && transaction.isActive(key);
+        } catch (RuntimeException ofFlush) {
+            isFlushing = true;
+            return Optional.of(rollBack(last().dispositionOfStep(ofFlush)));
+        }
+        return mayShare && deadline.unlessExpired(this::takeNext) ? Optional.empty() : Optional.of(commit(disposition));
+    }
+
+    private Optional<Disposition> conflict() {
+        return shared == null ? Optional.empty() : Optional.ofNullable(shared.conflict()).map(Disposition::abandoned);
+    }
+
+    private void endSharing() {
+        if (shared != null) {
+            shared.close();
+        }
     }
 
     private Disposition call(HandlerCall call) {
-        Disposition returned = call.run();
+        if (shared != null && calls.size() > 1) {
+            shared.beginMessage(calls.get(calls.size() - 2));
+        }
+        Disposition returned = conflict().orElseGet(call::run);
         if (worker.isAbandoned() || !deadline.unlessExpired(() -> true)) {
             return Disposition.abandoned("stopped");
         }
-        return returned.keepsWork() && !transaction.isActive(key) ? call.spoilt(whyNotActive(call)) : returned;
+        return returned.keepsWork() && !transaction.isActive(key) ? call.spoilt(whyNotActive(call)) : conflict().orElse(returned);
     }
 
     private String whyNotActive(HandlerCall call) {
@@ -124,7 +155,7 @@ final class HandlerTransaction {
 
     private boolean hasRoom() {
         return calls.size() < worker.plan().batch() && !last().output().endsTransaction() && worker.isWorking()
-            && calls.get(0).age().compareTo(MAX_SHARED) < 0;
+            && calls.get(0).age().compareTo(PrefetchPolicy.TIME_SLICE) < 0;
     }
 
     private Disposition commit(Disposition returned) {
@@ -148,7 +179,8 @@ final class HandlerTransaction {
 
     /** A failure only marks the transaction, because the server would log an exception even for a step that was applied before. */
     private void apply(Runnable step) {
-        if (!deadline.meet() || !transaction.isActive(key)) {
+        endSharing();
+        if (!deadline.meet() || !transaction.isActive(key) || conflict().isPresent()) {
             transaction.markForRollback();
             return;
         }
@@ -162,6 +194,7 @@ final class HandlerTransaction {
     }
 
     private Disposition rollBack(Disposition disposition) {
+        endSharing();
         Disposition judged = deadline.meet() ? prepareRollback(disposition) : disposition;
         transaction.rollBack();
         return judged;

@@ -3,6 +3,7 @@ package dev.lockstep.worker;
 import dev.lockstep.hold.HandlerQueue;
 import dev.lockstep.hold.HandlerQueue.Found;
 import dev.lockstep.hold.HeldMessage;
+import dev.lockstep.hold.HeldRepository.DatabaseSession;
 import dev.lockstep.hold.Recheck;
 import dev.lockstep.hold.RetryBarrier;
 import dev.lockstep.platform.json.CallMemory;
@@ -143,7 +144,7 @@ final class LeasingSource implements MessageSource {
         if (!worker.plan().isTransactional()) {
             return Optional.of(new Assignment(List.of(first.message()), Optional::empty, this::end));
         }
-        String session = begin(first.message(), services.messages()::guard);
+        DatabaseSession session = begin(first.message(), services.messages()::guard);
         return Optional.of(new Assignment(List.of(first.message().in(session)),
             () -> first.isAlone() ? Optional.empty() : buffer.takeToShare().map(next -> next.message().in(session)), this::end));
     }

@@ -14,6 +14,8 @@ interface RunningHandler {
 
     Completer completer();
 
+    TransactionSharing sharing();
+
     /** Whether the next message may be taken. */
     boolean isWorking();
 

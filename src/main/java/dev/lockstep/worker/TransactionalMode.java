@@ -44,8 +44,6 @@ public class TransactionalMode {
     private Detours detours;
     @Inject
     private BeforeCommit beforeCommit;
-    @Inject
-    private HandlerSqlRepository sql;
 
     /** Calls the handler and settles. If the deadline expires, the thread that notices it settles instead. */
     void handle(RunningHandler worker, LeasingSource source, Assignment taken, Deadline deadline) {
@@ -77,11 +75,10 @@ public class TransactionalMode {
     private void start(Deadline deadline, HandlerPlan plan, HandlerTransaction work, Consumer<Throwable> settle) {
         int seconds = transaction.timeoutSeconds(plan.timeoutSeconds());
         if (seconds > 0) {
-            Runnable disconnect = sql.disconnection();
             transaction.register(deadline);
             deadline.start(seconds, () -> {
                 work.reserve();
-                disconnect.run();
+                work.session().disconnect();
             }, settle);
         }
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Worker implements RunningHandler {
     /** The beans that all workers use. No message is taken while the server is {@code suspended}. */
     record Services(TransactionalMode transactional, RegularMode regular, MessageSource.Services sources, HandlerCall.Services calls,
-                    WorkerThreads threads, BooleanSupplier suspended) {
+                    TransactionSharing.Services sharing, WorkerThreads threads, BooleanSupplier suspended) {
     }
 
     private static final System.Logger LOG = System.getLogger(Worker.class.getName());
@@ -35,6 +35,7 @@ final class Worker implements RunningHandler {
     private final MessageDispatcher dispatcher;
     private final boolean isSequential;
     private final Completer completer;
+    private final TransactionSharing sharing;
     /** The state of a slot without work. No event tells which messages a handler selects, so its slots do not wait for one. */
     private final State resting;
     private final List<Slot> slots = new CopyOnWriteArrayList<>();
@@ -56,6 +57,7 @@ final class Worker implements RunningHandler {
         this.resting = selecting == null ? State.WAITING : State.IDLE;
         this.departure = new Departure(() -> DeploymentState.isIncomplete(handler.type()), System::nanoTime);
         this.completer = new Completer(services.threads()::execute, () -> plan().concurrency(), e -> FAILURES.add(plan.name(), e));
+        this.sharing = new TransactionSharing(plan.name(), services.sharing());
         this.source = new LeasingSource(this, queue, selecting, services.sources());
         this.dispatcher = new MessageDispatcher(this, queue, source, services.sources());
         this.isSequential = (selecting == null ? handler.handler() : selecting.handler()) instanceof SequentialHandler;
@@ -95,6 +97,11 @@ final class Worker implements RunningHandler {
         return completer;
     }
 
+    @Override
+    public TransactionSharing sharing() {
+        return sharing;
+    }
+
     boolean isStarted() {
         return started;
     }
@@ -110,6 +117,7 @@ final class Worker implements RunningHandler {
     }
 
     void markStarted() {
+        sharing.resume();
         abandoned = false;
         started = true;
     }
@@ -130,6 +138,7 @@ final class Worker implements RunningHandler {
      */
     void resume() {
         slots.forEach(Slot::checkDeadline);
+        sharing.checkLocks(services.threads()::execute);
         departure.refresh();
         if (source.hasStale()) {
             services.threads().execute(source::releaseStale);

@@ -4,10 +4,13 @@ import dev.lockstep.hold.HandlerQueue;
 import dev.lockstep.hold.HeldMessages;
 import dev.lockstep.hold.LeaseRenewals;
 import dev.lockstep.hold.LeaseService;
+import dev.lockstep.hold.SharedSessionRepository;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.database.NewTransactionService;
+import dev.lockstep.platform.jta.ServerTransactions;
 import dev.lockstep.platform.metrics.ConnectionPool;
 import dev.lockstep.pop.ReleaseRetries;
 import dev.lockstep.pull.Pulls;
@@ -84,6 +87,12 @@ public class WorkerRuntime extends HandlerHost {
     @Inject
     private Pulls pulls;
     @Inject
+    private ServerTransactions server;
+    @Inject
+    private SharedSessionRepository sessions;
+    @Inject
+    private NewTransactionService otherTransaction;
+    @Inject
     private ConnectionPool connections;
     @Inject
     private Settings settings;
@@ -117,7 +126,7 @@ public class WorkerRuntime extends HandlerHost {
     private void deployInCell(HandlerDeployment deployment, List<DeployedHandler> handlers) {
         Worker.Services services = new Worker.Services(transactional, regular,
             new MessageSource.Services(messages, leases, renewals, releases, transaction, pulls),
-            new HandlerCall.Services(steps, sql, metrics), threads,
+            new HandlerCall.Services(steps, sql, metrics), new TransactionSharing.Services(server, sessions, otherTransaction, transaction), threads,
             Cell.bound(threads::isSuspended)::get);
         List<Worker> workers = handlers.stream().map(handler -> {
             HandlerPlan plan = HandlerPlan.of(handler.type(), handler.options());

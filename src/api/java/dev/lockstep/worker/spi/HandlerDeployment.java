@@ -1,5 +1,6 @@
 package dev.lockstep.worker.spi;
 
+import dev.lockstep.internal.NoObservers;
 import jakarta.enterprise.concurrent.ContextService;
 import jakarta.enterprise.concurrent.ManagedTask;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -196,7 +197,7 @@ public abstract class HandlerDeployment implements Workers {
     /** Fires each event as a request of its own, except {@code STARTED}, which is part of the handler's. */
     private Consumer<WorkerEvent> observers(ContextService contexts) {
         if (beans.resolveObserverMethods(new WorkerEvent(null, null, null, null, null, 0, null, null)).isEmpty()) {
-            return event -> { };
+            return new NoObservers<>();
         }
         Executor context = context(contexts);
         return event -> {

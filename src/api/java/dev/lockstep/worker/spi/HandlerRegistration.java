@@ -1,5 +1,6 @@
 package dev.lockstep.worker.spi;
 
+import dev.lockstep.internal.NoObservers;
 import dev.lockstep.queues.Head;
 import java.lang.annotation.Annotation;
 import java.lang.invoke.MethodType;
@@ -68,7 +69,8 @@ public final class HandlerRegistration implements AutoCloseable {
             throw new IllegalArgumentException("a handler with a group selects by where");
         }
         HandlerRegistration registration = new HandlerRegistration(type.getName());
-        HandlerHost.enter(registration.deployment, List.of(new DeployedHandler(type, all, null, handler, null, event -> { }, context)));
+        HandlerHost.enter(registration.deployment,
+            List.of(new DeployedHandler(type, all, null, handler, null, new NoObservers<>(), context)));
         return registration;
     }
 

@@ -1,0 +1,193 @@
+package dev.lockstep.platform.jta;
+
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.FlushModeType;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.Transaction;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Finds what an application attaches to one transaction: persistence contexts, synchronizations, and resources such as transaction-scoped
+ * beans. JTA cannot list them, so this reads the fields of the server's classes. Whatever it does not recognize counts as the
+ * application's, so another version of a server can only cost speed.
+ */
+@NullMarked
+public final class AttachmentRepository {
+    /** The classes that hold attachments, each with the fields that lead to them. */
+    private static final Map<String, List<String>> HOLDERS = Map.of(
+        "org.wildfly.transaction.client.LocalTransaction", List.of("transaction"),
+        "org.wildfly.transaction.client.AbstractTransaction$AssociatingSynchronization", List.of("sync"),
+        "com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionImple", List.of("_txLocalResources", "_theTransaction"),
+        "com.arjuna.ats.internal.jta.transaction.arjunacore.AtomicAction", List.of("_synchs"),
+        "com.arjuna.ats.internal.jta.resources.arjunacore.SynchronizationImple", List.of("_theSynch"),
+        "org.jboss.as.txn.service.internal.tsr.JCAOrderedLastSynchronizationList", List.of("preJcaSyncs"),
+        "com.sun.enterprise.transaction.JavaEETransactionImpl",
+        List.of("syncs", "interposedSyncs", "userResourceMap", "txEntityManagerMap", "extendedEntityManagerMap"),
+        "com.sun.enterprise.container.common.impl.PhysicalEntityManagerWrapper", List.of("em"));
+
+    /** The bookkeeping of pools, containers, an injected {@code JMSContext} and Lockstep, which no application can observe. */
+    private static final List<String> INVISIBLE = List.of("org.jboss.jca.", "org.jboss.as.jpa.transaction.",
+        "org.wildfly.extension.messaging.", "com.arjuna.ats.jta.cdi.TransactionScopeCleanup", "com.sun.enterprise.resource.",
+        "com.sun.ejb.containers.ContainerSynchronization", "dev.lockstep.platform.wake.AfterCommit",
+        "dev.lockstep.jms.adapter.DataSourceWatch", "dev.lockstep.platform.database.MoveGuard");
+
+    /** The synchronization that a provider of JPA registers for each persistence context. */
+    private static final List<String> FLUSHES = List.of("org.hibernate.resource.transaction.", "org.eclipse.persistence.transaction.");
+
+    private record Kind(List<Field> fields, boolean isInvisible, boolean isFlush) {
+    }
+
+    /** Not a {@code ClassValue}, which would keep Lockstep's class loader alive in the server's classes. */
+    private static final Map<String, Kind> KINDS = new ConcurrentHashMap<>();
+
+    private final Transaction transaction;
+    private final Set<Object> initial = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final List<EntityManager> contexts = new ArrayList<>();
+    private final List<Object> others = new ArrayList<>();
+    private final boolean isReadable;
+    private int flushes;
+
+    /**
+     * Records what the transaction has before the application runs.
+     *
+     * @param probe a registered synchronization. If it is not found, those of the application would not be found either
+     */
+    public AttachmentRepository(Transaction transaction, Synchronization probe) {
+        this.transaction = transaction;
+        scan();
+        initial.addAll(others);
+        isReadable = initial.contains(probe) && !contexts.isEmpty();
+    }
+
+    /**
+     * Flushes and clears the persistence contexts, unless the application has attached something that only a commit can end.
+     *
+     * @return that attachment, for the log
+     * @throws RuntimeException if a flush fails
+     */
+    public Optional<String> detach() {
+        Optional<String> obstacle = findObstacle();
+        List<EntityManager> used = contexts.stream().filter(AttachmentRepository::mayHaveEntities).toList();
+        if (obstacle.isEmpty() && !used.isEmpty()) {
+            used.forEach(EntityManager::flush);
+            // entity callbacks may have attached more
+            obstacle = findObstacle();
+            if (obstacle.isEmpty() && contexts.stream().anyMatch(context -> !used.contains(context) && mayHaveEntities(context))) {
+                obstacle = Optional.of("an entity callback that uses another persistence context");
+            }
+            if (obstacle.isEmpty()) {
+                used.forEach(EntityManager::clear);
+            }
+        }
+        return obstacle;
+    }
+
+    /** Whether the application has a persistence context besides Lockstep's. */
+    public boolean usesJpa() {
+        return contexts.size() > 1;
+    }
+
+    private static boolean mayHaveEntities(EntityManager context) {
+        return !(context instanceof Session session) || session.getStatistics().getEntityCount() > 0 || session.isDirty();
+    }
+
+    private Optional<String> findObstacle() {
+        if (!isReadable || hasBecomeDistributed()) {
+            return Optional.of("a transaction that Lockstep cannot inspect");
+        }
+        scan();
+        if (!others.isEmpty()) {
+            return Optional.of(others.get(0).getClass().getName());
+        }
+        return flushes > contexts.size() || contexts.stream().anyMatch(AttachmentRepository::isCustomized)
+            ? Optional.of("a persistence context that the application manages or has configured") : Optional.empty();
+    }
+
+    private static boolean isCustomized(EntityManager context) {
+        return !context.isJoinedToTransaction() || context.getFlushMode() != FlushModeType.AUTO || (context instanceof Session session
+            && (session.isDefaultReadOnly()
+                || session.getSessionFactory().getDefinedFilterNames().stream().anyMatch(name -> session.getEnabledFilter(name) != null)));
+    }
+
+    /** With an XA resource, Payara hands its synchronizations to another object. */
+    private boolean hasBecomeDistributed() {
+        try {
+            return transaction.getClass().getName().startsWith("com.sun.")
+                && !(Boolean) transaction.getClass().getMethod("isLocalTx").invoke(transaction);
+        } catch (ReflectiveOperationException e) {
+            return true;
+        }
+    }
+
+    private void scan() {
+        contexts.clear();
+        others.clear();
+        flushes = 0;
+        visit(transaction, transaction);
+    }
+
+    /** A resource is identified by its key, and anything else by itself. */
+    private void visit(Object identity, Object attachment) {
+        Kind kind = kindOf(attachment);
+        if (attachment instanceof EntityManager context) {
+            contexts.add(context);
+        } else if (kind.isFlush()) {
+            flushes++;
+        } else if (!kind.fields().isEmpty()) {
+            kind.fields().forEach(field -> visitField(field, attachment));
+        } else if (!kind.isInvisible() && !initial.contains(identity) && !kindOf(identity).isInvisible()) {
+            others.add(identity);
+        }
+    }
+
+    private void visitField(Field field, Object holder) {
+        Object value;
+        try {
+            value = field.get(holder);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        }
+        if (value instanceof Map<?, ?> resources) {
+            resources.forEach((key, resource) -> {
+                // WildFly keeps the transaction and its list of synchronizations among the resources too
+                if (resource != null && (kindOf(resource).fields().isEmpty() || key instanceof EntityManagerFactory)) {
+                    visit(key, resource);
+                }
+            });
+        } else if (value instanceof Collection<?> all) {
+            all.forEach(one -> visit(one, one));
+        } else if (value != null) {
+            visit(value, value);
+        }
+    }
+
+    private static Kind kindOf(Object attachment) {
+        String name = attachment.getClass().getName();
+        Kind known = KINDS.get(name);
+        return known != null ? known : KINDS.computeIfAbsent(name, any -> new Kind(fieldsOf(attachment.getClass()),
+            INVISIBLE.stream().anyMatch(name::startsWith), FLUSHES.stream().anyMatch(name::startsWith)));
+    }
+
+    /** Empty unless the class is a holder with all expected fields. */
+    private static List<Field> fieldsOf(Class<?> type) {
+        List<String> names = HOLDERS.getOrDefault(type.getName(), List.of());
+        List<Field> fields = names.isEmpty() ? List.of() : Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+            .flatMap(one -> Stream.of(one.getDeclaredFields())).filter(field -> names.contains(field.getName()) && field.trySetAccessible())
+            .toList();
+        return fields.size() == names.size() ? fields : List.of();
+    }
+}

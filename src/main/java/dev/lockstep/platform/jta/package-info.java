@@ -1,0 +1,2 @@
+/** What WildFly and Payara know about a transaction, and JTA has no methods for. */
+package dev.lockstep.platform.jta;
