@@ -186,7 +186,7 @@ public final class HandlerQueue {
         }
     }
 
-    /** Partitions that this node's slots will come to soon. None for one of those, whose slot would only repeat another's work. */
+    /** The partitions that are polled next, so that their cursors can be created together. Empty if another slot has done that. */
     synchronized Set<Long> upcoming(long partitionId) {
         if (upcoming.contains(partitionId)) {
             return Set.of();

@@ -17,19 +17,19 @@ final class Completer {
     private final Consumer<Throwable> failed;
     private int pending;
 
-    /** @param most for how many messages something may be left */
+    /** {@code most} limits the number of pending completions. */
     Completer(Executor threads, IntSupplier most, Consumer<Throwable> failed) {
         this.threads = threads;
         this.most = most;
         this.failed = failed;
     }
 
-    /** Runs the rest in another thread. Waits while too much is left; an interrupt ends that. */
+    /** Completes a message in another thread. Blocks while too many are pending, unless the thread is interrupted. */
     void submit(Runnable rest) {
         after(CompletableFuture.completedFuture(true), rest);
     }
 
-    /** The same, once the condition has completed. */
+    /** Like {@link #submit}, but only after the condition has completed. */
     @SuppressWarnings("FutureReturnValueIgnored") // the action throws nothing
     void after(CompletableFuture<?> condition, Runnable rest) {
         enter();
@@ -46,7 +46,7 @@ final class Completer {
         return pending == 0;
     }
 
-    /** Waits as {@link #after} does, for a slot that does its rest itself. So the work of a single slot stays in its order. */
+    /** Blocks while too many completions are pending. With one slot, this keeps the settlements in order. */
     synchronized void awaitRoom() {
         try {
             while (pending >= most.getAsInt()) {

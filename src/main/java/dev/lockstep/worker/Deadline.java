@@ -51,7 +51,7 @@ final class Deadline implements Synchronization {
         return !expired;
     }
 
-    /** Runs short code that changes what an expiry has to settle, and returns its result. False after the expiry. */
+    /** Runs short code that must not overlap with the expiry, and returns its result. After the expiry, returns false instead. */
     synchronized boolean unlessExpired(BooleanSupplier code) {
         return !expired && code.getAsBoolean();
     }

@@ -36,14 +36,14 @@ final class HandlerCall {
     private final Services services;
     private final Signals signals;
     private final HandlerActivity activity;
-    private final Departure departure;
+    private final UndeploymentDetector departure;
     private final Message message;
     private final HandlerOutput output;
     private final long startedAt = System.nanoTime();
     private volatile boolean timedOut;
 
     HandlerCall(DeployedHandler handler, ApplicationCode application, HandlerPlan plan, HeldMessage held, Caller caller, Services services,
-                Signals signals, HandlerActivity activity, Departure departure) {
+                Signals signals, HandlerActivity activity, UndeploymentDetector departure) {
         this.handler = handler;
         this.application = application;
         this.plan = plan;

@@ -23,7 +23,7 @@ final class OverdueThreads {
         return count.get() >= LIMIT;
     }
 
-    /** What to tell a person, if they are too many. */
+    /** The advice for the operator once the limit is reached. */
     Optional<String> advice() {
         return areTooMany() ? Optional.of("The handler takes no messages: " + LIMIT + " of its calls have not returned since their timeout."
             + " Give what they wait for a timeout of its own.") : Optional.empty();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 @ApplicationScoped
 public class UncountedFailures {
     private static final int MAX_IN_A_ROW = 10;
-    /** Other nodes may settle the messages, and this one never hears of them again. */
+    /** Bounds the map, because entries of messages that other nodes settle are never removed. */
     private static final int MAX_MESSAGES = 10_000;
 
     private record MessageKey(String group, long partitionId, long offset) {
@@ -22,7 +22,7 @@ public class UncountedFailures {
 
     private final Map<MessageKey, Integer> counts = new ConcurrentHashMap<>();
 
-    /** The disposition itself, or a failure that counts if this is one too many. */
+    /** Returns the disposition, or a counted failure if the message has had too many conflicts in a row. */
     Disposition judge(HandlerCall call, Disposition disposition) {
         if (disposition.action() != Disposition.Action.ABANDON || disposition.failure() == null) {
             return disposition;

@@ -40,9 +40,9 @@ final class Worker implements RunningHandler {
     private final State resting;
     private final List<Slot> slots = new CopyOnWriteArrayList<>();
     private final HandlerActivity activity = new HandlerActivity();
-    private final IdleSlots idleSlots = new IdleSlots();
+    private final HotPartitionDetector hotPartition = new HotPartitionDetector();
     private final OverdueThreads overdue = new OverdueThreads();
-    private final Departure departure;
+    private final UndeploymentDetector undeployment;
     private volatile HandlerPlan plan;
     private volatile boolean started;
     private volatile boolean abandoned;
@@ -55,7 +55,7 @@ final class Worker implements RunningHandler {
         this.queue = queue;
         this.services = services;
         this.resting = selecting == null ? State.WAITING : State.IDLE;
-        this.departure = new Departure(() -> DeploymentState.isIncomplete(handler.type()), System::nanoTime);
+        this.undeployment = new UndeploymentDetector(() -> DeploymentState.isIncomplete(handler.type()), System::nanoTime);
         this.completer = new Completer(services.threads()::execute, () -> plan().concurrency(), e -> FAILURES.add(plan.name(), e));
         this.sharing = new TransactionSharing(plan.name(), services.sharing());
         this.source = new LeasingSource(this, queue, selecting, services.sources());
@@ -108,7 +108,7 @@ final class Worker implements RunningHandler {
 
     @Override
     public boolean isWorking() {
-        return started && !services.suspended().getAsBoolean() && !departure.isUnderWay();
+        return started && !services.suspended().getAsBoolean() && !undeployment.isUnderWay();
     }
 
     @Override
@@ -139,7 +139,7 @@ final class Worker implements RunningHandler {
     void resume() {
         slots.forEach(Slot::checkDeadline);
         sharing.checkLocks(services.threads()::execute);
-        departure.refresh();
+        undeployment.refresh();
         if (source.hasStale()) {
             services.threads().execute(source::releaseStale);
         }
@@ -183,15 +183,15 @@ final class Worker implements RunningHandler {
 
     @Override
     public HandlerCall call(HeldMessage message, @Nullable BooleanSupplier hasTransaction) {
-        if (idleSlots.note(message.message().partition(), message.waiting(), plan.concurrency(), System.nanoTime())) {
-            idleSlots.advice().ifPresent(text -> LOG.log(System.Logger.Level.WARNING, "Handler {0}: {1}", plan.name(), LogText.of(text)));
+        if (hotPartition.note(message.message().partition(), message.waiting(), plan.concurrency(), System.nanoTime())) {
+            hotPartition.advice().ifPresent(text -> LOG.log(System.Logger.Level.WARNING, "Handler {0}: {1}", plan.name(), LogText.of(text)));
         }
         return new HandlerCall(handler, application, plan, message, Caller.ANONYMOUS, services.calls(),
-            new CallContext.Signals(() -> !isWorking(), () -> source.isLost(message), hasTransaction), activity, departure);
+            new CallContext.Signals(() -> !isWorking(), () -> source.isLost(message), hasTransaction), activity, undeployment);
     }
 
     HandlerActivity.Report report() {
-        return activity.report(plan, started, overdue.advice().or(() -> idleSlots.advice().filter(any -> !isIdle())).orElse(null));
+        return activity.report(plan, started, overdue.advice().or(() -> hotPartition.advice().filter(any -> !isIdle())).orElse(null));
     }
 
     private enum State { IDLE, WAITING, RUNNING }

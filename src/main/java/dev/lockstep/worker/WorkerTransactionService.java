@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
 public class WorkerTransactionService {
     /** A handler may leave transactions open that it has begun. */
     private static final int MAX_OPEN_TRANSACTIONS = 5;
-    /** The server's timeout comes so much later than the {@link Deadline}, which needs the transaction's locks to reserve the message. */
+    /**
+     * How much later than the {@link Deadline} the server times out. The deadline needs the transaction's locks to reserve the message.
+     */
     private static final int GRACE_SECONDS = 2;
     private static final System.Logger LOG = System.getLogger(WorkerTransactionService.class.getName());
 
@@ -112,7 +114,7 @@ public class WorkerTransactionService {
         return key.equals(registry.getTransactionKey());
     }
 
-    /** Registers with this thread's transaction. The end is told before the pool gets the connection back. */
+    /** Registers with this thread's transaction. The synchronization learns of the end before the connection returns to the pool. */
     void register(Synchronization synchronization) {
         registry.registerInterposedSynchronization(synchronization);
     }

@@ -1,7 +1,7 @@
 /**
  * Runs handlers inside the server. They are written against {@link dev.lockstep.worker.spi}; docs/workers.md describes what they can rely on.
  *
- * <p>{@code MessageSource} says how a handler gets its messages, and the step service writes all that it does.
+ * <p>{@code MessageDispatcher} says how a handler gets its messages, and the step service writes all that it does.
  *
  * <p>What always holds:
  * <ul>

@@ -1,7 +1,7 @@
 package dev.lockstep.jms.adapter;
 
+import dev.lockstep.jms.broker.PendingSend;
 import dev.lockstep.jms.broker.Provider;
-import dev.lockstep.jms.broker.Sent;
 import dev.lockstep.jms.broker.Transport;
 import dev.lockstep.queues.Queues;
 import dev.lockstep.step.Ack;
@@ -39,7 +39,7 @@ final class ServerTransport implements Transport {
     private record Beans(Lockstep steps, Queues queues, long foundAt) {
     }
 
-    private record Delivering(@Nullable Object transaction, HandlerContext context, List<Sent> held) {
+    private record Delivering(@Nullable Object transaction, HandlerContext context, List<PendingSend> held) {
     }
 
     ServerTransport(TransactionSynchronizationRegistry transactions) {
@@ -78,7 +78,7 @@ final class ServerTransport implements Transport {
         DELIVERING.set(delivering);
         try {
             bean.run();
-            Sent.pushes(delivering.held()).forEach(context::push);
+            PendingSend.pushes(delivering.held()).forEach(context::push);
         } finally {
             DELIVERING.remove();
         }
@@ -128,7 +128,7 @@ final class ServerTransport implements Transport {
         @Override
         public void send(Push message) {
             dataSources.watchCaller();
-            Sent sent = new Sent(message);
+            PendingSend sent = new PendingSend(message);
             Delivering delivering = DELIVERING.get();
             if (delivering != null && transactions.getTransactionKey().equals(delivering.transaction())) {
                 if (sent.isTimed() || !delivering.held().isEmpty()) {
@@ -168,15 +168,15 @@ final class ServerTransport implements Transport {
 
     /** The messages that a transaction holds until its commit begins. */
     private final class Held implements Synchronization {
-        private final List<Sent> messages = new ArrayList<>();
+        private final List<PendingSend> messages = new ArrayList<>();
 
-        Held(Sent first) {
+        Held(PendingSend first) {
             messages.add(first);
         }
 
         @Override
         public void beforeCompletion() {
-            List<Push> pushes = Sent.pushes(messages);
+            List<Push> pushes = PendingSend.pushes(messages);
             messages.clear();
             pushes.forEach(push -> applyAtCommit(new Step().push(push)));
         }

@@ -35,7 +35,7 @@ public final class NamedSubscription {
     static final int MAX_NAME_BYTES = 200;
 
     private static final String CONSUMERS = "jms.consumers";
-    /** Ends the id of a consumer that stands for a deletion. */
+    /** The suffix of the pseudo-consumer that marks a subscription as being deleted. */
     private static final String DELETES = "-deletes";
     private static final int KEYS_PER_STEP = 256;
 
@@ -71,22 +71,22 @@ public final class NamedSubscription {
         if (durable && topic.isTemporary()) {
             throw new InvalidDestinationException("a temporary topic has no durable subscriptions");
         }
-        provider.errands().catchUp();
+        provider.tasks().awaitOverdue();
         provider.require(topic);
         JsonNode definition = JsonNodeFactory.instance.objectNode().put("queue", topic.queue()).put("selector", selector.text())
             .put("shared", shared).put("noLocal", noLocal);
-        Keeping alive = Keeping.key(provider, CONSUMERS, consumer, failures).orElseThrow();
+        KeepAlive alive = KeepAlive.key(provider, CONSUMERS, consumer, failures).orElseThrow();
         try {
             String group = enter(definition);
             provider.open(topic, group, durable ? 0 : Provider.LIFETIME_SECONDS);
             Runnable stop = provider.renew(() -> stay(topic, definition, group), failures);
-            Keeping member = new Keeping(() -> {
+            KeepAlive member = new KeepAlive(() -> {
                 stop.run();
                 provider.forget(topic, group);
                 alive.release();
                 endIfUnused(group);
             });
-            return new Source(topic, group, selector, durable ? member : Keeping.nothing(), durable ? Keeping.nothing() : member);
+            return new Source(topic, group, selector, durable ? member : KeepAlive.nothing(), durable ? KeepAlive.nothing() : member);
         } catch (JMSException e) {
             alive.release();
             throw e;
@@ -125,7 +125,7 @@ public final class NamedSubscription {
             write(stored, definition, group);
         }
         if (!durable) {
-            Keeping.renew(provider, topic, group);
+            KeepAlive.renew(provider, topic, group);
         }
         if (!isOurs) {
             throw new JMSException("the subscription " + name + " was replaced while this consumer was away");
@@ -144,7 +144,7 @@ public final class NamedSubscription {
 
     /** Deletes a durable subscription with its messages. */
     public void unsubscribe() throws JMSException {
-        provider.errands().catchUp();
+        provider.tasks().awaitOverdue();
         Stored stored = read();
         if (stored.version() == 0) {
             throw new InvalidDestinationException("there is no durable subscription " + name);
@@ -156,7 +156,7 @@ public final class NamedSubscription {
 
     /** Marks it first, so that nobody joins a group that is about to go. False if somebody has joined since it was read. */
     private boolean delete(Stored stored) throws JMSException {
-        Keeping alive = Keeping.key(provider, CONSUMERS, consumer + DELETES, failure -> { }).orElseThrow();
+        KeepAlive alive = KeepAlive.key(provider, CONSUMERS, consumer + DELETES, failure -> { }).orElseThrow();
         try {
             if (!write(stored, stored.definition(), stored.group(), consumer + DELETES)) {
                 return false;
@@ -168,7 +168,7 @@ public final class NamedSubscription {
         }
     }
 
-    /** With those of its consumers that are alive. */
+    /** Reads the subscription, leaving out consumers whose key has expired. */
     private Stored read() throws JMSException {
         Optional<KeyResult.Entry> entry = found(KeyOperation.get(namespace, name)).stream().findFirst();
         JsonNode value = entry.map(one -> one.value().tree()).orElseGet(JsonNodeFactory.instance::objectNode);

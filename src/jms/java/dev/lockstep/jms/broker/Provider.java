@@ -28,7 +28,7 @@ import org.jspecify.annotations.NullMarked;
 /** What all connections of a factory share. It needs no closing: its threads end when there is nothing to renew. */
 @NullMarked
 public final class Provider {
-    /** After so long, what a crashed consumer had is free again. */
+    /** The time after which the messages and keys of a crashed consumer are free again. */
     public static final int LEASE_SECONDS = 30;
     public static final System.Logger LOG = System.getLogger("dev.lockstep.jms");
 
@@ -40,7 +40,7 @@ public final class Provider {
 
     private final Transport transport;
     private final AllowedClasses allowed;
-    private final Errands errands;
+    private final TaskGroup tasks;
     private final Set<JmsDestination> opened = ConcurrentHashMap.newKeySet();
     /** When each temporary queue and group was opened last. By the wall clock, which also runs while the machine sleeps. */
     private final Map<List<String>, Long> renewedAt = new ConcurrentHashMap<>();
@@ -52,11 +52,11 @@ public final class Provider {
     });
 
     public Provider(Transport transport, AllowedClasses allowed) {
-        this(transport, allowed, new Errands());
+        this(transport, allowed, new TaskGroup());
     }
 
-    private Provider(Transport transport, AllowedClasses allowed, Errands errands) {
-        this.errands = errands;
+    private Provider(Transport transport, AllowedClasses allowed, TaskGroup tasks) {
+        this.tasks = tasks;
         this.transport = transport;
         this.allowed = allowed;
         renewals.setRemoveOnCancelPolicy(true);
@@ -64,13 +64,13 @@ public final class Provider {
         renewals.allowCoreThreadTimeOut(true);
     }
 
-    /** The same with other credentials. */
+    /** A provider with other credentials that shares the background tasks of this one. */
     public Provider over(Transport other) {
-        return new Provider(other, allowed, errands);
+        return new Provider(other, allowed, tasks);
     }
 
-    public Errands errands() {
-        return errands;
+    public TaskGroup tasks() {
+        return tasks;
     }
 
     public Transport transport() {
@@ -83,7 +83,7 @@ public final class Provider {
 
     /** Calls Lockstep. */
     public <T> T call(Function<Queues, T> work) throws JMSException {
-        Errand.expectAnswer(Duration.ZERO);
+        BackgroundTask.expectAnswer(Duration.ZERO);
         try {
             return work.apply(transport.queues());
         } catch (RuntimeException e) {
@@ -91,7 +91,7 @@ public final class Provider {
         }
     }
 
-    /** The same without a result. */
+    /** Calls Lockstep and ignores the result. */
     public void run(Consumer<Queues> work) throws JMSException {
         call(queues -> {
             work.accept(queues);
@@ -116,7 +116,7 @@ public final class Provider {
             checkToken();
             return true;
         });
-        errands.start(answer::run);
+        tasks.start(answer::run);
         try {
             answer.get(PROBE_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
@@ -139,7 +139,7 @@ public final class Provider {
     /** Creates a destination at its first use. A temporary one must exist. */
     public void require(JmsDestination destination) throws JMSException {
         if (destination.isTemporary()) {
-            errands.catchUp();
+            tasks.awaitOverdue();
             if (!call(queues -> queues.exists(destination.queue()))) {
                 throw new InvalidDestinationException("the temporary destination " + destination + " was deleted");
             }
@@ -172,12 +172,14 @@ public final class Provider {
         return last != null && System.currentTimeMillis() - last > TimeUnit.SECONDS.toMillis(2L * RENEWAL_SECONDS);
     }
 
-    /** It is renewed no more. */
+    /** Stops tracking the renewals of a temporary queue or group. */
     void forget(JmsDestination destination, String group) {
         renewedAt.remove(List.of(destination.queue(), group));
     }
 
-    /** Repeats a renewal until the result is run. That waits for one that is under way, so nothing is renewed after its deletion. */
+    /**
+     * Renews periodically. The returned action stops that and waits for a running renewal, so that nothing is renewed after its deletion.
+     */
     Runnable renew(Failures.Action renewal, ExceptionListener failures) {
         AtomicBoolean ended = new AtomicBoolean();
         Future<?> scheduled = repeat(() -> {
@@ -195,7 +197,7 @@ public final class Provider {
         };
     }
 
-    /** The same for a renewal that does no harm after the end. */
+    /** Renews periodically, where a last renewal after the stop does no harm. */
     Future<?> repeat(Failures.Action renewal, ExceptionListener failures) {
         return renewals.scheduleWithFixedDelay(() -> {
             try {
@@ -206,7 +208,7 @@ public final class Provider {
         }, RENEWAL_SECONDS, RENEWAL_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** For work whose failure heals by itself, because a lease or a lifetime ends. */
+    /** Runs work whose failure needs no retry, because the lease or the resource expires anyway. */
     public static void attempt(Failures.Action cleanup) {
         try {
             cleanup.run();

@@ -29,7 +29,7 @@ public record Receipt(JmsMessage message, Ack ack, Consumer<Boolean> ended) {
         all.forEach(one -> one.ended().accept(true));
     }
 
-    /** One lost lease refuses a whole step. Its message is back already. */
+    /** A lost lease rejects the whole step, although its message is back in the queue already. */
     private static void settle(Provider provider, List<Ack> acks) throws JMSException {
         Step step = new Step();
         acks.forEach(step::ack);

@@ -50,12 +50,12 @@ public final class Receiver {
 
     /** For one of several calls in a row, or one that waits. */
     private Queues queues(Duration wait) {
-        Errand.expectAnswer(wait);
+        BackgroundTask.expectAnswer(wait);
         return provider.transport().queues();
     }
 
     /** Keeps a temporary source from being deleted, because a pop would create it again. */
-    public Keeping hold() {
+    public KeepAlive hold() {
         return source.ofMessages().hold();
     }
 
@@ -130,7 +130,7 @@ public final class Receiver {
 
     private Optional<Queues.Leased> lease(Duration wait) throws JMSException {
         String queue = source.destination().queue();
-        Keeping.catchUp(provider, source.destination(), source.group());
+        KeepAlive.renewOverdue(provider, source.destination(), source.group());
         if (!source.leavesOthers()) {
             return provider.call(any -> queues(wait).pop(queue, source.group(), Provider.LEASE_SECONDS, wait));
         }
@@ -146,7 +146,7 @@ public final class Receiver {
     private Receipt receipt(Queues.Leased one) throws JMSException {
         JmsMessage message = MessageMapping.message(one.head(), one.payload(), one.attempt(), provider.allowed());
         Ack ack = one.ack();
-        Keeping needed = hold();
+        KeepAlive needed = hold();
         Future<?> renewal = provider.repeat(() -> provider.run(queues -> queues.extend(ack.leaseId(), Provider.LEASE_SECONDS)), failures);
         last = List.of(one);
         return new Receipt(message, ack, isBack -> {

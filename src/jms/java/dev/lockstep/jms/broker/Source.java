@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  * @param judgesExpiry whether it gets messages that have expired: Lockstep cannot tell which of them it would have wanted
  */
 @NullMarked
-public record Source(JmsDestination destination, String group, MessageSelector selector, Keeping ofConsumer, Keeping ofMessages,
+public record Source(JmsDestination destination, String group, MessageSelector selector, KeepAlive ofConsumer, KeepAlive ofMessages,
         Instant since, boolean judgesExpiry) {
     /** The error of the dead letter, in Lockstep's own words. */
     public static final String EXPIRED = "The message expired before it was delivered";
 
-    /** Before it has {@link #joined}. */
-    public Source(JmsDestination destination, String group, MessageSelector selector, Keeping ofConsumer, Keeping ofMessages) {
+    /** Creates a source that is not {@link #joined} yet. */
+    public Source(JmsDestination destination, String group, MessageSelector selector, KeepAlive ofConsumer, KeepAlive ofMessages) {
         this(destination, group, selector, ofConsumer, ofMessages, Instant.EPOCH, false);
     }
 
@@ -38,7 +38,7 @@ public record Source(JmsDestination destination, String group, MessageSelector s
             throws JMSException {
         provider.require(destination);
         String group = destination.isTopic() ? newGroup() : "";
-        return new Source(destination, group, selector, Keeping.nothing(), group.isEmpty() ? Keeping.nothing() : Keeping.temporary(provider,
+        return new Source(destination, group, selector, KeepAlive.nothing(), group.isEmpty() ? KeepAlive.nothing() : KeepAlive.temporary(provider,
             destination, group, failures));
     }
 
@@ -46,16 +46,16 @@ public record Source(JmsDestination destination, String group, MessageSelector s
         return "temporary.lockstep." + UUID.randomUUID();
     }
 
-    /** The same on a temporary destination, which lasts as long as its messages need it. */
-    public Source within(Keeping temporary) {
+    /** This source on a temporary destination, which is kept as long as its messages need it. */
+    public Source within(KeepAlive temporary) {
         temporary.hold();
-        return new Source(destination, group, selector, ofConsumer, new Keeping(() -> {
+        return new Source(destination, group, selector, ofConsumer, new KeepAlive(() -> {
             ofMessages.release();
             temporary.release();
         }), since, judgesExpiry);
     }
 
-    /** The same, ready to be read. If that fails, it is closed. */
+    /** Opens this source for reading, and closes it if that fails. */
     public Source joined(Provider provider, boolean noLocal) throws JMSException {
         if (group.isEmpty()) {
             return this;
@@ -66,7 +66,7 @@ public record Source(JmsDestination destination, String group, MessageSelector s
                 leavesOut ? MessageMapping.EXPIRATION : null, description()));
             return new Source(destination, group, selector, ofConsumer, ofMessages, start.orElse(since), leavesOut);
         } catch (JMSException e) {
-            provider.errands().await(provider.errands().start(this::close));
+            provider.tasks().await(provider.tasks().start(this::close));
             throw e;
         }
     }
@@ -97,7 +97,7 @@ public record Source(JmsDestination destination, String group, MessageSelector s
         return delay > 0 && planned != message.createdAt().toEpochMilli() && planned - delay < since.toEpochMilli();
     }
 
-    /** Whether a message that it does not pass is to become a dead letter. The replay of one is not: it has another id than at its send. */
+    /** Whether a selected message has expired and becomes a dead letter. A replay, which has a new id, does not expire. */
     public boolean hasExpired(Head message, String transactionId) {
         long expiration = judgesExpiry ? MessageMapping.expiration(message) : 0;
         return expiration > 0 && expiration <= System.currentTimeMillis()

@@ -1,8 +1,8 @@
 package dev.lockstep.jms.session;
 
-import dev.lockstep.jms.broker.Errands;
-import dev.lockstep.jms.broker.Keeping;
+import dev.lockstep.jms.broker.KeepAlive;
 import dev.lockstep.jms.broker.Provider;
+import dev.lockstep.jms.broker.TaskGroup;
 import dev.lockstep.jms.message.Destinations;
 import dev.lockstep.jms.message.JmsDestination;
 import dev.lockstep.queues.Head;
@@ -31,20 +31,20 @@ final class ConnectionState {
     final Provider provider;
     /** Whether the server's rules apply: its work joins JTA transactions, and it has no threads. */
     final boolean managed;
-    final Errands errands;
+    final TaskGroup tasks;
     final DeliveryGate gate = new DeliveryGate();
     /** The destination of each open consumer. */
     final Collection<JmsDestination> consumed = new ConcurrentLinkedQueue<>();
     volatile @Nullable String clientId;
     volatile @Nullable ExceptionListener listener;
 
-    private final Map<JmsDestination, Keeping> temporaries = new ConcurrentHashMap<>();
+    private final Map<JmsDestination, KeepAlive> temporaries = new ConcurrentHashMap<>();
     private final AtomicBoolean reporting = new AtomicBoolean();
     private @Nullable String id;
 
     ConnectionState(Provider provider, boolean managed, @Nullable String clientId) {
         this.provider = provider;
-        this.errands = provider.errands().part();
+        this.tasks = provider.tasks().child();
         this.managed = managed;
         this.clientId = clientId;
     }
@@ -67,7 +67,7 @@ final class ConnectionState {
 
     JmsDestination createTemporary(boolean isTopic) throws JMSException {
         JmsDestination temporary = Destinations.temporary(isTopic, this::delete);
-        temporaries.put(temporary, Keeping.temporary(provider, temporary, "", this::report));
+        temporaries.put(temporary, KeepAlive.temporary(provider, temporary, "", this::report));
         return temporary;
     }
 
@@ -75,20 +75,20 @@ final class ConnectionState {
         if (consumed.contains(temporary)) {
             throw new IllegalStateException("the temporary destination " + temporary + " has a consumer");
         }
-        Optional.ofNullable(temporaries.remove(temporary)).ifPresent(kept -> errands.await(errands.start(kept::release)));
+        Optional.ofNullable(temporaries.remove(temporary)).ifPresent(kept -> tasks.await(tasks.start(kept::release)));
     }
 
     /** What keeps a destination that this connection may consume. */
-    Keeping keeping(JmsDestination destination) throws JMSException {
-        Keeping keeping = destination.isTemporary() ? temporaries.get(destination) : Keeping.nothing();
-        if (keeping == null) {
+    KeepAlive keepAlive(JmsDestination destination) throws JMSException {
+        KeepAlive keepAlive = destination.isTemporary() ? temporaries.get(destination) : KeepAlive.nothing();
+        if (keepAlive == null) {
             throw new InvalidDestinationException("the temporary destination " + destination + " was deleted, or is of another connection");
         }
-        return keeping;
+        return keepAlive;
     }
 
     void deleteTemporaries() {
-        temporaries.keySet().forEach(one -> Optional.ofNullable(temporaries.remove(one)).ifPresent(kept -> errands.start(kept::release)));
+        temporaries.keySet().forEach(one -> Optional.ofNullable(temporaries.remove(one)).ifPresent(kept -> tasks.start(kept::release)));
     }
 
     void requireUnmanaged(String what) throws JMSException {

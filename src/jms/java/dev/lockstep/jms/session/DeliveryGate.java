@@ -9,15 +9,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Lets consumers work while their connection is started. A turn is a short wait for a message and its delivery. Stopping and closing end
+ * Lets consumers work while their connection is started. A poll is a short wait for a message and its delivery. Stopping and closing end
  * the waits, and wait for the deliveries.
  */
 @NullMarked
 final class DeliveryGate {
-    private record Turn(Thread thread, Intake consumer) {
+    private record Poll(Thread thread, MessagePoller consumer) {
     }
 
-    private final List<Turn> turns = new ArrayList<>();
+    private final List<Poll> polls = new ArrayList<>();
     private volatile boolean started;
 
     synchronized void start() {
@@ -34,26 +34,26 @@ final class DeliveryGate {
         await(consumer -> !started);
     }
 
-    /** Begins a turn. False if the connection stays stopped for so long, or the consumer ends. */
-    synchronized boolean enter(Intake consumer, BooleanSupplier hasEnded, Duration wait) throws InterruptedException {
+    /** Begins a poll. False if the connection stays stopped for so long, or the consumer ends. */
+    synchronized boolean enter(MessagePoller consumer, BooleanSupplier hasEnded, Duration wait) throws InterruptedException {
         long end = System.nanoTime() + wait.toNanos();
         while (!started && !hasEnded.getAsBoolean() && end - System.nanoTime() > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
         }
-        return started && !hasEnded.getAsBoolean() && turns.add(new Turn(Thread.currentThread(), consumer));
+        return started && !hasEnded.getAsBoolean() && polls.add(new Poll(Thread.currentThread(), consumer));
     }
 
-    synchronized void leave(Intake consumer) {
-        turns.remove(new Turn(Thread.currentThread(), consumer));
+    synchronized void leave(MessagePoller consumer) {
+        polls.remove(new Poll(Thread.currentThread(), consumer));
         notifyAll();
     }
 
-    /** Waits until these consumers have no turn in another thread. */
-    synchronized void await(Predicate<Intake> consumers) {
+    /** Waits until these consumers have no poll in another thread. */
+    synchronized void await(Predicate<MessagePoller> consumers) {
         boolean interrupted = false;
         notifyAll();
-        turns.forEach(turn -> turn.consumer().wake());
-        while (turns.stream().anyMatch(turn -> !turn.thread().equals(Thread.currentThread()) && consumers.test(turn.consumer()))) {
+        polls.forEach(poll -> poll.consumer().wake());
+        while (polls.stream().anyMatch(poll -> !poll.thread().equals(Thread.currentThread()) && consumers.test(poll.consumer()))) {
             try {
                 wait();
             } catch (InterruptedException e) {

@@ -1,6 +1,6 @@
 package dev.lockstep.jms.session;
 
-import dev.lockstep.jms.broker.Keeping;
+import dev.lockstep.jms.broker.KeepAlive;
 import dev.lockstep.jms.broker.Provider;
 import jakarta.jms.ConnectionConsumer;
 import jakarta.jms.ConnectionMetaData;
@@ -30,7 +30,7 @@ public final class JmsConnection implements QueueConnection, TopicConnection {
     private final ConnectionState state;
     private final Set<JmsSession> sessions = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean closed = new AtomicBoolean();
-    private volatile @Nullable Keeping clientId;
+    private volatile @Nullable KeepAlive clientId;
     private volatile boolean used;
 
     /**
@@ -115,7 +115,7 @@ public final class JmsConnection implements QueueConnection, TopicConnection {
         if (id == null || id.isBlank()) {
             throw new InvalidClientIDException("a client id must not be empty");
         }
-        clientId = Keeping.clientId(state.provider, id, state::report);
+        clientId = KeepAlive.clientId(state.provider, id, state::report);
         state.clientId = id;
     }
 
@@ -150,7 +150,7 @@ public final class JmsConnection implements QueueConnection, TopicConnection {
             session.requireOutsideListener();
         }
         state.gate.stop();
-        state.errands.await();
+        state.tasks.await();
     }
 
     @Override
@@ -166,16 +166,16 @@ public final class JmsConnection implements QueueConnection, TopicConnection {
         if (closed.compareAndSet(false, true)) {
             state.deleteTemporaries();
             // last, so that the next owner of the id finds its subscriptions free
-            Optional.ofNullable(clientId).ifPresent(id -> state.errands.startAfter(id::release, state.errands));
+            Optional.ofNullable(clientId).ifPresent(id -> state.tasks.startAfter(id::release, state.tasks));
         }
-        state.errands.await();
+        state.tasks.await();
     }
 
     /** Closes one of its sessions, and itself if that was the last one. */
     public void close(JmsSession session) throws JMSException {
         session.leave();
         closeIfUnused();
-        session.work.errands.await();
+        session.work.tasks.await();
     }
 
     /** Closes it if its last session is closed. */

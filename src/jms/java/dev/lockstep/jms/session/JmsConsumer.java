@@ -1,10 +1,10 @@
 package dev.lockstep.jms.session;
 
-import dev.lockstep.jms.broker.Errands;
 import dev.lockstep.jms.broker.Provider;
 import dev.lockstep.jms.broker.Receipt;
 import dev.lockstep.jms.broker.Receiver;
 import dev.lockstep.jms.broker.Source;
+import dev.lockstep.jms.broker.TaskGroup;
 import dev.lockstep.jms.broker.Transport;
 import dev.lockstep.jms.message.Failures;
 import dev.lockstep.jms.message.JmsMessage;
@@ -35,13 +35,13 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
     /** For {@link #receive(long, Class)}. */
     public static final long NO_WAIT = -1;
 
-    private static final Duration TURN = Duration.ofMillis(500);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
 
     private final SessionWork session;
     private final DeliveryGate gate;
     private final Source source;
-    private final Errands errands;
-    private final Intake intake;
+    private final TaskGroup tasks;
+    private final MessagePoller poller;
     private final boolean noLocal;
     private final Consumer<JmsConsumer> forget;
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -56,9 +56,9 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
         this.source = source;
         this.noLocal = noLocal;
         this.forget = forget;
-        this.errands = session.errands.part();
-        this.intake = new Intake(new Receiver(connection.provider, source, message -> noLocal && connection.isLocal(message, durable),
-            connection::report), session, errands, this::mayDeliver);
+        this.tasks = session.tasks.child();
+        this.poller = new MessagePoller(new Receiver(connection.provider, source, message -> noLocal && connection.isLocal(message, durable),
+            connection::report), session, tasks, this::mayDeliver);
         connection.consumed.add(source.destination());
     }
 
@@ -92,18 +92,18 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
         long start = System.nanoTime();
         LongSupplier left = () -> (timeout == 0 ? Long.MAX_VALUE
             : Math.max(0, timeout)) - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-        Supplier<Duration> wait = () -> Duration.ofMillis(Math.max(0, Math.min(left.getAsLong(), TURN.toMillis())));
+        Supplier<Duration> wait = () -> Duration.ofMillis(Math.max(0, Math.min(left.getAsLong(), POLL_TIMEOUT.toMillis())));
         do {
             if (enter(wait.get())) {
                 try {
                     Optional<Transport.Joined> joined = session.joined();
-                    Optional<Receipt> next = intake.next(wait.get(), () -> timeout < 0 || left.getAsLong() > 0, timeout < 0);
+                    Optional<Receipt> next = poller.next(wait.get(), () -> timeout < 0 || left.getAsLong() > 0, timeout < 0);
                     if (next.isPresent()) {
                         return handOver(next.get(), joined, body);
                     }
                     requireUninterrupted();
                 } finally {
-                    gate.leave(intake);
+                    gate.leave(poller);
                 }
             }
         } while (!ending && left.getAsLong() > 0);
@@ -122,7 +122,7 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
             session.received(receipt, joined);
             session.handled();
         } else {
-            errands.await(intake.release(receipt));
+            tasks.await(poller.release(receipt));
         }
         if (!fits) {
             throw new MessageFormatException("the body of " + message + " is no " + Objects.requireNonNull(body).getName());
@@ -143,7 +143,7 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
     private boolean enter(Duration wait) throws JMSException {
         requireUninterrupted();
         try {
-            return gate.enter(intake, () -> ending, wait);
+            return gate.enter(poller, () -> ending, wait);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Failures.of(e);
@@ -179,7 +179,7 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
     private void listen() {
         while (keepsThread()) {
             try {
-                if (enter(TURN)) {
+                if (enter(POLL_TIMEOUT)) {
                     takeTurn();
                 }
             } catch (JMSException e) {
@@ -192,12 +192,12 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
 
     private void takeTurn() throws JMSException {
         try {
-            Optional<Receipt> next = intake.next(TURN, () -> true, false);
+            Optional<Receipt> next = poller.next(POLL_TIMEOUT, () -> true, false);
             if (next.isPresent()) {
                 deliver(next.get());
             }
         } finally {
-            gate.leave(intake);
+            gate.leave(poller);
         }
     }
 
@@ -206,7 +206,7 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
         try {
             MessageListener current = listener;
             if (current == null || !mayDeliver()) {
-                intake.release(receipt);
+                poller.release(receipt);
                 return;
             }
             session.received(receipt, Optional.empty());
@@ -228,26 +228,26 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
         }
     }
 
-    /** Begins no further turn. */
+    /** Starts no further poll. */
     void end() {
         ending = true;
-        intake.wake();
+        poller.wake();
     }
 
     @Override
     public void close() {
         leave();
-        errands.await();
+        tasks.await();
     }
 
     /** Closes it, without waiting for the server. */
     void leave() {
         end();
         if (!session.listening.isHeldByCurrentThread()) {
-            gate.await(intake::equals);
+            gate.await(poller::equals);
         }
         if (closed.compareAndSet(false, true)) {
-            errands.startAfter(source::close, errands, session.settlements);
+            tasks.startAfter(source::close, tasks, session.settlements);
             session.connection.consumed.remove(source.destination());
             forget.accept(this);
         }

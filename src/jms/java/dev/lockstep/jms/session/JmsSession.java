@@ -1,6 +1,6 @@
 package dev.lockstep.jms.session;
 
-import dev.lockstep.jms.broker.Keeping;
+import dev.lockstep.jms.broker.KeepAlive;
 import dev.lockstep.jms.broker.NamedSubscription;
 import dev.lockstep.jms.broker.Source;
 import dev.lockstep.jms.message.Destinations;
@@ -117,7 +117,7 @@ public final class JmsSession extends SessionMessages implements QueueSession, T
     @Override
     public void close() throws JMSException {
         leave();
-        work.errands.await();
+        work.tasks.await();
     }
 
     /** Closes it, without waiting for the server. */
@@ -215,7 +215,7 @@ public final class JmsSession extends SessionMessages implements QueueSession, T
     public JmsConsumer createConsumer(Destination destination, @Nullable String selector, boolean noLocal) throws JMSException {
         work.requireOpen();
         JmsDestination own = Destinations.of(destination);
-        Keeping kept = connection.keeping(own);
+        KeepAlive kept = connection.keepAlive(own);
         return consumer(Source.of(connection.provider, own, MessageSelector.of(selector), connection::report).within(kept), noLocal, false);
     }
 
@@ -224,7 +224,7 @@ public final class JmsSession extends SessionMessages implements QueueSession, T
         requireFor(Topic.class);
         JmsDestination own = Destinations.of(topic);
         MessageSelector parsed = MessageSelector.of(selector);
-        Keeping kept = connection.keeping(own);
+        KeepAlive kept = connection.keepAlive(own);
         if (!shared && connection.clientId == null) {
             throw new IllegalStateException("the durable subscription " + name + " is not shared, so its connection needs a client id");
         }

@@ -1,10 +1,10 @@
 package dev.lockstep.jms.session;
 
-import dev.lockstep.jms.broker.Errand;
-import dev.lockstep.jms.broker.Errands;
+import dev.lockstep.jms.broker.BackgroundTask;
+import dev.lockstep.jms.broker.PendingSend;
 import dev.lockstep.jms.broker.Provider;
 import dev.lockstep.jms.broker.Receipt;
-import dev.lockstep.jms.broker.Sent;
+import dev.lockstep.jms.broker.TaskGroup;
 import dev.lockstep.jms.broker.Transport;
 import dev.lockstep.jms.message.Failures;
 import dev.lockstep.queues.Queues;
@@ -35,12 +35,12 @@ final class SessionWork {
     final Completions completions = new Completions();
     /** Held while a listener runs: those of a session take turns. */
     final ReentrantLock listening = new ReentrantLock(true);
-    final Errands errands;
-    /** Those that acknowledge messages or give them back. */
-    final Errands settlements;
+    final TaskGroup tasks;
+    /** The tasks that acknowledge or release messages. */
+    final TaskGroup settlements;
 
     private final Provider provider;
-    private final List<Sent> unsent = new ArrayList<>();
+    private final List<PendingSend> unsent = new ArrayList<>();
     private final List<Receipt> unacknowledged = new ArrayList<>();
     private volatile boolean closed;
 
@@ -48,8 +48,8 @@ final class SessionWork {
         this.connection = connection;
         this.provider = connection.provider;
         this.mode = mode;
-        this.errands = connection.errands.part();
-        this.settlements = errands.part();
+        this.tasks = connection.tasks.child();
+        this.settlements = tasks.child();
     }
 
     void requireOpen() throws JMSException {
@@ -77,7 +77,7 @@ final class SessionWork {
         if (joined.isPresent()) {
             provider.run(any -> joined.get().send(push));
         } else if (isTransacted()) {
-            add(unsent, new Sent(push));
+            add(unsent, new PendingSend(push));
         } else {
             provider.commit(new Step().push(push));
         }
@@ -106,7 +106,7 @@ final class SessionWork {
     void handled() {
         List<Receipt> receipts = acknowledgesItself() ? drain(unacknowledged) : List.of();
         if (!receipts.isEmpty()) {
-            settlements.startLasting(() -> acknowledgeAtLength(receipts));
+            settlements.startNonDaemon(() -> acknowledgeAtLength(receipts));
         }
     }
 
@@ -123,7 +123,7 @@ final class SessionWork {
         }
     }
 
-    /** The application could not repeat these acks, so this does for as long as their leases may last. */
+    /** Retries automatic acks until their leases expire, because the application cannot retry them. */
     private static void insist(Queues queues, Step acks) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(Provider.LEASE_SECONDS);
         while (true) {
@@ -151,7 +151,7 @@ final class SessionWork {
         List<Receipt> receipts = drain(unacknowledged);
         Step step = new Step();
         receipts.forEach(receipt -> step.ack(receipt.ack()));
-        Sent.pushes(drain(unsent)).forEach(step::push);
+        PendingSend.pushes(drain(unsent)).forEach(step::push);
         try {
             if (!step.operations().isEmpty()) {
                 provider.commit(step);
@@ -183,7 +183,7 @@ final class SessionWork {
         startGivingBack(receipts, failure).ifPresent(settlements::await);
     }
 
-    private Optional<Errand> startGivingBack(List<Receipt> receipts, @Nullable String failure) {
+    private Optional<BackgroundTask> startGivingBack(List<Receipt> receipts, @Nullable String failure) {
         return receipts.isEmpty() ? Optional.empty() : Optional.of(settlements.start(() -> Receipt.giveBack(provider, receipts, failure)));
     }
 

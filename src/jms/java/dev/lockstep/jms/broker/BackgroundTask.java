@@ -13,47 +13,47 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Calls of Lockstep in a thread of their own. No interrupt of the application ends them halfway, and nobody has to wait for them: an errand
- * is overdue when a call has had no answer for a second, and goes on all the same.
+ * Calls Lockstep in a separate thread, so that an interrupt of the application cannot abort a call halfway. A task is overdue when a call
+ * has had no response for a second. Callers then stop waiting for it, but it keeps running.
  */
 @NullMarked
-public final class Errand {
+public final class BackgroundTask {
     public static final Duration GRACE = Duration.ofSeconds(1);
 
-    private static final ThreadLocal<Errand> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<BackgroundTask> CURRENT = new ThreadLocal<>();
     private static final Executor DAEMONS = threads(true, 5000);
-    private static final Executor LASTING = threads(false, 100);
+    private static final Executor NON_DAEMONS = threads(false, 100);
 
     final CompletableFuture<Boolean> done = new CompletableFuture<>();
 
-    private volatile List<Errand> before;
+    private volatile List<BackgroundTask> before;
     private volatile long overdueAt = System.nanoTime() + GRACE.toNanos();
 
-    /** @param before it begins when these have ended */
-    Errand(List<Errand> before) {
+    /** Creates a task that starts when the given tasks have ended. */
+    BackgroundTask(List<BackgroundTask> before) {
         this.before = before;
     }
 
     private static Executor threads(boolean areDaemons, long idleMillis) {
         return new ThreadPoolExecutor(0, Integer.MAX_VALUE, idleMillis, TimeUnit.MILLISECONDS, new SynchronousQueue<>(), task -> {
-            Thread thread = new Thread(null, task, "lockstep-jms-errand", 0, false);
+            Thread thread = new Thread(null, task, "lockstep-jms-task", 0, false);
             thread.setDaemon(areDaemons);
-            thread.setContextClassLoader(Errand.class.getClassLoader());
+            thread.setContextClassLoader(BackgroundTask.class.getClassLoader());
             return thread;
         });
     }
 
-    /** Notes that this thread begins a call, which the server may hold back for so long. */
+    /** Records that this thread begins a call, which the server may hold for this long as a long poll. */
     static void expectAnswer(Duration wait) {
-        Errand current = CURRENT.get();
+        BackgroundTask current = CURRENT.get();
         if (current != null) {
             current.overdueAt = System.nanoTime() + wait.plus(GRACE).toNanos();
         }
     }
 
-    /** @param isLasting whether the JVM does not end by itself meanwhile */
-    void start(Failures.Action work, boolean isLasting) {
-        (isLasting ? LASTING : DAEMONS).execute(() -> {
+    /** A non-daemon task keeps the JVM from exiting while it runs. */
+    void start(Failures.Action work, boolean isNonDaemon) {
+        (isNonDaemon ? NON_DAEMONS : DAEMONS).execute(() -> {
             CURRENT.set(this);
             try {
                 before.forEach(other -> other.done.join());
@@ -61,7 +61,7 @@ public final class Errand {
                 before = List.of();
                 Provider.attempt(work);
             } finally {
-                // an errand that has waited for this one is about to begin
+                // a task that has waited for this one is about to begin
                 expectAnswer(Duration.ZERO);
                 CURRENT.remove();
                 done.complete(true);
@@ -69,7 +69,7 @@ public final class Errand {
         });
     }
 
-    /** Until it is overdue, unless a call is answered. */
+    /** The time until the task is overdue. Each new call extends it. */
     public long nanosLeft() {
         long now = System.nanoTime();
         return Stream.concat(before.stream(), Stream.of(this)).mapToLong(one -> one.overdueAt - now).max().orElseThrow();

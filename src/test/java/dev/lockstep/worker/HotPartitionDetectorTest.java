@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class IdleSlotsTest {
-    private final IdleSlots slots = new IdleSlots();
+class HotPartitionDetectorTest {
+    private final HotPartitionDetector slots = new HotPartitionDetector();
 
     @ParameterizedTest
     @CsvSource({"p, 4, 4, 3000, true", "p, 4, 4, 2999, false", "p, 3, 4, 3000, false", "p, 9, 1, 3000, false", "other, 9, 4, 3000, false"})

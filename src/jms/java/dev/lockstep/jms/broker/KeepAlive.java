@@ -18,36 +18,39 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.NullMarked;
 
-/** Keeps something alive in Lockstep until its owner and all messages that still need it have let go. */
+/**
+ * Keeps a temporary destination, a subscription or a client id from expiring. It counts references, and deletes the resource when its
+ * owner and all messages that need it have released it.
+ */
 @NullMarked
-public final class Keeping {
+public final class KeepAlive {
     private final AtomicInteger holders = new AtomicInteger(1);
     private final AtomicBoolean hasEnded = new AtomicBoolean();
     private final Failures.Action end;
 
-    Keeping(Failures.Action end) {
+    KeepAlive(Failures.Action end) {
         this.end = end;
     }
 
-    /** For what lasts by itself. */
-    public static Keeping nothing() {
-        return new Keeping(() -> { });
+    /** For a resource that never expires. */
+    public static KeepAlive nothing() {
+        return new KeepAlive(() -> { });
     }
 
-    /** Creates a temporary group, or with an empty one a temporary destination. */
-    public static Keeping temporary(Provider provider, JmsDestination destination, String group, ExceptionListener failures)
+    /** Creates a temporary group, or a temporary destination if the group is empty. */
+    public static KeepAlive temporary(Provider provider, JmsDestination destination, String group, ExceptionListener failures)
             throws JMSException {
         provider.open(destination, group, Provider.LIFETIME_SECONDS);
         Runnable stop = provider.renew(() -> renew(provider, destination, group), failures);
-        return new Keeping(() -> {
+        return new KeepAlive(() -> {
             stop.run();
             provider.forget(destination, group);
             provider.run(queues -> queues.close(destination.queue(), group));
         });
     }
 
-    /** To be called before a pop. After this program has stood still, the pop would silently create again what has expired. */
-    static void catchUp(Provider provider, JmsDestination destination, String group) throws JMSException {
+    /** Must run before a pop. After a long pause of this process, the pop would otherwise silently recreate an expired resource. */
+    static void renewOverdue(Provider provider, JmsDestination destination, String group) throws JMSException {
         for (String kept : List.of("", group)) {
             if (provider.isOverdue(destination, kept)) {
                 renew(provider, destination, kept);
@@ -66,14 +69,14 @@ public final class Keeping {
     }
 
     /** Takes a client id, which no other connection may have. */
-    public static Keeping clientId(Provider provider, String id, ExceptionListener failures) throws JMSException {
-        provider.errands().catchUp();
+    public static KeepAlive clientId(Provider provider, String id, ExceptionListener failures) throws JMSException {
+        provider.tasks().awaitOverdue();
         return key(provider, "jms.clients", id, failures)
             .orElseThrow(() -> new InvalidClientIDException("another connection has the client id " + id));
     }
 
     /** Creates a key that ends with this program. Empty if it exists. */
-    static Optional<Keeping> key(Provider provider, String namespace, String key, ExceptionListener failures) throws JMSException {
+    static Optional<KeepAlive> key(Provider provider, String namespace, String key, ExceptionListener failures) throws JMSException {
         Expiry soon = Expiry.after(Duration.ofSeconds(Provider.LEASE_SECONDS));
         Json value = Json.checked("true");
         KeyResult.Written created = provider.commit(new Step().key(KeyOperation.putIfAbsent(namespace, key, value, soon))).written(0);
@@ -83,7 +86,7 @@ public final class Keeping {
         AtomicLong version = new AtomicLong(created.version());
         Runnable stop = provider.renew(() -> version.set(provider.commit(new Step().put(namespace, key, value, soon)).written(0).version()),
             failures);
-        return Optional.of(new Keeping(() -> {
+        return Optional.of(new KeepAlive(() -> {
             stop.run();
             // after an outage, the key may be another's
             provider.commit(new Step().key(KeyOperation.delete(namespace, key).expect(version.get())));
@@ -91,7 +94,7 @@ public final class Keeping {
     }
 
     /** Adds a holder. */
-    public Keeping hold() {
+    public KeepAlive hold() {
         holders.incrementAndGet();
         return this;
     }

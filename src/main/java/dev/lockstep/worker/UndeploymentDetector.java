@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
  * handler. Such a failure costs no attempt, and the handler takes no further message.
  */
 @NullMarked
-final class Departure {
+final class UndeploymentDetector {
     /** An application that is incomplete for longer has lost a part for good. Its handlers go on, and their failures count. */
     static final Duration LIMIT = Duration.ofMinutes(2);
 
@@ -19,12 +19,12 @@ final class Departure {
     private volatile boolean isNoticed;
     private volatile long noticedAt;
 
-    Departure(BooleanSupplier isIncomplete, LongSupplier nanos) {
+    UndeploymentDetector(BooleanSupplier isIncomplete, LongSupplier nanos) {
         this.isIncomplete = isIncomplete;
         this.nanos = nanos;
     }
 
-    /** Asks the server, after a failure. */
+    /** Whether a failure is caused by an undeployment. Asks the server. */
     synchronized boolean explainsFailure() {
         boolean incomplete = isIncomplete.getAsBoolean();
         if (incomplete && !isNoticed) {
@@ -34,14 +34,14 @@ final class Departure {
         return isUnderWay();
     }
 
-    /** Asks the server again if that may end the departure. */
+    /** Asks the server whether a detected undeployment is still under way. */
     void refresh() {
         if (isNoticed) {
             explainsFailure();
         }
     }
 
-    /** As far as it has been noticed. */
+    /** Whether an undeployment was detected. Does not ask the server. */
     boolean isUnderWay() {
         return isNoticed && nanos.getAsLong() - noticedAt < LIMIT.toNanos();
     }

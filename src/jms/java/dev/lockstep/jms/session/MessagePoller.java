@@ -1,11 +1,11 @@
 package dev.lockstep.jms.session;
 
-import dev.lockstep.jms.broker.Errand;
-import dev.lockstep.jms.broker.Errands;
-import dev.lockstep.jms.broker.Keeping;
+import dev.lockstep.jms.broker.BackgroundTask;
+import dev.lockstep.jms.broker.KeepAlive;
 import dev.lockstep.jms.broker.Provider;
 import dev.lockstep.jms.broker.Receipt;
 import dev.lockstep.jms.broker.Receiver;
+import dev.lockstep.jms.broker.TaskGroup;
 import dev.lockstep.jms.message.Failures;
 import jakarta.jms.JMSException;
 import java.time.Duration;
@@ -19,28 +19,28 @@ import org.jspecify.annotations.Nullable;
  * Decides whether the application gets a message that was leased for a consumer. It does only if a thread still waits for it, is not
  * interrupted, and the consumer may still deliver. Otherwise the message is released, as if it had never been leased.
  *
- * <p>The pop is an {@link Errand}, so the thread that waits can leave at any time. Its next wait takes over a pop that is still under way.
+ * <p>The pop is a {@link BackgroundTask}, so the thread that waits can leave at any time. Its next wait takes over a pop that is still under way.
  */
 @NullMarked
-final class Intake {
+final class MessagePoller {
     private final Receiver receiver;
     private final SessionWork session;
-    private final Errands errands;
+    private final TaskGroup tasks;
     private final BooleanSupplier mayDeliver;
     private volatile boolean isAwaited;
-    private @Nullable Errand pop;
+    private @Nullable BackgroundTask pop;
     private @Nullable Receipt arrived;
     private @Nullable JMSException failure;
 
-    Intake(Receiver receiver, SessionWork session, Errands errands, BooleanSupplier mayDeliver) {
+    MessagePoller(Receiver receiver, SessionWork session, TaskGroup tasks, BooleanSupplier mayDeliver) {
         this.receiver = receiver;
         this.session = session;
-        this.errands = errands;
+        this.tasks = tasks;
         this.mayDeliver = mayDeliver;
     }
 
     /**
-     * The next message. Waits for it so long, and for the server's answer at most {@link Errand#GRACE} longer.
+     * The next message. Waits for it so long, and for the server's answer at most {@link BackgroundTask#GRACE} longer.
      *
      * @param hasTime asked after each message that is not for this consumer
      * @param looksAtAll whether it waits for as long as the server answers, to get behind such messages
@@ -77,7 +77,7 @@ final class Intake {
                 hasLooked = true;
                 pop = start(Duration.ofNanos(Math.max(0, left)), hasTime);
             }
-            long patience = Math.max(left, Math.min(pop.nanosLeft(), looksAtAll ? Long.MAX_VALUE : left + Errand.GRACE.toNanos()));
+            long patience = Math.max(left, Math.min(pop.nanosLeft(), looksAtAll ? Long.MAX_VALUE : left + BackgroundTask.GRACE.toNanos()));
             if (patience <= 0) {
                 return;
             }
@@ -85,10 +85,10 @@ final class Intake {
         }
     }
 
-    /** It comes after the session's acks, which may let the next message of a group through. */
-    private Errand start(Duration wait, BooleanSupplier hasTime) {
-        Keeping needed = receiver.hold();
-        return errands.startAfter(() -> {
+    /** Starts a pop after the pending acks of the session, because an ack may unblock the next message of a group. */
+    private BackgroundTask start(Duration wait, BooleanSupplier hasTime) {
+        KeepAlive needed = receiver.hold();
+        return tasks.startAfter(() -> {
             try {
                 receiver.next(wait, () -> isAwaited && hasTime.getAsBoolean()).filter(receipt -> !offer(receipt))
                     .ifPresent(receiver::release);
@@ -120,8 +120,8 @@ final class Intake {
         notifyAll();
     }
 
-    /** For the message of the last {@link #next}, if the application does not get it after all. */
-    Errand release(Receipt receipt) {
+    /** Releases the message of the last {@link #next} if it is not delivered after all. */
+    BackgroundTask release(Receipt receipt) {
         return session.settlements.start(() -> receiver.release(receipt));
     }
 

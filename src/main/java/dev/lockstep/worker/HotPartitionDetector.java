@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Notices that a handler's slots are idle beside a backlog, because all of it is in one ordered partition. */
 @NullMarked
-final class IdleSlots {
+final class HotPartitionDetector {
     private static final long PATIENCE = TimeUnit.SECONDS.toNanos(3);
     private static final long BETWEEN_WARNINGS = TimeUnit.MINUTES.toNanos(10);
 
@@ -36,7 +36,7 @@ final class IdleSlots {
         return true;
     }
 
-    /** What to tell a person, if slots are idle. */
+    /** The advice for the operator while slots are idle. */
     synchronized Optional<String> advice() {
         return Optional.ofNullable(partition).filter(name -> idle).map(name -> "Only one slot works: the whole backlog is in the partition "
             + name + ", which is read in order. Push to more partitions, or set ordered: false on the queue and push without a partition.");

@@ -11,10 +11,10 @@ import org.jspecify.annotations.NullMarked;
  * @param at by {@link System#nanoTime}
  */
 @NullMarked
-public record Sent(Push push, long at) {
+public record PendingSend(Push push, long at) {
     private static final Duration LEAST = Duration.ofMillis(1);
 
-    public Sent(Push push) {
+    public PendingSend(Push push) {
         this(push, System.nanoTime());
     }
 
@@ -23,7 +23,7 @@ public record Sent(Push push, long at) {
     }
 
     /** The pushes with what is left of their times now. */
-    public static List<Push> pushes(List<Sent> all) {
+    public static List<Push> pushes(List<PendingSend> all) {
         long now = System.nanoTime();
         return all.stream().map(one -> one.isTimed() ? one.after(Duration.ofNanos(now - one.at)) : one.push).toList();
     }
