@@ -20,8 +20,4 @@ public sealed interface Recheck {
     static Recheck after(Duration delay) {
         return new After(delay);
     }
-
-    default boolean isNow() {
-        return equals(NOW);
-    }
 }

@@ -206,7 +206,8 @@ public class PopService {
 
     /** Releases a lease that may never have been committed. */
     public void releaseIfLive(UUID tenant, PopRequest request, Delivery delivery) {
-        if (leases.isLive(tenant, new LeaseId(delivery.leaseToken(), delivery.claims().stream().map(claim -> claim.partitionId()).toList()))) {
+        List<Long> partitionIds = delivery.claims().stream().map(claim -> claim.partitionId()).toList();
+        if (leases.isLive(tenant, new LeaseId(delivery.leaseToken(), partitionIds))) {
             release(request, delivery);
         }
     }

@@ -177,6 +177,11 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
             return SecondDataSource.MESSAGE;
         }
         Throwable cause = thrown.getCause();
+        if (cause == null && thrown instanceof RollbackException && thrown.getSuppressed().length > 0) {
+            // WildFly attaches the database's refusal of the commit this way
+            return text(Stream.iterate(thrown.getSuppressed()[0], Objects::nonNull, Throwable::getCause).limit(MAX_WRAPPERS)
+                .reduce((outer, inner) -> inner).orElseThrow());
+        }
         boolean isOfCommit = thrown instanceof RollbackException || cause instanceof RollbackException;
         return cause != null && isOfCommit ? text(cause) : cut(String.valueOf(thrown));
     }

@@ -32,7 +32,7 @@ final class LockingSource implements MessageSource {
         int alone = Objects.requireNonNullElse(unshared.remove(partitionId), 0);
         int most = alone > 0 ? 1 : worker.plan().batch();
         Optional<Found> locked = lock(partitionId, most);
-        if (locked.filter(found -> found.messages().isEmpty() && found.recheck().isNow()).isPresent()) {
+        if (locked.filter(found -> found.messages().isEmpty() && found.recheck().equals(Recheck.NOW)).isPresent()) {
             // the first transaction had to create or move the cursor
             locked = lock(partitionId, most);
         }
@@ -54,7 +54,7 @@ final class LockingSource implements MessageSource {
 
     private void end(long partitionId, int alone, Ending ending) {
         int left = ending.undone().isEmpty() ? alone - 1 : ending.undone().size();
-        if (left > 0 && ending.recheck().isNow()) {
+        if (left > 0 && ending.recheck().equals(Recheck.NOW)) {
             unshared.put(partitionId, left);
         }
         queue.release(partitionId, ending.recheck());

@@ -184,7 +184,8 @@ final class Worker implements RunningHandler {
     @Override
     public HandlerCall call(HeldMessage message, @Nullable BooleanSupplier hasTransaction) {
         if (hotPartition.note(message.message().partition(), message.waiting(), plan.concurrency(), System.nanoTime())) {
-            hotPartition.advice().ifPresent(text -> LOG.log(System.Logger.Level.WARNING, "Handler {0}: {1}", plan.name(), LogText.of(text)));
+            hotPartition.advice()
+                .ifPresent(text -> LOG.log(System.Logger.Level.WARNING, "Handler {0}: {1}", plan.name(), LogText.of(text)));
         }
         return new HandlerCall(handler, application, plan, message, Caller.ANONYMOUS, services.calls(),
             new CallContext.Signals(() -> !isWorking(), () -> source.isLost(message), hasTransaction), activity, undeployment);

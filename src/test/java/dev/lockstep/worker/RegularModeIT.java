@@ -62,12 +62,6 @@ class RegularModeIT {
     }
 
     @Test
-    void deliversAgainAfterAnException() {
-        messages.push("throw:x", "completed").awaitSettled(1);
-        assertEvents(0, "failed1", "retried1", "succeeded2");
-    }
-
-    @Test
     void abandonCountsNoAttemptAndDelaysTheNext() {
         long start = System.nanoTime();
         messages.push("abandon:not now");

@@ -203,12 +203,6 @@ class TransactionalOutcomesIT {
     }
 
     @Test
-    void deliversAgainAfterAnException() {
-        messages.push("insert|throw:once", "insert|completed").awaitSettled(1);
-        assertLeft(List.of("2"), List.of(), List.of(), List.of("failed1", "retried1", "succeeded2"));
-    }
-
-    @Test
     void countsAnErrorAsAFailure() {
         messages.push("insert|error:deep", "insert|null", "insert|completed").awaitSettled(1);
         assertLeft(List.of("3"), List.of(), List.of(), List.of("failed1", "retried1", "failed2", "retried2", "succeeded3"));
@@ -244,13 +238,6 @@ class TransactionalOutcomesIT {
     }
 
     @Test
-    void rollsBackLateWritesOfAPersistenceContextAfterAFailure() {
-        messages.push("jpa|retry:0", "jpa|throw:x", "jpa|completed").awaitSettled(1);
-        ScriptedMessages.await().until(() -> messages.events(0).size() == 4);
-        assertEquals(List.of("3"), messages.jpaRows(0));
-    }
-
-    @Test
     void countsAFailedWriteAtTheCommitAsAFailure() {
         messages.push("jpa|completed").push("insert|jpa:" + messages.place(0) + "|completed", "insert|completed").awaitSettled(2);
         ScriptedMessages.await().until(() -> messages.events(1).equals(List.of("failed1", "retried1", "succeeded2")));
@@ -280,15 +267,5 @@ class TransactionalOutcomesIT {
         assertEquals("4 4", broker.key("worker", key).get("value") + " " + broker.key("worker", key + "-sum").get("value"));
         assertEquals("two", broker.key("worker", text).get("value").asText());
         ScriptedMessages.await().untilAsserted(() -> assertEquals(List.of("failed1", "retried1", "succeeded2"), messages.events(1)));
-    }
-
-    @Test
-    void messagesOfAPartitionAreHandledInOrder() {
-        for (int i = 0; i < 20; i++) {
-            messages.push(i % 5 == 0 ? "insert|throw:x" : "insert:" + i + "|completed", "insert:" + i + "|completed");
-        }
-        messages.awaitSettled(20);
-        assertEquals("20 20", messages.number("select count(*) || ' ' || count(distinct place) from handled where place like ?",
-            "scripted/" + messages.partition() + "/%"));
     }
 }

@@ -38,8 +38,8 @@ public record Source(JmsDestination destination, String group, MessageSelector s
             throws JMSException {
         provider.require(destination);
         String group = destination.isTopic() ? newGroup() : "";
-        return new Source(destination, group, selector, KeepAlive.nothing(), group.isEmpty() ? KeepAlive.nothing() : KeepAlive.temporary(provider,
-            destination, group, failures));
+        return new Source(destination, group, selector, KeepAlive.nothing(),
+            group.isEmpty() ? KeepAlive.nothing() : KeepAlive.temporary(provider, destination, group, failures));
     }
 
     static String newGroup() {

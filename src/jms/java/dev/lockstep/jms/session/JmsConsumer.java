@@ -57,8 +57,8 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
         this.noLocal = noLocal;
         this.forget = forget;
         this.tasks = session.tasks.child();
-        this.poller = new MessagePoller(new Receiver(connection.provider, source, message -> noLocal && connection.isLocal(message, durable),
-            connection::report), session, tasks, this::mayDeliver);
+        this.poller = new MessagePoller(new Receiver(connection.provider, source,
+            message -> noLocal && connection.isLocal(message, durable), connection::report), session, tasks, this::mayDeliver);
         connection.consumed.add(source.destination());
     }
 

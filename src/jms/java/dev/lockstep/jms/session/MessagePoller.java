@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Decides whether the application gets a message that was leased for a consumer. It does only if a thread still waits for it, is not
  * interrupted, and the consumer may still deliver. Otherwise the message is released, as if it had never been leased.
  *
- * <p>The pop is a {@link BackgroundTask}, so the thread that waits can leave at any time. Its next wait takes over a pop that is still under way.
+ * <p>The pop is a {@link BackgroundTask}, so the waiting thread can leave at any time. Its next wait takes over a running pop.
  */
 @NullMarked
 final class MessagePoller {

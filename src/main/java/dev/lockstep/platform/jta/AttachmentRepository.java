@@ -111,7 +111,8 @@ public final class AttachmentRepository {
         }
         scan();
         if (!others.isEmpty()) {
-            return Optional.of(others.get(0).getClass().getName());
+            return Optional.of(others.get(0) instanceof Synchronization callback ? "the synchronization " + callback.getClass().getName()
+                : "a transaction-scoped bean or resource");
         }
         return flushes > contexts.size() || contexts.stream().anyMatch(AttachmentRepository::isCustomized)
             ? Optional.of("a persistence context that the application manages or has configured") : Optional.empty();
