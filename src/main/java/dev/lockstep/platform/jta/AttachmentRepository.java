@@ -1,7 +1,6 @@
 package dev.lockstep.platform.jta;
 
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.FlushModeType;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.Transaction;
@@ -35,6 +34,7 @@ public final class AttachmentRepository {
         "com.arjuna.ats.internal.jta.transaction.arjunacore.AtomicAction", List.of("_synchs"),
         "com.arjuna.ats.internal.jta.resources.arjunacore.SynchronizationImple", List.of("_theSynch"),
         "org.jboss.as.txn.service.internal.tsr.JCAOrderedLastSynchronizationList", List.of("preJcaSyncs"),
+        "org.jboss.as.jpa.container.ScopedObjects", List.of("em", "statelessSession"),
         "com.sun.enterprise.transaction.JavaEETransactionImpl",
         List.of("syncs", "interposedSyncs", "userResourceMap", "txEntityManagerMap", "extendedEntityManagerMap"),
         "com.sun.enterprise.container.common.impl.PhysicalEntityManagerWrapper", List.of("em"));
@@ -165,7 +165,7 @@ public final class AttachmentRepository {
         if (value instanceof Map<?, ?> resources) {
             resources.forEach((key, resource) -> {
                 // WildFly keeps the transaction and its list of synchronizations among the resources too
-                if (resource != null && (kindOf(resource).fields().isEmpty() || key instanceof EntityManagerFactory)) {
+                if (resource != null && !(resource instanceof Transaction) && !isHolderOfSynchronizations(resource)) {
                     visit(key, resource);
                 }
             });
@@ -174,6 +174,10 @@ public final class AttachmentRepository {
         } else if (value != null) {
             visit(value, value);
         }
+    }
+
+    private static boolean isHolderOfSynchronizations(Object resource) {
+        return resource instanceof Synchronization && !kindOf(resource).fields().isEmpty();
     }
 
     private static Kind kindOf(Object attachment) {
