@@ -32,6 +32,11 @@ public interface Driver {
 
     List<Variant> variants();
 
+    /** Part of the error of a job that returns null. */
+    default String errorOfNullResult() {
+        return "no result";
+    }
+
     /** Starts a consumer that passes each message to {@link Job#run}. Closing it is a graceful stop, and returns when that is complete. */
     AutoCloseable start(Variant variant, Settings settings) throws Exception;
 

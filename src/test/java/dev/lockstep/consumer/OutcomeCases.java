@@ -25,7 +25,7 @@ public interface OutcomeCases extends Cases {
         variants().with(Trait.RESULTS).each(run -> {
             run.startWarm().push("ok", "dead:no such customer | ok", "retry:0 | ok", "ok", "retry:0", "null", "retry:-1 | ok", "ok");
             run.assertCommitted("0@1", "2@2", "3@1", "7@1");
-            run.assertDead(Map.of(1, "no such customer", 4, "", 5, "no result", 6, "a delay is"));
+            run.assertDead(Map.of(1, "no such customer", 4, "", 5, run.driver.errorOfNullResult(), 6, "a delay is"));
             assertEquals(List.of("2@2", "4@2", "5@2"), run.calls().stream().filter(call -> !call.endsWith("@1")).sorted().toList());
             assertTrue(run.has(Trait.SHARED) || run.calls().size() == 11, () -> run.calls().toString());
         });

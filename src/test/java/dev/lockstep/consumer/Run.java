@@ -143,7 +143,7 @@ public final class Run implements AutoCloseable {
     }
 
     long pending() {
-        return Http.to(driver.server().getPort()).get("/api/v1/resources/queues/" + queue + "/depth"
+        return Http.to(driver.server().getPort()).get(driver.server().getPath() + "/api/v1/resources/queues/" + queue + "/depth"
             + (group.isEmpty() ? "" : "?group=" + group)).json().get("pending").asLong();
     }
 

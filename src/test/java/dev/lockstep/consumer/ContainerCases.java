@@ -1,0 +1,55 @@
+package dev.lockstep.consumer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.lockstep.testing.Http;
+import java.util.Collections;
+import org.junit.jupiter.api.Test;
+
+/** What only handlers and message-driven beans can do. */
+public interface ContainerCases extends Cases {
+    /** A statement that adds 1 to a new counter of the run. */
+    private static String increment(Run run) {
+        run.database.execute("insert into public.consumer_row (run, job, attempt) values (?, 0, 0)", "counter-" + run.id);
+        return "update public.consumer_row set attempt = attempt + 1 where run = 'counter-" + run.id + "'";
+    }
+
+    @Test
+    default void eachMessageHasItsOwnTransactionScope() {
+        variants().with(Trait.SHARED).each(run -> {
+            run.startSharing().push("ok", "ok:transactionScope", "ok:transactionScope").assertCommitted("0@1", "1@1", "2@1");
+            assertEquals(3, run.calls().size());
+        });
+    }
+
+    @Test
+    default void aSecondTransactionCommitsOnce() {
+        assumeTrue(Http.contextRoot().isEmpty(), "Payara does not report a second transaction");
+        variants().with(Trait.SHARED).each(run -> {
+            String increment = increment(run);
+            run.startSharing().push("sql:" + increment, "newTransaction:" + increment).assertCommitted("0@1", "1@1");
+            assertEquals(2, run.database.number("select attempt from public.consumer_row where run = ?", "counter-" + run.id));
+        });
+    }
+
+    @Test
+    default void aConnectionWithAutocommitGetsTheLockOfAnEarlierMessage() {
+        variants().with(Trait.SHARED).together(Run::startSharing, run -> {
+            String increment = increment(run);
+            run.push("sql:" + increment, "ok:autocommit; newTransaction:" + increment + "; clock").assertCommitted("0@1", "1@1");
+            assertEquals(run.calls().stream().filter("1@1"::equals).count(), run.notes("clock").size(), "calls that got the lock");
+        });
+    }
+
+    @Test
+    default void aRoleEndsWithItsMessage() {
+        variants().with(Trait.SHARED).where(variant -> !variant.has(Trait.JPA)).each(run -> {
+            String role = '"' + run.id + '"';
+            run.database.execute("create role " + role + " superuser");
+            run.startSharing().push("sql:set local role " + role, "sql:select 1 / (current_user = session_user)::int");
+            run.assertCommitted("0@1", "1@1");
+            assertEquals(1, Collections.frequency(run.calls(), "1@1"));
+        });
+    }
+}

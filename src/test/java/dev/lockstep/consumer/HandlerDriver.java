@@ -1,0 +1,47 @@
+package dev.lockstep.consumer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.testing.Http;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+
+/** Handlers in the server, in both modes. */
+final class HandlerDriver extends DeployedDriver {
+    private static final int PORT = Integer.parseInt(System.getenv("LOCKSTEP_PORT"));
+
+    HandlerDriver() {
+        super("handler", Http.to(PORT));
+    }
+
+    @Override
+    public List<Variant> variants() {
+        Variant plain = IN_TRANSACTION.with(Trait.RESULTS);
+        Variant shared = plain.with(Trait.PREFETCH, Trait.SHARED);
+        return Variant.onBothQueues(Variant.of(Trait.RESULTS, Trait.PREFETCH), plain.with(Trait.JPA), plain.with(Trait.PREFETCH), shared,
+            shared.with(Trait.JPA));
+    }
+
+    @Override
+    public AutoCloseable start(Variant variant, Settings settings) {
+        run(settings.queue(), settings.concurrency());
+        return () -> run(settings.queue(), 0);
+    }
+
+    private void run(String queue, int concurrency) {
+        Http.Response response = application.put("/consumers/handler?queue=" + queue + "&concurrency=" + concurrency, Map.of());
+        assertEquals(200, response.status(), response::text);
+    }
+
+    @Override
+    public String errorOfNullResult() {
+        return "returned null";
+    }
+
+    @Override
+    public URI server() {
+        return URI.create("http://localhost:" + PORT + Http.contextRoot());
+    }
+}
