@@ -56,7 +56,9 @@ public class HeldRepository extends PipelineRepository {
     private static final String FIRST_RETRY = """
         select message_offset, ceil(1000 * extract(epoch from due_at - statement_timestamp()))::bigint as millis
         from lockstep.open_message
-        where partition_id = ? and consumer_group = ? and lease_id is null and (message_offset = ? or ? and failures > 0)
+        where partition_id = (select id from lockstep.partition
+                              where queue_id = (select queue_id from lockstep.partition where id = ?) and name = 'Default')
+          and consumer_group = ? and lease_id is null and (message_offset = ? or ? and failures > 0)
         order by message_offset limit 1""";
 
     private static final RowReader<String> SETTINGS = row -> row.getString("session");
@@ -96,7 +98,7 @@ public class HeldRepository extends PipelineRepository {
     record PendingRetry(long offset, long millisLeft) {
     }
 
-    /** Finds the message with this offset, or optionally the oldest one that has failed. Leased messages are left out. */
+    /** Finds the unleased message with this offset, or optionally the oldest failed one, in the shared partition of the cursor's queue. */
     Optional<PendingRetry> firstRetry(CursorKey cursor, long offset, boolean orAnyFailed) {
         return select(FIRST_RETRY, row -> new PendingRetry(row.getLong("message_offset"), row.getLong("millis")),
             cursor.partitionId(), cursor.group(), offset, orAnyFailed).first();

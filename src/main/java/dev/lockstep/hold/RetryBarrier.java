@@ -33,13 +33,9 @@ public final class RetryBarrier {
     /** Leases the blocking message if it is due, and otherwise says how long to wait. Empty if no message blocks. */
     public Optional<Found> poll(long partitionId) {
         HeldMessage own = redelivered;
-        if (!mayBlock) {
-            return Optional.empty();
-        }
-        Optional<HeldRepository.PendingRetry> first =
-            queue.firstRetry(partitionId, own == null || own.partitionId() != partitionId ? -1 : own.message().offset(), true);
-        // a named partition says nothing about the shared one
-        return first.isPresent() || queue.isShared(partitionId) ? lease(first) : Optional.empty();
+        long offset = own == null || own.partitionId() != partitionId ? -1 : own.message().offset();
+        boolean concernsPartition = own == null || own.partitionId() == partitionId || queue.isShared(partitionId);
+        return mayBlock && concernsPartition ? lease(queue.firstRetry(partitionId, offset, true)) : Optional.empty();
     }
 
     /** Like {@link #poll}, for a consumer with a selector: other failed messages may be for other consumers. */

@@ -2,6 +2,7 @@ package dev.lockstep.worker;
 
 import dev.lockstep.hold.HandlerQueue;
 import dev.lockstep.hold.HandlerQueue.Found;
+import dev.lockstep.hold.Recheck;
 import dev.lockstep.worker.Assignment.Ending;
 import java.util.Map;
 import java.util.Objects;

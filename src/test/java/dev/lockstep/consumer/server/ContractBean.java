@@ -1,5 +1,6 @@
 package dev.lockstep.consumer.server;
 
+import jakarta.ejb.EJBException;
 import jakarta.inject.Inject;
 import jakarta.jms.JMSContext;
 import jakarta.jms.Message;
