@@ -12,6 +12,7 @@ import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.worker.spi.FailureClassifier;
 import dev.lockstep.worker.spi.HandlerResult;
 import jakarta.transaction.RollbackException;
+import jakarta.transaction.SystemException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
@@ -182,7 +183,7 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
             return text(Stream.iterate(thrown.getSuppressed()[0], Objects::nonNull, Throwable::getCause).limit(MAX_WRAPPERS)
                 .reduce((outer, inner) -> inner).orElseThrow());
         }
-        boolean isOfCommit = thrown instanceof RollbackException || cause instanceof RollbackException;
+        boolean isOfCommit = Stream.of(thrown, cause).anyMatch(one -> one instanceof RollbackException || one instanceof SystemException);
         return cause != null && isOfCommit ? text(cause) : cut(String.valueOf(thrown));
     }
 

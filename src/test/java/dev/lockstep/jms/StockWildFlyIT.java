@@ -120,5 +120,17 @@ class StockWildFlyIT implements LeavingArtemis {
         public Variants variants() {
             return Variants.of(driver);
         }
+
+        /** No test here, because a bean returns no result. */
+        @Override
+        public void anAbandonDoesNotCountTowardTheRetryLimit() {
+            throw new UnsupportedOperationException();
+        }
+
+        /** No test here, because a bean returns no result. */
+        @Override
+        public void aResultDecidesTheOutcomeOfItsOwnMessage() {
+            throw new UnsupportedOperationException();
+        }
     }
 }

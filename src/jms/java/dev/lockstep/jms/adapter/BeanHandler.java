@@ -68,6 +68,9 @@ record BeanHandler(MessageEndpointFactory beans, Source source, ServerTransport 
             return HandlerResult.completed();
         } catch (EJBException wrapped) {
             // a dead letter should say what the bean has thrown
+            if (wrapped.getCause() instanceof Error error) {
+                throw error;
+            }
             throw wrapped.getCause() instanceof Exception thrown ? thrown : wrapped;
         } finally {
             bean.release();

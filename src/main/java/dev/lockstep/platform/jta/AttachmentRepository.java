@@ -43,7 +43,8 @@ public final class AttachmentRepository {
     private static final List<String> INVISIBLE = List.of("org.jboss.jca.", "org.jboss.as.jpa.transaction.",
         "org.wildfly.extension.messaging.", "com.arjuna.ats.jta.cdi.TransactionScopeCleanup", "com.sun.enterprise.resource.",
         "com.sun.ejb.containers.ContainerSynchronization", "dev.lockstep.platform.wake.AfterCommit",
-        "dev.lockstep.jms.adapter.DataSourceWatch", "dev.lockstep.platform.database.MoveGuard");
+        "dev.lockstep.jms.adapter.DataSourceWatch", "dev.lockstep.platform.database.MoveGuard",
+        "dev.lockstep.jms.context.SessionContext", "org.eclipse.persistence.internal.jpa.transaction.JTATransactionWrapper");
 
     /** The synchronization that a provider of JPA registers for each persistence context. */
     private static final List<String> FLUSHES = List.of("org.hibernate.resource.transaction.", "org.eclipse.persistence.transaction.");
