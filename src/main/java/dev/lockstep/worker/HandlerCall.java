@@ -76,6 +76,11 @@ final class HandlerCall {
         return held.message().deliveryAttempt();
     }
 
+    /** The attempt that decides the back-off. Deliveries that ended without a failure do not count. */
+    private int countedAttempt() {
+        return held.message().failures() + 1;
+    }
+
     /** The time since the message was claimed. */
     Duration age() {
         return Duration.ofNanos(System.nanoTime() - startedAt);
@@ -99,7 +104,7 @@ final class HandlerCall {
         Signals own = new Signals(() -> timedOut || signals.stopRequested().getAsBoolean(), signals.leaseLost(), signals.hasTransaction());
         CallContext context = new CallContext(message, attempt(), own, output, caller, services.steps(), services.sql());
         try {
-            Disposition returned = Disposition.of(handler.handler().onMessage(message, context), plan.retry(), attempt());
+            Disposition returned = Disposition.of(handler.handler().onMessage(message, context), plan.retry(), countedAttempt());
             return returned.keepsWork() ? context.refusal().orElse(returned) : returned;
         } catch (Throwable thrown) {
             return context.refusal().orElseGet(() -> dispositionOf(thrown));
@@ -111,7 +116,7 @@ final class HandlerCall {
 
     /** For a handler whose work cannot be committed, whatever it returned. */
     Disposition failed(String why, Throwable failure) {
-        return Disposition.failed(why, failure, plan.retry(), attempt());
+        return Disposition.failed(why, failure, plan.retry(), countedAttempt());
     }
 
     /** For a handler whose step was not applied. */
@@ -137,8 +142,8 @@ final class HandlerCall {
 
     Disposition dispositionOf(Throwable thrown) {
         boolean stopping = isStopping() || signals.leaseLost().getAsBoolean();
-        return plan.isTransactional() ? Disposition.ofTransaction(thrown, plan.retry(), application.classifier(), attempt(), stopping)
-            : Disposition.of(thrown, plan.retry(), application.classifier(), attempt(), stopping);
+        return plan.isTransactional() ? Disposition.ofTransaction(thrown, plan.retry(), application.classifier(), countedAttempt(), stopping)
+            : Disposition.of(thrown, plan.retry(), application.classifier(), countedAttempt(), stopping);
     }
 
     /** Reports that nothing was settled. */

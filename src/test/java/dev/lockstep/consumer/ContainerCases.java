@@ -3,6 +3,8 @@ package dev.lockstep.consumer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.lockstep.testing.FullTier;
+import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,7 @@ public interface ContainerCases extends Cases {
     }
 
     @Test
+    @FullTier(Cost.WAITS)
     default void aConnectionWithAutocommitGetsTheLockOfAnEarlierMessage() {
         variants().with(Trait.SHARED).together(Run::startSharing, run -> {
             String increment = increment(run);

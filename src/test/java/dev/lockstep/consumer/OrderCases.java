@@ -2,9 +2,9 @@ package dev.lockstep.consumer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.lockstep.step.Step;
 import dev.lockstep.testing.FullTier;
 import dev.lockstep.testing.FullTier.Cost;
-import dev.lockstep.step.Step;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -23,6 +23,7 @@ public interface OrderCases extends Cases {
     }
 
     @Test
+    @FullTier(Cost.WAITS)
     default void aRetryFromBeforeTheStartKeepsItsPlace() {
         variants().where(variant -> variant.has(Trait.ORDERED) || variant.has(Trait.FIFO)).together(run -> run.push("ok"), run -> {
             run.client.apply(new Step().ack(run.pop().get(0).ack().failed("earlier").delay(Duration.ofSeconds(1))));
