@@ -2,6 +2,7 @@ package dev.lockstep.spring;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.client.LockstepClient;
+import dev.lockstep.client.StepHandler;
 import dev.lockstep.client.Subscription;
 import dev.lockstep.client.TransactionalHandler.Transaction;
 import dev.lockstep.consumer.AdjustablePool;
@@ -13,6 +14,7 @@ import dev.lockstep.consumer.job.JobContext;
 import dev.lockstep.consumer.job.JobRow;
 import dev.lockstep.spring.ListenerDiscovery.Listener;
 import dev.lockstep.worker.spi.HandlerResult;
+import dev.lockstep.worker.spi.Mode;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceContext;
@@ -49,12 +51,14 @@ public final class SpringDriver implements Driver, AutoCloseable {
     public List<Variant> variants() {
         Variant plain = Variant.of(Trait.TRANSACTIONAL, Trait.RESULTS, Trait.CALLBACKS);
         Variant quick = plain.with(Trait.PREFETCH, Trait.SHARED);
-        return Variant.onBothQueues(plain.with(Trait.PREFETCH), quick, plain.with(Trait.JPA), quick.with(Trait.JPA));
+        return Variant.onBothQueues(Variant.of(Trait.RESULTS),
+            plain.with(Trait.PREFETCH), quick, plain.with(Trait.JPA), quick.with(Trait.JPA));
     }
 
     @Override
     public AutoCloseable start(Variant variant, Settings settings) {
-        Listener declared = listener((variant.has(Trait.JPA) ? "jpa" : "jdbc") + (variant.has(Trait.SHARED) ? "Shared" : ""));
+        Listener declared = listener(!variant.has(Trait.TRANSACTIONAL) ? "regular"
+            : (variant.has(Trait.JPA) ? "jpa" : "jdbc") + (variant.has(Trait.SHARED) ? "Shared" : ""));
         Subscription subscription = settings.subscription(variant).observer(declared.subscription().observer());
         return new Listener(declared.name(), subscription, declared.transactions(), declared.handler(), declared.interceptors())
             .start(context.getBean(LockstepClient.class));
@@ -102,6 +106,11 @@ public final class SpringDriver implements Driver, AutoCloseable {
         private PlatformTransactionManager jpa;
         @PersistenceContext
         private EntityManager entities;
+
+        @LockstepListener(queue = "unused", mode = Mode.REGULAR)
+        public HandlerResult regular(String text, StepHandler.Delivery delivery) throws Exception {
+            return Job.run(text, new Call(delivery.attempt(), sql, jdbc, Optional.empty()));
+        }
 
         @LockstepListener(queue = "unused")
         @Transactional("jdbc")
