@@ -573,6 +573,7 @@ create table lockstep.schedule (
     created_at timestamp with time zone not null,
     updated_at timestamp with time zone not null,
     headers text,
+    leases text,
     PRIMARY KEY (tenant, name)
 ) with (autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
 CREATE INDEX schedule_due ON lockstep.schedule USING btree (due_at);

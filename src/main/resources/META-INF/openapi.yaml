@@ -512,8 +512,22 @@ paths:
       description: Messages that it has pushed stay.
       parameters:
         - {name: name, in: path, required: true, description: Of the schedule, schema: {type: string}, example: reminders}
+        - {name: unlessLeased, in: query, description: 'With true, a leased schedule is kept and gets 409', schema: {type: boolean, default: false}}
       responses:
         '200': {$ref: '#/components/responses/ScheduleDeleted'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/schedules/{name}/lease:
+    post:
+      operationId: leaseSchedule
+      tags: [Schedules]
+      summary: Records that a running instance declares a schedule
+      parameters:
+        - {name: name, in: path, required: true, description: Of the schedule, schema: {type: string}, example: reminders}
+      requestBody: {$ref: '#/components/requestBodies/ScheduleLease'}
+      responses:
+        '204': {description: The lease is renewed or released}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '404': {$ref: '#/components/responses/NotFound'}
   /api/v1/schedules/{name}/pause:
     post:
@@ -1574,6 +1588,17 @@ components:
               options: {type: array, items: {type: string}, description: 'Of a new queue, each as name=value'}
               lifetimeSeconds: {type: integer, minimum: 0, maximum: 86400, default: 0, description: 0 for ever}
           example: {queue: audit, options: ['ordered=false'], lifetimeSeconds: 60}
+    ScheduleLease:
+      required: true
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [instance, seconds]
+            properties:
+              instance: {type: string, description: A UUID that the instance chooses at its start}
+              seconds: {type: integer, format: int32, description: 'At most 3600; 0 releases the lease'}
+          example: {instance: 7c9e6679-7425-40de-944b-e07fc1f90ae7, seconds: 300}
     PullClose:
       required: true
       content:

@@ -401,6 +401,34 @@ public final class LockstepClient implements RemoteLockstep {
         repeatable.find("DELETE", schedulePath(name));
     }
 
+    /**
+     * Records that a running instance of an application declares a schedule. The servers are asked as in {@link #checkHealth}.
+     *
+     * @param duration at most an hour; zero releases the lease
+     * @return false if there is no such schedule
+     */
+    public boolean leaseSchedule(String name, UUID instance, Duration duration) {
+        ObjectNode body = NODES.objectNode().put("instance", instance.toString()).put("seconds", duration.toSeconds());
+        return askFirstToAnswer(server -> succeedsUnless("not_found", () -> server.post(schedulePath(name) + "/lease", body)));
+    }
+
+    /** Deletes a schedule unless an instance has {@linkplain #leaseSchedule leased} it. Returns whether the schedule is gone. */
+    public boolean deleteScheduleUnlessLeased(String name) {
+        return succeedsUnless("conflict", () -> repeatable.find("DELETE", schedulePath(name) + "?unlessLeased=true"));
+    }
+
+    private static boolean succeedsUnless(String code, Runnable call) {
+        try {
+            call.run();
+            return true;
+        } catch (CallFailedException e) {
+            if (!e.code().equals(code)) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
     private static String schedulePath(String name) {
         return "/api/v1/schedules/" + Calls.encoded(name);
     }

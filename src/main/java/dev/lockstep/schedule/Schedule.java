@@ -11,6 +11,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
 import java.io.Serializable;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Objects;
@@ -45,6 +46,7 @@ public class Schedule {
     private String producerSub;
     /** The deployment whose code declares the schedule; null for one of the HTTP interface. */
     private String declaredBy;
+    private String leases;
     /** Null while it is paused, and after its last run. */
     private Instant nextRunAt;
     /** When to try the next run: later than {@code nextRunAt} after a failure. */
@@ -98,6 +100,14 @@ public class Schedule {
             updatedAt = now;
             planAfter(now);
         }
+    }
+
+    void lease(UUID instance, Duration duration, Instant now) {
+        leases = new ScheduleLeases(leases).with(instance, duration, now).text();
+    }
+
+    boolean isLeased(Instant now) {
+        return new ScheduleLeases(leases).isAnyActive(now);
     }
 
     private void planAfter(Instant run) {

@@ -52,7 +52,7 @@ public class ScheduleJob implements PeriodicJob, Polled {
     private Metrics metrics;
     private EnumCounter<Outcome> runs;
     private Timer lateness;
-    private final Map<String, List<ScheduleDefinition>> declared = new ConcurrentHashMap<>();
+    private final Map<String, DeploymentSchedules> declared = new ConcurrentHashMap<>();
     private volatile Duration pause = RETRY_PAUSE;
     /** By {@link System#nanoTime()}. */
     private volatile long wakesAt = System.nanoTime();
@@ -76,8 +76,27 @@ public class ScheduleJob implements PeriodicJob, Polled {
 
     /** Saves the schedules that the code of a deployment declares, as soon as the database can be reached. */
     public void declare(String deployment, List<ScheduleDefinition> definitions) {
-        declared.put(deployment, definitions);
+        declared.put(deployment, new DeploymentSchedules(deployment, definitions, service, transactions));
         runNow();
+    }
+
+    /** Lets another version of a deployment delete the schedules that this one has declared. */
+    public void release(String deployment) {
+        DeploymentSchedules schedules = declared.get(deployment);
+        if (schedules != null) {
+            schedules.markUndeployed();
+            runNow();
+        }
+    }
+
+    /** The same for all deployments and at once, because the server stops. */
+    public void releaseAll() {
+        declared.values().forEach(DeploymentSchedules::markUndeployed);
+        try {
+            declared.values().removeIf(schedules -> !schedules.maintain());
+        } catch (RuntimeException e) {
+            System.getLogger(ScheduleJob.class.getName()).log(System.Logger.Level.DEBUG, "The leases of schedules are left to expire", e);
+        }
     }
 
     void wake(@Observes ScheduleService.Replanned event) {
@@ -96,7 +115,7 @@ public class ScheduleJob implements PeriodicJob, Polled {
     public void run(Run run) {
         latest = run;
         pause = RETRY_PAUSE; // if this run fails
-        declared.forEach((deployment, definitions) -> save(deployment, definitions, run));
+        declared.forEach((deployment, schedules) -> save(deployment, schedules, run));
         pause = runAll(run);
         wakesAt = System.nanoTime() + pause.toNanos();
     }
@@ -109,10 +128,11 @@ public class ScheduleJob implements PeriodicJob, Polled {
             .ifPresent(planned -> runNow());
     }
 
-    private void save(String deployment, List<ScheduleDefinition> definitions, Run run) {
+    private void save(String deployment, DeploymentSchedules schedules, Run run) {
         try {
-            transactions.retry(() -> service.declare(deployment, definitions));
-            declared.remove(deployment, definitions);
+            if (!schedules.maintain()) {
+                declared.remove(deployment, schedules);
+            }
         } catch (RuntimeException e) {
             throwIfDatabaseFailed(e);
             run.failed("the schedules of " + deployment + " could not be saved", e);

@@ -3,8 +3,11 @@ package dev.lockstep.schedule;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Booleans;
 import dev.lockstep.platform.input.Destructive;
+import dev.lockstep.platform.json.RequestReader;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
@@ -25,7 +28,9 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 
 /** {@code /api/v1/schedules}: messages that are pushed again and again. */
 @Path("/api/v1/schedules")
@@ -35,6 +40,7 @@ import java.util.List;
 public class ScheduleResource {
     /** With the longest payloads, a page of schedules is as large as the response of a pop. */
     private static final int MAX_PAGE = 100;
+    private static final int MAX_LEASE_SECONDS = 3600;
 
     @Inject
     private ScheduleService service;
@@ -44,6 +50,8 @@ public class ScheduleResource {
     private CurrentCaller caller;
     @Inject
     private Transactions transactions;
+    @Inject
+    private RequestReader requests;
 
     /**
      * A page of schedules, in byte order of their names.
@@ -51,6 +59,9 @@ public class ScheduleResource {
      * @param next what the next page sends as {@code after}; null if none follow
      */
     public record SchedulePage(List<ScheduleView> schedules, String next) {
+    }
+
+    public record LeaseBody(UUID instance, Long seconds) {
     }
 
     public record Deleted(boolean success, String name) {
@@ -92,13 +103,30 @@ public class ScheduleResource {
     @Path("{name: [^/]+}")
     @RequiredLevel(AccessLevel.READ_WRITE)
     @QueueFrom(Source.CODE)
-    public Deleted delete(@Encoded @PathParam("name") String name) {
+    public Deleted delete(@Encoded @PathParam("name") String name, @QueryParam("unlessLeased") String unlessLeased) {
+        boolean keepsLeased = Booleans.read("unlessLeased", unlessLeased, false);
         String decoded = Names.ofSegment(name);
         transactions.retry(() -> {
-            service.delete(caller.get(), caller.rights(), decoded);
+            service.delete(caller.get(), caller.rights(), decoded, keepsLeased);
             return null;
         });
         return new Deleted(true, decoded);
+    }
+
+    /** Not audited: each instance of an application calls it periodically. */
+    @POST
+    @Path("{name: [^/]+}/lease")
+    @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.CODE)
+    public void lease(@Encoded @PathParam("name") String name, byte[] body) {
+        LeaseBody lease = requests.readKnown(body, LeaseBody.class);
+        if (lease.instance() == null || lease.seconds() == null || lease.seconds() < 0 || lease.seconds() > MAX_LEASE_SECONDS) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, "instance must be a UUID, and seconds 0 to " + MAX_LEASE_SECONDS);
+        }
+        transactions.retry(() -> {
+            service.lease(caller.get(), caller.rights(), Names.ofSegment(name), lease.instance(), Duration.ofSeconds(lease.seconds()));
+            return null;
+        });
     }
 
     @POST

@@ -25,6 +25,7 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -125,9 +126,18 @@ public class ScheduleService {
         return schedule;
     }
 
-    /** @throws Refusal not_found */
-    public void delete(Caller caller, CallRights rights, String name) {
-        schedules.remove(lock(caller, rights, name).orElseThrow(Schedule::notFound));
+    /** @throws Refusal not_found; conflict if it is to be kept while it is leased, and is leased */
+    public void delete(Caller caller, CallRights rights, String name, boolean unlessLeased) {
+        Schedule schedule = lock(caller, rights, name).orElseThrow(Schedule::notFound);
+        if (unlessLeased && schedule.isLeased(schedules.now())) {
+            throw new Refusal(ErrorCode.CONFLICT, "a running instance still declares the schedule");
+        }
+        schedules.remove(schedule);
+    }
+
+    /** Records that a running instance declares a schedule, or with a duration of zero that it has stopped. @throws Refusal not_found */
+    public void lease(Caller caller, CallRights rights, String name, UUID instance, Duration duration) {
+        lock(caller, rights, name).orElseThrow(Schedule::notFound).lease(instance, duration, schedules.now());
     }
 
     private void requireRoom(UUID tenant) {
@@ -138,12 +148,33 @@ public class ScheduleService {
         }
     }
 
-    /** Saves the schedules that the code of a deployment declares, and deletes those that it does not declare any more. Returns how many it saved. */
-    public int declare(String deployment, List<ScheduleDefinition> definitions) {
-        Set<String> names = definitions.stream().map(ScheduleDefinition::name).collect(Collectors.toSet());
-        schedules.declaredBy(deployment).stream().filter(schedule -> !names.contains(schedule.name())).forEach(schedules::remove);
-        definitions.forEach(definition -> save(Caller.ANONYMOUS, CallRights.UNRESTRICTED, definition, deployment, true));
-        return definitions.size();
+    /**
+     * Leases the schedules that a deployment declares on a node, and creates those that are missing.
+     *
+     * @param replaces whether existing ones get these definitions too
+     */
+    public void declare(String deployment, List<ScheduleDefinition> definitions, boolean replaces, UUID node, Duration lease) {
+        Instant now = schedules.now();
+        for (ScheduleDefinition definition : definitions.stream().sorted(Comparator.comparing(ScheduleDefinition::name)).toList()) {
+            schedules.lock(Caller.ANONYMOUS.tenant(), definition.name()).filter(stored -> !replaces)
+                .orElseGet(() -> save(Caller.ANONYMOUS, CallRights.UNRESTRICTED, definition, deployment, true)).lease(node, lease, now);
+        }
+    }
+
+    /** Deletes the schedules of a deployment's other versions, unless other nodes lease them. Returns whether any such are left. */
+    public boolean deleteFormer(String deployment, List<ScheduleDefinition> current, UUID node) {
+        Set<String> names = current.stream().map(ScheduleDefinition::name).collect(Collectors.toSet());
+        List<Schedule> former = schedules.declaredBy(deployment).stream().filter(schedule -> !names.contains(schedule.name())).toList();
+        Instant now = schedules.now();
+        former.forEach(schedule -> schedule.lease(node, Duration.ZERO, now));
+        former.stream().filter(schedule -> !schedule.isLeased(now)).forEach(schedules::remove);
+        return former.stream().anyMatch(schedule -> schedule.isLeased(now));
+    }
+
+    /** Ends a node's leases on the schedules of a deployment. The schedules go on running. */
+    public void release(String deployment, UUID node) {
+        Instant now = schedules.now();
+        schedules.declaredBy(deployment).forEach(schedule -> schedule.lease(node, Duration.ZERO, now));
     }
 
     /** Stops the runs of a schedule, or starts them again. @throws Refusal not_found */

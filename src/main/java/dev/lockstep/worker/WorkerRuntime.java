@@ -113,6 +113,7 @@ public class WorkerRuntime extends HandlerHost {
         }
         stop(all());
         close();
+        scheduling.releaseAll();
         synchronized (this) {
             deployed.clear();
         }
@@ -191,7 +192,10 @@ public class WorkerRuntime extends HandlerHost {
             workers = deployed.remove(deployment);
         }
         if (workers != null) {
-            Cell.first().run(() -> stop(workers));
+            Cell.first().run(() -> {
+                stop(workers);
+                scheduling.release(nameOf(deployment));
+            });
         }
     }
 

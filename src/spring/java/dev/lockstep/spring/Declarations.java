@@ -20,6 +20,7 @@ import org.springframework.core.env.Environment;
 final class Declarations implements AutoCloseable {
     private static final Log LOG = LogFactory.getLog(Declarations.class);
     private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Duration RENEWAL = Duration.ofSeconds(30);
 
     private final LockstepClient client;
     private final ApplicationBeans beans;
@@ -103,7 +104,9 @@ final class Declarations implements AutoCloseable {
                     }
                 }
             }
-            schedules.deleteFormer();
+            while (schedules.maintain()) {
+                Thread.sleep(RENEWAL.toMillis());
+            }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         }
@@ -117,5 +120,6 @@ final class Declarations implements AutoCloseable {
     @Override
     public void close() {
         later.interrupt();
+        schedules.release();
     }
 }

@@ -8,12 +8,16 @@ import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
 import dev.lockstep.worker.spi.Scheduled;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
@@ -23,18 +27,26 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
-/** The schedules of the beans with {@link Scheduled}. Two headers of their messages say who has declared them. */
+/**
+ * The schedules of the beans with {@link Scheduled}. Two headers of their messages say who has declared them, and a lease keeps other
+ * versions of the application from deleting them while this instance runs.
+ */
 @NullMarked
 final class DeclaredSchedules {
     private static final Log LOG = LogFactory.getLog(DeclaredSchedules.class);
     private static final String APPLICATION = "lockstep.application";
     private static final String DECLARATION = "lockstep.declaration";
+    private static final Duration LEASE = Duration.ofMinutes(5);
 
     private final LockstepClient client;
     private final ApplicationBeans beans;
     private final AttributeResolver attributes;
     private final Environment environment;
     private final Map<String, Schedule> schedules = new LinkedHashMap<>();
+    private final Set<String> disabled = new HashSet<>();
+    private final Set<String> leased = new HashSet<>();
+    private final UUID instance = UUID.randomUUID();
+    private boolean mayHaveFormer = true;
 
     private record Schedule(Class<?> type, Recurrence when, Push message) {
     }
@@ -53,7 +65,10 @@ final class DeclaredSchedules {
             return;
         }
         try {
+            String given = text(type, "name", declared.name());
+            String name = given.isEmpty() ? type.getName() : given;
             if (text(type, "cron", declared.cron()).equals(ScheduledTaskRegistrar.CRON_DISABLED)) {
+                disabled.add(name);
                 return;
             }
             Collection<LockstepListener> listeners = ApplicationBeans.listenersOf(type).values();
@@ -61,10 +76,8 @@ final class DeclaredSchedules {
             LockstepListener listener = listeners.iterator().next();
             Push message = Push.to(attributes.resolve(listener.queue()), new Json(text(type, "payload", declared.payload())))
                 .partition(text(type, "partition", declared.partition()))
-                .headers(application().map(name -> Map.of(APPLICATION, name, DECLARATION, declaration(type))).orElse(Map.of()));
-            String name = text(type, "name", declared.name());
-            Assert.isNull(schedules.put(name.isEmpty() ? type.getName() : name,
-                new Schedule(type, when(type, declared, attributes.resolve(listener.group())), message)),
+                .headers(application().map(owner -> Map.of(APPLICATION, owner, DECLARATION, declaration(type))).orElse(Map.of()));
+            Assert.isNull(schedules.put(name, new Schedule(type, when(type, declared, attributes.resolve(listener.group())), message)),
                 "another schedule has its name");
         } catch (IllegalArgumentException | DateTimeException e) {
             throw refusal(type, e);
@@ -98,39 +111,80 @@ final class DeclaredSchedules {
         return schedules.isEmpty();
     }
 
-    void declare() {
+    synchronized void declare() {
         schedules.forEach((name, schedule) -> {
             try {
                 client.schedule(name, schedule.when(), schedule.message());
             } catch (CallFailedException e) {
                 throw refusal(schedule.type(), e);
             }
+            renew(name, schedule);
         });
     }
 
-    /**
-     * Deletes the schedules that the code of this application does not have any more. A bean that is only switched off here, as by a
-     * profile, may run in another instance.
-     */
-    void deleteFormer() {
+    /** Renews the leases, and deletes the schedules of other versions. Returns false when there will be nothing more to do. */
+    synchronized boolean maintain() {
+        schedules.forEach(this::renew);
+        mayHaveFormer = mayHaveFormer && !deleteFormer();
+        return mayHaveFormer || !schedules.isEmpty();
+    }
+
+    /** Recreates a missing schedule: an instance with a starter before 1.2.0 deletes it in spite of the lease. */
+    private void renew(String name, Schedule schedule) {
         try {
-            Optional<String> application = application();
-            for (ScheduleState stored : application.isEmpty() ? List.<ScheduleState>of() : client.schedules()) {
-                Map<String, String> headers = stored.message().headers();
-                if (application.get().equals(headers.get(APPLICATION)) && !schedules.containsKey(stored.name())
-                        && !isInTheCode(headers.getOrDefault(DECLARATION, ""))) {
-                    client.deleteSchedule(stored.name());
-                    LOG.info("The schedule " + stored.name() + " is deleted, because no class declares it any more");
+            if (!client.leaseSchedule(name, instance, LEASE)) {
+                client.schedule(name, schedule.when(), schedule.message());
+                client.leaseSchedule(name, instance, LEASE);
+                LOG.warn("The schedule " + name + " was deleted, and is created again because this instance declares it");
+            }
+            leased.add(name);
+        } catch (RuntimeException e) {
+            // the server is down, which the health indicator reports, or too old for leases
+            LOG.debug("The schedule " + name + " cannot be leased", e);
+        }
+    }
+
+    synchronized void release() {
+        try {
+            leased.forEach(name -> client.leaseSchedule(name, instance, Duration.ZERO));
+        } catch (RuntimeException e) {
+            LOG.debug("The leases of schedules are left to expire", e);
+        }
+        leased.clear();
+        schedules.clear();
+        mayHaveFormer = false;
+    }
+
+    /** Returns false if it must be tried again, because another instance still declares such a schedule or the server is down. */
+    private boolean deleteFormer() {
+        try {
+            boolean isDone = true;
+            for (ScheduleState stored : application().isEmpty() ? List.<ScheduleState>of() : client.schedules()) {
+                if (isFormer(stored)) {
+                    boolean isDeleted = client.deleteScheduleUnlessLeased(stored.name());
+                    isDone &= isDeleted;
+                    if (isDeleted) {
+                        LOG.info("The schedule " + stored.name() + " is deleted, because no instance declares it any more");
+                    }
                 }
             }
+            return isDone;
         } catch (RuntimeException e) {
             // an application that only pushes needs neither a running server nor a token
             if (schedules.isEmpty() || Thread.currentThread().isInterrupted()) {
                 LOG.debug("The schedules cannot be read", e);
             } else {
-                LOG.warn("Schedules that the application does not declare any more cannot be deleted before its next start", e);
+                LOG.warn("Schedules that the application does not declare any more cannot be deleted", e);
             }
+            return e instanceof CallFailedException failed && failed.status() / 100 == 4;
         }
+    }
+
+    /** A bean that is only switched off here, as by a profile, may belong to an instance that is down at the moment. */
+    private boolean isFormer(ScheduleState stored) {
+        Map<String, String> headers = stored.message().headers();
+        return application().orElseThrow().equals(headers.get(APPLICATION)) && !schedules.containsKey(stored.name())
+            && (disabled.contains(stored.name()) || !isInTheCode(headers.getOrDefault(DECLARATION, "")));
     }
 
     private boolean isInTheCode(String declaration) {

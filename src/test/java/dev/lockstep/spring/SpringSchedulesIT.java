@@ -24,6 +24,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.DataAccessException;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -89,6 +90,42 @@ class SpringSchedulesIT extends OnSharedServer {
         } finally {
             schedules().forEach(client::deleteSchedule);
         }
+    }
+
+    @SpringTest
+    void aScheduleLivesWhileARunningInstanceDeclaresIt() {
+        try (ConfigurableApplicationContext newer = application.start(Reports.class);
+                ConfigurableApplicationContext alsoNewer = application.start(Reports.class)) {
+            client.deleteSchedule(name + "-report");
+            assertEquals(List.of(name + "-report"), schedulesAfterRenewal(newer));
+            schedulesAfterRenewal(alsoNewer);
+            // as the older version sees it, which does not have the class
+            declare("-report", name, "com.example.Newer");
+            try (ConfigurableApplicationContext older = application.start()) {
+                assertEquals(List.of(name + "-report"), schedulesAfterRenewal(older));
+                alsoNewer.close();
+                assertEquals(List.of(name + "-report"), schedulesAfterRenewal(older));
+                newer.close();
+                assertEquals(List.of(), schedulesAfterRenewal(older));
+            }
+        } finally {
+            schedules().forEach(client::deleteSchedule);
+        }
+    }
+
+    @SpringTest
+    void aDisabledScheduleIsDeleted() {
+        application.start(Reports.class).close();
+        assertEquals(List.of(name + "-report"), schedules());
+        try (ConfigurableApplicationContext context = overriding("cron", "-").start(Reports.class)) {
+            assertEquals(List.of(), schedulesAfterRenewal(context));
+        }
+    }
+
+    /** Does now what an instance does every 30 seconds. */
+    private List<String> schedulesAfterRenewal(ConfigurableApplicationContext instance) {
+        ((DeclaredSchedules) ReflectionTestUtils.getField(instance.getBean(Declarations.class), "schedules")).maintain();
+        return schedules();
     }
 
     private void declare(String suffix, String owner, String declaration) {

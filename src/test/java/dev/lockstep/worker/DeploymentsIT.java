@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.StreamSupport;
 import org.jboss.arquillian.container.test.api.Deployer;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -115,6 +116,7 @@ class DeploymentsIT {
         try {
             ScriptedMessages.await().until(() -> broker.position("workers", "punctual", "p") != null);
             assertEquals(BesideHandlers.class.getName(), broker.http().get(schedule).json().get("declaredBy").textValue());
+            assertEquals(409, broker.http().delete(schedule + "?unlessLeased=true").status());
             broker.http().post(schedule + "/pause", null);
         } finally {
             deployer.undeploy("punctual");
@@ -123,10 +125,20 @@ class DeploymentsIT {
         deployer.undeploy("punctual");
         assertTrue(broker.http().get(schedule).json().get("paused").asBoolean());
 
+        // a second schedule of the deployment, which a version on another node declares
+        TestDatabase database = TestDatabase.ofTestServer();
+        ScriptedMessages.await().until(() ->
+            database.number("select count(leases) from lockstep.schedule where name = ?", PunctualHandler.class.getName()) == 0);
+        String leased = "/api/v1/schedules/" + partition;
+        broker.http().put(leased, Map.of("cron", "0 0 1 1 *", "queue", partition, "payload", 1));
+        broker.http().post(leased + "/lease", Map.of("instance", UUID.randomUUID(), "seconds", 600));
+        database.execute("update lockstep.schedule set declared_by = ? where name = ?", BesideHandlers.class.getName(), partition);
+
         // the next version of the deployment does not have the handler any more
         deployer.deploy("configured");
         try {
             ScriptedMessages.await().until(() -> broker.http().get(schedule).status() == 404);
+            assertEquals(200, broker.http().delete(leased).status());
         } finally {
             deployer.undeploy("configured");
         }
