@@ -1,5 +1,7 @@
 package dev.lockstep.spring;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -13,6 +15,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.sql.init.dependency.DatabaseInitializerDetector;
 import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.TransactionExecutionListener;
 
 /** Declares the queues before the first bean that may push, and reports listeners that are created too late to be found. */
 @NullMarked
@@ -60,14 +63,28 @@ final class BeanHooks implements BeanPostProcessor {
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        if (bean instanceof ConfigurableTransactionManager manager && !firstManager.compareAndSet(null, manager)) {
-            LatePushes.listenTo(Objects.requireNonNull(firstManager.get()));
-            LatePushes.listenTo(manager);
+        if (bean instanceof ConfigurableTransactionManager manager) {
+            if (!manager.getTransactionExecutionListeners().isEmpty()) {
+                addListener(manager, CommitCheck.AFTER_LISTENERS);
+            }
+            if (!firstManager.compareAndSet(null, manager)) {
+                addListener(Objects.requireNonNull(firstManager.get()), LatePushes.MARKS_INNER);
+                addListener(manager, LatePushes.MARKS_INNER);
+            }
         }
         if (beans.hasMissed(name, bean)) {
             LOG.error("The listeners and queues of the bean " + name + " are ignored, because its class was not known at the start. Make"
                 + " that class the return type of its @Bean method");
         }
         return bean;
+    }
+
+    /** Adds it to a copy of the manager's collection, which may be immutable. */
+    private static void addListener(ConfigurableTransactionManager manager, TransactionExecutionListener listener) {
+        List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
+        if (!listeners.contains(listener)) {
+            listeners.add(listener);
+            manager.setTransactionExecutionListeners(listeners);
+        }
     }
 }

@@ -13,6 +13,8 @@ import org.postgresql.core.TransactionState;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -24,6 +26,18 @@ import org.springframework.util.ClassUtils;
  */
 @NullMarked
 final class CommitCheck implements TransactionSynchronization {
+    /** For a transaction manager that has execution listeners of the application, which run after all synchronizations. */
+    static final TransactionExecutionListener AFTER_LISTENERS = new TransactionExecutionListener() {
+        @Override
+        public void beforeCommit(TransactionExecution transaction) {
+            // Spring also calls this before it releases the savepoint of a NESTED method
+            if (transaction.isNewTransaction() && TransactionSynchronizationManager.isSynchronizationActive()) {
+                TransactionSynchronizationManager.getSynchronizations().stream().filter(CommitCheck.class::isInstance)
+                    .forEach(check -> ((CommitCheck) check).requireCommittable());
+            }
+        }
+    };
+
     private static final Log LOG = LogFactory.getLog(CommitCheck.class);
     private static final boolean HAS_DRIVER = ClassUtils.isPresent("org.postgresql.core.BaseConnection",
         CommitCheck.class.getClassLoader());

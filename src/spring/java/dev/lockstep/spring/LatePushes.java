@@ -1,13 +1,10 @@
 package dev.lockstep.spring;
 
 import java.sql.Connection;
-import java.util.ArrayList;
-import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
-import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.DefaultTransactionStatus;
@@ -20,7 +17,11 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 @NullMarked
 final class LatePushes implements TransactionSynchronization {
-    private static final TransactionExecutionListener MARKS_INNER = new TransactionExecutionListener() {
+    /**
+     * For applications with several transaction managers. There the callback may belong to another data source, while Lockstep's
+     * transaction is still open and must not be committed. Only an execution listener learns which transaction is committing.
+     */
+    static final TransactionExecutionListener MARKS_INNER = new TransactionExecutionListener() {
         @Override
         public void beforeCommit(TransactionExecution transaction) {
             if (transaction instanceof DefaultTransactionStatus status && status.getSuspendedResources() != null
@@ -43,19 +44,6 @@ final class LatePushes implements TransactionSynchronization {
 
     private LatePushes(JdbcTemplate jdbc) {
         this.jdbc = jdbc;
-    }
-
-    /**
-     * For applications with several transaction managers. There the callback may belong to another data source, while Lockstep's
-     * transaction is still open and must not be committed. Only an execution listener learns which transaction is committing.
-     */
-    static void listenTo(ConfigurableTransactionManager manager) {
-        // the application's own collection may be immutable
-        List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
-        if (!listeners.contains(MARKS_INNER)) {
-            listeners.add(MARKS_INNER);
-            manager.setTransactionExecutionListeners(listeners);
-        }
     }
 
     /** Called after each push. One that has joined an outer transaction is left to that transaction's manager. */

@@ -25,6 +25,8 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.EntityManagerFactoryUtils;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.event.TransactionalEventListener;
@@ -139,6 +141,17 @@ class SpringAbortedIT extends OnSharedServer {
             Orders orders = context.getBean(Orders.class);
             TransactionTemplate noBean = new TransactionTemplate(new JdbcTransactionManager(context.getBean(DataSource.class)));
             assertRolledBack(noBean, () -> orders.store("another manager", () -> { }), () -> swallowAPush(context));
+
+            assertTrue(context.getBean(JdbcTransactionManager.class).getTransactionExecutionListeners().isEmpty());
+            JdbcTransactionManager audited = new JdbcTransactionManager(context.getBean(DataSource.class));
+            audited.addListener(new TransactionExecutionListener() {
+                @Override
+                public void beforeCommit(TransactionExecution transaction) {
+                    orders.swallowAnError();
+                }
+            });
+            context.getBeanFactory().initializeBean(audited, "audited");
+            assertRolledBack(new TransactionTemplate(audited), () -> context.getBean(LockstepTemplate.class).push(next.name(), "undone"));
 
             context.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
                 orders.store("recovered", () -> { });
