@@ -20,15 +20,6 @@ public final class PrefetchPolicy {
     public static final Duration TIME_SLICE = Duration.ofMillis(100);
     private static final long WINDOW = Duration.ofMillis(50).toNanos();
 
-    /** How a buffer that has run low is refilled. */
-    public enum Refill {
-        /** The waiting messages count toward the target. Handlers in the server use this. */
-        TOP_UP,
-        /** The whole target is fetched, because the waiting messages are used up during the request. The client uses this. */
-        FULL
-    }
-
-    private final Refill refill;
     private final Duration maxWait;
     private final LongSupplier clock;
     private final Deque<Long> completedAt = new ArrayDeque<>();
@@ -41,8 +32,7 @@ public final class PrefetchPolicy {
      * @param maxWait how long a prefetched message may wait for a thread
      * @param clock monotonic, like {@link System#nanoTime}
      */
-    public PrefetchPolicy(Refill refill, Duration maxWait, LongSupplier clock) {
-        this.refill = refill;
+    public PrefetchPolicy(Duration maxWait, LongSupplier clock) {
         this.maxWait = maxWait;
         this.clock = clock;
     }
@@ -70,11 +60,7 @@ public final class PrefetchPolicy {
 
     /** How many messages to fetch beyond those that idle threads need now; 0 unless the buffer {@linkplain #isLow is low}. */
     public int prefetchCount(int waiting, int threads) {
-        int target = target(threads);
-        if (waiting > target / 2) {
-            return 0;
-        }
-        return refill == Refill.TOP_UP ? target - waiting : target;
+        return isLow(waiting, threads) ? target(threads) : 0;
     }
 
     /** How many messages one thread completes in a {@link #TIME_SLICE}; at least 1. */

@@ -17,7 +17,7 @@ final class ConsumerContext {
     private final Calls calls;
     private final Subscription subscription;
     private final RepeatableCalls briefCalls;
-    private final PrefetchPolicy prefetch = new PrefetchPolicy(PrefetchPolicy.Refill.FULL, Duration.ofMillis(400), System::nanoTime);
+    private final PrefetchPolicy prefetch = new PrefetchPolicy(Duration.ofMillis(400), System::nanoTime);
     private final Releases releases = new Releases();
     private final CountDownLatch closing = new CountDownLatch(1);
 

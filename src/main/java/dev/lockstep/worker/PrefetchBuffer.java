@@ -35,7 +35,7 @@ final class PrefetchBuffer {
     private final LeaseRenewals renewals;
     private final Map<UUID, Leased> leases = new HashMap<>();
     private final Deque<Waiting> waiting = new ArrayDeque<>();
-    private final PrefetchPolicy policy = new PrefetchPolicy(PrefetchPolicy.Refill.FULL, MAX_WAIT, System::nanoTime);
+    private final PrefetchPolicy policy = new PrefetchPolicy(MAX_WAIT, System::nanoTime);
 
     PrefetchBuffer(LeaseRenewals renewals) {
         this.renewals = renewals;

@@ -18,7 +18,7 @@ class PopSizerTest {
     private static final Subscription FOUR = Subscription.to("q", "g").concurrency(4);
 
     private long now;
-    private final PrefetchPolicy policy = new PrefetchPolicy(PrefetchPolicy.Refill.FULL, Duration.ZERO, () -> now);
+    private final PrefetchPolicy policy = new PrefetchPolicy(Duration.ZERO, () -> now);
 
     /** Has just done 40 messages, of 5 ms each. */
     private PopSizer busy(Subscription subscription, boolean takesLists, Prefetch queue) {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.internal.PrefetchPolicy.Refill;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +14,7 @@ class PrefetchPolicyTest {
 
     /** Overflows during the tests, as {@code System.nanoTime} may. */
     private long now = Long.MAX_VALUE - MILLI;
-    private final PrefetchPolicy policy = new PrefetchPolicy(Refill.FULL, Duration.ofMillis(250), () -> now);
+    private final PrefetchPolicy policy = new PrefetchPolicy(Duration.ofMillis(250), () -> now);
 
     @Test
     void aNewConsumerPrefetchesNothing() {
@@ -35,12 +34,11 @@ class PrefetchPolicyTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"FULL, 21, 0", "FULL, 20, 40", "TOP_UP, 21, 0", "TOP_UP, 20, 20", "TOP_UP, 0, 40"})
-    void refillsWhenHalfIsLeft(Refill refill, int waiting, int count) {
-        PrefetchPolicy busy = new PrefetchPolicy(refill, Duration.ofMillis(250), () -> now);
-        busy.recordCompleted(40);
-        assertEquals(count, busy.prefetchCount(waiting, 4));
-        assertEquals(count > 0, busy.isLow(waiting, 4));
+    @CsvSource({"21, 0", "20, 40", "0, 40"})
+    void refillsWhenHalfIsLeft(int waiting, int count) {
+        policy.recordCompleted(40);
+        assertEquals(count, policy.prefetchCount(waiting, 4));
+        assertEquals(count > 0, policy.isLow(waiting, 4));
     }
 
     @ParameterizedTest
