@@ -2,6 +2,10 @@ package dev.lockstep.jms;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import dev.lockstep.consumer.BeanDriver;
+import dev.lockstep.consumer.ConsumerContract;
+import dev.lockstep.consumer.ContainerCases;
+import dev.lockstep.consumer.Variants;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.FullTier;
 import dev.lockstep.testing.FullTier.Cost;
@@ -12,6 +16,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -93,6 +98,39 @@ class StockWildFlyIT implements LeavingArtemis {
     void losesNoAttemptToAnUndeploymentOrAReload() throws IOException {
         try (Ledger ledger = new Ledger(wildFly.onLockstep())) {
             ledger.losesNoAttemptToAnUndeploymentOrAReload();
+        }
+    }
+
+    /** The contract of all consumers, for message-driven beans. */
+    @Nested
+    class Beans implements ConsumerContract, ContainerCases {
+        private static BeanDriver driver;
+
+        @BeforeAll
+        static void deploy() {
+            driver = new BeanDriver(wildFly.onLockstep());
+        }
+
+        @AfterAll
+        static void undeploy() {
+            driver.close();
+        }
+
+        @Override
+        public Variants variants() {
+            return Variants.of(driver);
+        }
+
+        /** No test here, because a bean returns no result. */
+        @Override
+        public void anAbandonDoesNotCountTowardTheRetryLimit() {
+            throw new UnsupportedOperationException();
+        }
+
+        /** No test here, because a bean returns no result. */
+        @Override
+        public void aResultDecidesTheOutcomeOfItsOwnMessage() {
+            throw new UnsupportedOperationException();
         }
     }
 }
