@@ -6,7 +6,6 @@ import dev.lockstep.claim.Delivery;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopRequest.Subscription;
 import dev.lockstep.claim.PopTarget;
-import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.hold.HeldMessage.LeasedBatch;
 import dev.lockstep.platform.configuration.Setting;
@@ -168,8 +167,8 @@ public final class HandlerQueue {
     }
 
     /** See {@link HeldRepository#firstRetry}. */
-    Optional<HeldRepository.PendingRetry> firstRetry(long partitionId, long offset, boolean orAnyFailed) {
-        return node.transactions.call(() -> node.held.firstRetry(new CursorKey(partitionId, request.group()), offset, orAnyFailed));
+    Optional<HeldRepository.PendingRetry> firstRetry(long offset, boolean orAnyFailed) {
+        return node.transactions.call(() -> node.held.firstRetry(Caller.DEFAULT_TENANT, name(), request.group(), offset, orAnyFailed));
     }
 
     private Found lease(Supplier<Delivery> pop) {

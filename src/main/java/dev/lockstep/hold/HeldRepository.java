@@ -57,7 +57,7 @@ public class HeldRepository extends PipelineRepository {
         select message_offset, ceil(1000 * extract(epoch from due_at - statement_timestamp()))::bigint as millis
         from lockstep.open_message
         where partition_id = (select id from lockstep.partition
-                              where queue_id = (select queue_id from lockstep.partition where id = ?) and name = 'Default')
+                              where queue_id = (select id from lockstep.queue where tenant = ? and name = ?) and name = 'Default')
           and consumer_group = ? and lease_id is null and (message_offset = ? or ? and failures > 0)
         order by message_offset limit 1""";
 
@@ -98,10 +98,10 @@ public class HeldRepository extends PipelineRepository {
     record PendingRetry(long offset, long millisLeft) {
     }
 
-    /** Finds the unleased message with this offset, or optionally the oldest failed one, in the shared partition of the cursor's queue. */
-    Optional<PendingRetry> firstRetry(CursorKey cursor, long offset, boolean orAnyFailed) {
+    /** Finds the unleased message with this offset, or optionally the oldest failed one, in the shared partition of a queue. */
+    Optional<PendingRetry> firstRetry(UUID tenant, String queue, String group, long offset, boolean orAnyFailed) {
         return select(FIRST_RETRY, row -> new PendingRetry(row.getLong("message_offset"), row.getLong("millis")),
-            cursor.partitionId(), cursor.group(), offset, orAnyFailed).first();
+            tenant, queue, group, offset, orAnyFailed).first();
     }
 
     /** Begins the transaction of a handler whose messages only their lease holds. */

@@ -35,13 +35,13 @@ public final class RetryBarrier {
         HeldMessage own = redelivered;
         long offset = own == null || own.partitionId() != partitionId ? -1 : own.message().offset();
         boolean concernsPartition = own == null || own.partitionId() == partitionId || queue.isShared(partitionId);
-        return mayBlock && concernsPartition ? lease(queue.firstRetry(partitionId, offset, true)) : Optional.empty();
+        return mayBlock && concernsPartition ? lease(queue.firstRetry(offset, true)) : Optional.empty();
     }
 
     /** Like {@link #poll}, for a consumer with a selector: other failed messages may be for other consumers. */
     public Optional<Found> pollOwn() {
         HeldMessage own = redelivered;
-        return mayBlock && own != null ? lease(queue.firstRetry(own.partitionId(), own.message().offset(), false)) : Optional.empty();
+        return mayBlock && own != null ? lease(queue.firstRetry(own.message().offset(), false)) : Optional.empty();
     }
 
     private Optional<Found> lease(Optional<HeldRepository.PendingRetry> first) {
