@@ -291,7 +291,7 @@
                   <configuration>
                     <reportNameSuffix>payara-server</reportNameSuffix>
                     <includes combine.children="append">
-                      <include>CallerEntitiesIT, QuickstartIT, UndoneWorkIT, ApplicationSetupIT, MessagingOnPayara</include>
+                      <include>CallerEntitiesIT, QuickstartIT, UndoneWorkIT, ApplicationSetupIT, HandlerConsumersIT, MessagingOnPayara</include>
                     </includes>
                     <classpathDependencyExcludes>
                       <classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude>
