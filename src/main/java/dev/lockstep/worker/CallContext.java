@@ -13,7 +13,6 @@ import dev.lockstep.worker.spi.HandlerContext;
 import dev.lockstep.worker.spi.Message;
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -26,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class CallContext implements HandlerContext {
     private static final Pattern ROLLBACK = Pattern.compile("(?i)\\s*(rollback|abort)");
-    private static final Pattern WRITE = Pattern.compile("\\s*(insert|update|delete|merge)\\s");
 
     private final Message message;
     private final int attempt;
@@ -166,8 +164,6 @@ final class CallContext implements HandlerContext {
 
     /** A statement that fails or rolls back may end the database's transaction, and with it the guard against a handler's own commit. */
     private <T> T run(String sql, Supplier<T> statement) {
-        String text = sql.toLowerCase(Locale.ROOT);
-        output.noteSql(WRITE.matcher(text).lookingAt() && !text.contains(";") && !text.contains("set_config"));
         if (ROLLBACK.matcher(sql).lookingAt()) {
             output.endTransaction();
         }

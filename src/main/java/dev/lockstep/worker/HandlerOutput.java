@@ -35,8 +35,6 @@ public final class HandlerOutput {
     private final List<KeyOperation> keys = new ArrayList<>();
     private final List<Position> positions = new ArrayList<>();
     private boolean isLast;
-    private boolean hasPlainSql;
-    private boolean hasOtherSql;
 
     /** @param trace the trace that the messages continue, or null */
     HandlerOutput(TraceContext trace) {
@@ -98,17 +96,6 @@ public final class HandlerOutput {
     /** Whether it has parts whose effect the next call of the handler must see, and whose preconditions it must not change. */
     synchronized boolean endsTransaction() {
         return isLast || !keys.isEmpty() || !positions.isEmpty();
-    }
-
-    /** Notes a statement that ran through the context. A plain one writes rows and changes no setting. */
-    synchronized void noteSql(boolean isPlain) {
-        hasPlainSql |= isPlain;
-        hasOtherSql |= !isPlain;
-    }
-
-    /** Whether the handler ran its SQL through the context, and all of it was plain. */
-    synchronized boolean hasOnlyPlainSql() {
-        return hasPlainSql && !hasOtherSql;
     }
 
     /** Lets no further message share the transaction. */

@@ -135,7 +135,7 @@ final class HandlerTransaction {
 
     private Disposition call(HandlerCall call) {
         if (shared != null && calls.size() > 1) {
-            shared.beginMessage(calls.get(calls.size() - 2));
+            shared.beginMessage();
         }
         Disposition returned = conflict().orElseGet(call::run);
         if (worker.isAbandoned() || !deadline.unlessExpired(() -> true)) {

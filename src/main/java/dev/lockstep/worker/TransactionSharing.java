@@ -96,11 +96,11 @@ final class TransactionSharing {
         }
 
         /** Does in the database what a commit of the previous message would have done. A failure becomes a {@link #conflict}. */
-        void beginMessage(HandlerCall previous) {
+        void beginMessage() {
             watch();
             try {
                 services.sessions().checkDeferredConstraints();
-                if ((attachments.usesJpa() || !previous.output().hasOnlyPlainSql()) && !services.sessions().resetSettings(session)) {
+                if (!services.sessions().resetSettings(session)) {
                     giveUp("a role, a setting or a temporary table of the database session");
                 }
             } catch (RuntimeException e) {

@@ -97,11 +97,6 @@ public final class AttachmentRepository {
         return obstacle;
     }
 
-    /** Whether the application has a persistence context besides Lockstep's. */
-    public boolean usesJpa() {
-        return contexts.size() > 1;
-    }
-
     private static boolean mayHaveEntities(EntityManager context) {
         return !(context instanceof Session session) || session.getStatistics().getEntityCount() > 0 || session.isDirty();
     }

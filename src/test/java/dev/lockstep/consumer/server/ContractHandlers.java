@@ -32,6 +32,10 @@ public class ContractHandlers extends HandlerDeployment {
 
         @Override
         public HandlerResult onMessage(String text, HandlerContext context) throws Exception {
+            if (text.contains("set local")) {
+                // a handler may mix SQL through its context with SQL through a data source
+                context.execute("delete from public.consumer_row where false");
+            }
             return jobs.run(context.message().queue(), text, context.attempt());
         }
     }
