@@ -57,7 +57,7 @@ public class IntakeRepository extends PipelineRepository {
             headers, priority, expires_at)
         select q.id, 'Default', true, a.transaction_id, a.payload, a.trace_id, a.producer_sub, a.trace_context, a.headers, a.priority,
             statement_timestamp() + a.ttl::float8 * interval '1 millisecond'
-        from (select id from lockstep.queue where id + 0 = ? and ctid = ?::tid and xmin = ?::xid) q
+        from (select ?::bigint as id where lockstep.queue_has_version(?, ?::tid, ?::xid)) q
         cross join unnest(?, ?, ?, ?, ?, ?, ?, ?) with ordinality
             as a (transaction_id, payload, trace_id, producer_sub, trace_context, headers, priority, ttl, place)
         order by a.place
@@ -103,9 +103,9 @@ public class IntakeRepository extends PipelineRepository {
 
     /** Adds the statement that stores messages for the partition Default of a queue. None is stored if the queue has another version. */
     static Supplier<List<IntakeRow>> addDetours(Pipeline pipeline, Version queue, List<NewMessage> messages) {
-        Rows<Map.Entry<Long, Instant>> ids = pipeline.query(ADD_DETOURS,
+        Rows<Map.Entry<Long, Instant>> ids = pipeline.call(ADD_DETOURS,
             row -> Map.entry(row.getLong("id"), Columns.instant(row, "pushed_at")),
-            Written.PUSHED.parameters(messages, queue.queueId(), queue.place(), queue.writer(),
+            Written.PUSHED.parameters(messages, queue.queueId(), queue.queueId(), queue.place(), queue.writer(),
                 SqlArray.texts(messages, NewMessage::transactionId), SqlArray.texts(messages, NewMessage::payload)));
         return () -> {
             Iterator<NewMessage> stored = messages.iterator();
