@@ -4,8 +4,6 @@ import dev.lockstep.append.DueMessages.Scope;
 import dev.lockstep.platform.OwnThreads;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.FailureLog;
-import dev.lockstep.platform.security.Caller;
-import dev.lockstep.ready.ReadinessIndexes;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -49,8 +47,6 @@ public class DetourMover {
     private IntakeService service;
     @Inject
     private Transactions transactions;
-    @Inject
-    private ReadinessIndexes consumers;
     @Inject
     private OwnThreads factory;
 
@@ -123,38 +119,17 @@ public class DetourMover {
 
     private void moveAll(String queue) {
         for (List<Parcel> parcels = next(queue); !parcels.isEmpty(); parcels = next(queue)) {
-            long start = System.nanoTime();
-            List<IntakeRow> batch = parcels.stream().flatMap(parcel -> parcel.rows().stream()).toList();
+            long gatherUntil = System.nanoTime() + GATHER_NANOS;
             try {
-                move(queue, batch);
+                move(queue, parcels.stream().flatMap(parcel -> parcel.rows().stream()).toList());
             } catch (RuntimeException | Error e) {
                 FAILURES.add(queue, e);
             }
             parcels.forEach(parcel -> parcel.arrived().complete(true));
             if (parcels.stream().noneMatch(Parcel::isUrgent)) {
-                LockSupport.parkNanos(start + GATHER_NANOS - System.nanoTime());
-                gatherMore(queue, Gathering.after(batch, start));
+                LockSupport.parkNanos(gatherUntil - System.nanoTime());
             }
         }
-    }
-
-    /** Ends early when the senders pause, because they may be waiting for what a consumer on another node does with their messages. */
-    private void gatherMore(String queue, Gathering gathering) {
-        int before = 0;
-        while (gathering.continues(System.nanoTime(), name -> consumers.hasWaiting(Caller.DEFAULT_TENANT, name))) {
-            int rows = rowsThatCanWait(queue);
-            if (rows <= before || rows >= Round.MAX_ROWS) {
-                return;
-            }
-            before = rows;
-            LockSupport.parkNanos(GATHER_NANOS);
-        }
-    }
-
-    /** None can if a thread waits for one of them. */
-    private synchronized int rowsThatCanWait(String queue) {
-        Deque<Parcel> line = Objects.requireNonNull(waiting.get(queue));
-        return line.stream().anyMatch(Parcel::isUrgent) ? 0 : line.stream().mapToInt(parcel -> parcel.rows().size()).sum();
     }
 
     /** Outlasts an outage, so that later messages stay behind these. A failure of the messages themselves is left to the job. */
