@@ -26,7 +26,7 @@ const resume = one => ask({
 })
 const remove = one => ask({
   title: html`Delete ${named(one.name)}?`, button: 'Delete', danger: true, text: html`It pushes no more messages. Those in ${named(one.queue)} stay. This cannot be undone.
-    ${one.declaredBy ? html`The next deployment of ${one.declaredBy.split('.').at(-1)} creates it again.` : nothing}`,
+    ${one.declaredBy ? html`While ${one.declaredBy.split('.').at(-1)} runs, it recreates the schedule, so pause it instead.` : nothing}`,
   request: () => ['DELETE', address(one.name)], told: () => 'Deleted.'
 })
 
