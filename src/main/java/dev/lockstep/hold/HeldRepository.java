@@ -74,6 +74,10 @@ public class HeldRepository extends PipelineRepository {
             return new DatabaseSession(row.getString("session"), driver.getParameterStatus("application_name"), row.getInt("pid"), driver);
         }
 
+        boolean beganAs(String role) {
+            return settings.startsWith(role + "|");
+        }
+
         /**
          * Ends the transaction from any thread: cancels the running statement and closes the connection. It must not be called after the
          * JTA transaction has ended, when somebody else may have the connection.

@@ -17,9 +17,18 @@ import org.jspecify.annotations.NullMarked;
 public class SharedSessionRepository extends PipelineRepository {
     private static final long CATALOG_MAX_AGE = TimeUnit.SECONDS.toNanos(10);
 
-    /** The pool or the driver may have made these settings, and {@code reset all} undoes them too. */
+    /**
+     * Repeats the settings of pool and driver, which {@code reset all} undoes too, and reads what that command leaves. It runs between all
+     * messages, so it reads no table.
+     */
     private static final String RESTORE = """
-        select set_config('default_transaction_isolation', 'read committed', false), set_config('application_name', ?, false)""";
+        select current_user as role, pg_my_temp_schema() <> 0 as has_temporary_schema,
+            set_config('default_transaction_isolation', 'read committed', false), set_config('application_name', ?, false)""";
+
+    /** A session keeps its temporary schema after the last table is gone. */
+    private static final String HAS_TEMPORARY_OBJECTS = """
+        select exists (select from pg_catalog.pg_depend
+            where refclassid = 'pg_catalog.pg_namespace'::regclass and refobjid = pg_my_temp_schema())""";
 
     /** Those of the applications. Lockstep's own would refuse the claim that the transaction still holds. */
     private static final String DEFERRED = """
@@ -32,6 +41,9 @@ public class SharedSessionRepository extends PipelineRepository {
         select exists (select from pg_locks
             where not granted and waitstart < clock_timestamp() - interval '1 second' and ?::int = any (pg_blocking_pids(pid)))""";
 
+    private record Remains(String role, boolean hasTemporarySchema) {
+    }
+
     private volatile String deferred = "";
     private volatile long deferredReadAt = System.nanoTime() - CATALOG_MAX_AGE;
 
@@ -43,14 +55,21 @@ public class SharedSessionRepository extends PipelineRepository {
     /**
      * Undoes {@code set local}, as a commit would. PostgreSQL cannot list custom settings, so all are reset.
      *
+     * @param isFirst whether this is the first reset in the transaction. Later ones lead to the same settings, and skip the comparison
      * @return false if the session now differs from its beginning, for example by its role. The transaction must then roll back
      */
-    public boolean resetSettings(DatabaseSession session) {
+    public boolean resetSettings(DatabaseSession session, boolean isFirst) {
         Pipeline pipeline = Pipeline.ofCommand("reset all");
-        pipeline.call(RESTORE, row -> true, session.applicationName());
-        Rows<String> settings = HeldRepository.session(pipeline);
+        Rows<Remains> remains = pipeline.call(RESTORE, row -> new Remains(row.getString(1), row.getBoolean(2)), session.applicationName());
+        Rows<String> settings = isFirst ? HeldRepository.session(pipeline) : Rows.none();
         run(pipeline);
-        return settings.list().get(0).equals(session.settings());
+        Remains left = remains.list().get(0);
+        return (!isFirst || settings.list().get(0).equals(session.settings())) && session.beganAs(left.role())
+            && !(left.hasTemporarySchema() && hasTemporaryObjects());
+    }
+
+    private boolean hasTemporaryObjects() {
+        return runAlone(pipeline -> pipeline.call(HAS_TEMPORARY_OBJECTS, row -> row.getBoolean(1))).list().get(0);
     }
 
     /** Throws if a commit would fail now because of a deferred constraint. It sends nothing if the database has none. */

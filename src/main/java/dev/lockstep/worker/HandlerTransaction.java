@@ -159,6 +159,9 @@ final class HandlerTransaction {
     }
 
     private Disposition commit(Disposition returned) {
+        if (shared != null) {
+            shared.beginCommit();
+        }
         try {
             appended = services.detours().allowForWorker();
             Runnable step = services.settlements().completion(completed);

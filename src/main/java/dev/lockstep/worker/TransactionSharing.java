@@ -97,15 +97,21 @@ final class TransactionSharing {
 
         /** Does in the database what a commit of the previous message would have done. A failure becomes a {@link #conflict}. */
         void beginMessage() {
+            boolean isFirstReset = !open.contains(this);
             watch();
             try {
                 services.sessions().checkDeferredConstraints();
-                if (!services.sessions().resetSettings(session)) {
+                if (!services.sessions().resetSettings(session, isFirstReset)) {
                     giveUp("a role, a setting or a temporary table of the database session");
                 }
             } catch (RuntimeException e) {
                 conflict = Disposition.text(e);
             }
+        }
+
+        /** No further message follows. */
+        void beginCommit() {
+            suspensions.expectCommit();
         }
 
         /** Why the transaction must roll back, so that its messages run one by one; null if it may commit. */

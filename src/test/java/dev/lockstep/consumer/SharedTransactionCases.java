@@ -67,6 +67,21 @@ public interface SharedTransactionCases extends Cases {
         });
     }
 
+    /** Several rounds, because a session keeps its temporary schema after the first table. */
+    @Test
+    default void aTemporaryTableEndsWithItsMessage() {
+        String script = "sql:create temp table if not exists basket (item int) on commit drop; sql:insert into basket values (1)"
+            + "; sql:insert into public.consumer_row (run, job, attempt) select 'basket-%s', 0, count(*) from basket";
+        variants().with(Trait.SHARED, Trait.ORDERED).each(run -> {
+            run.startSharing();
+            for (int alone = 0; alone < 8; alone++) {
+                run.push(script.formatted(run.id)).awaitSettled();
+            }
+            run.push(4, job -> script.formatted(run.id)).assertCommitted(firstAttempts(12));
+            assertEquals(1, run.database.number("select max(attempt) from public.consumer_row where run = ?", "basket-" + run.id));
+        });
+    }
+
     @Test
     default void aLaterMessageCannotRepairADeferredConstraint() {
         transactional().with(Trait.ORDERED).each(run -> {

@@ -49,6 +49,11 @@ public final class SuspensionWatch {
         return wasSuspended;
     }
 
+    /** WildFly suspends a transaction to commit it. After this call, the stack is no longer searched for who did. */
+    public void expectCommit() {
+        wasSuspended = true;
+    }
+
     /** Must be called by the transaction's thread before it begins another transaction of its own. */
     public void close() {
         isClosed = true;
@@ -61,7 +66,7 @@ public final class SuspensionWatch {
 
     private void associationChanged(boolean isAssociated) throws ReflectiveOperationException {
         stopListening();
-        if (!isAssociated && !isExempt()) {
+        if (!isAssociated && (wasSuspended || !isExempt())) {
             wasSuspended = true;
             creationListener = listener(load("CreationListener"), arguments -> {
                 if (!isExempt() && refusesNew.getAsBoolean()) {
