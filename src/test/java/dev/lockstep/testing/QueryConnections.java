@@ -3,20 +3,22 @@ package dev.lockstep.testing;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import org.postgresql.PGConnection;
 
-/** Keeps one connection to a database from one query to the next. Tests poll, and a new connection costs ten times as much as a query. */
+/** Keeps connections to a database from one query to the next. Tests poll, and a new connection costs ten times as much as a query. */
 final class QueryConnections {
     private static final int ANSWER_SECONDS = 5;
-    private static final Map<String, Connection> IDLE = new ConcurrentHashMap<>();
+    private static final Map<String, Deque<Connection>> IDLE = new ConcurrentHashMap<>();
 
     private QueryConnections() {}
 
-    /** The kept connection, unless it is in use or a test has killed it. */
+    /** A kept connection, unless all are in use or a test has killed it. */
     static Connection take(TestDatabase database) throws SQLException {
-        Connection kept = IDLE.remove(database.url());
+        Connection kept = idle(database).poll();
         if (kept != null && kept.isValid(ANSWER_SECONDS)) {
             return kept;
         }
@@ -35,7 +37,11 @@ final class QueryConnections {
             connection.close();
             return;
         }
-        close(IDLE.put(database.url(), connection));
+        idle(database).push(connection);
+    }
+
+    private static Deque<Connection> idle(TestDatabase database) {
+        return IDLE.computeIfAbsent(database.url(), url -> new ConcurrentLinkedDeque<>());
     }
 
     private static void close(Connection connection) throws SQLException {

@@ -10,7 +10,9 @@ public final class ShortRun {
         "-XX:-BytecodeVerificationRemote", "-XX:Tier3InvocationThreshold=1000", "-XX:Tier3MinInvocationThreshold=500",
         "-XX:Tier3CompileThreshold=6000",
         // with only the first compiler the code cache would have 48 MB, and methods would be evicted and compiled again
-        "-XX:ReservedCodeCacheSize=200m", "-XX:SweeperThreshold=50");
+        "-XX:ReservedCodeCacheSize=200m", "-XX:SweeperThreshold=50",
+        // the default table is too small for a server's classes, and grows late
+        "-XX:+UnlockExperimentalVMOptions", "-XX:SymbolTableSize=1048576");
     public static final String LINE = String.join(" ", OPTIONS);
 
     private ShortRun() {

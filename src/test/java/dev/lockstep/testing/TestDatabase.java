@@ -179,7 +179,13 @@ public final class TestDatabase {
     /** For code that needs a data source. */
     public PGSimpleDataSource dataSource() {
         PGSimpleDataSource source = new PGSimpleDataSource();
-        source.setUrl(url());
+        if (url.equals("jdbc:postgresql://localhost:" + port + "/" + name)) {
+            // setUrl would spell out every default, and Flyway is slow to search such a URL for passwords
+            source.setPortNumbers(new int[] {port});
+            source.setDatabaseName(name);
+        } else {
+            source.setUrl(url);
+        }
         source.setUser(Objects.toString(source.getUser(), "postgres"));
         source.setPassword(password);
         return source;

@@ -32,7 +32,7 @@ final class LaunchedServer {
     /** For a server that runs for minutes: little compiling, few collections and page faults, and no verification of its own classes. */
     private static final String JAVA_OPTS = String.join(" ", "-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions",
         "-XX:TieredStopAtLevel=1 -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=6000",
-        "-XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=50",
+        "-XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=50 -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576",
         "-Xms512m -Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UseTransparentHugePages -XX:-BytecodeVerificationRemote");
     /**
      * Runs the launcher until it ends or the input does, which happens however this JVM ends. Then it prints the end of the log, and
