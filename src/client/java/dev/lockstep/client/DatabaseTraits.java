@@ -47,7 +47,9 @@ record DatabaseTraits(boolean hasDeferrableConstraints, boolean functionsLeaveSt
 
     private static final String SESSION_STATE = """
         select string_agg(coalesce(pg_catalog.current_setting(name, true), ''), ',')
-        from pg_catalog.string_to_table(?, ',') name where pg_catalog.pg_my_temp_schema() = 0""";
+        from pg_catalog.string_to_table(?, ',') name
+        where not exists (select from pg_catalog.pg_depend
+            where refclassid = 'pg_catalog.pg_namespace'::regclass and refobjid = pg_catalog.pg_my_temp_schema())""";
 
     /** The rollback restores the mode of each constraint, and leaves deferred triggers to the commit. */
     private static final String CHECK_CONSTRAINTS =
@@ -73,7 +75,7 @@ record DatabaseTraits(boolean hasDeferrableConstraints, boolean functionsLeaveSt
         }
     }
 
-    /** The current values of the settings. Null if the session has used temporary tables, whose rows may only last until the commit. */
+    /** The current values of the settings. Null if the session has temporary tables, whose rows may only last until the commit. */
     @Nullable String sessionState(Connection connection) throws SQLException {
         return query(connection, SESSION_STATE);
     }
