@@ -18,9 +18,11 @@
     <test.includes>**/*IT.java</test.includes>
     <test.directory>${output.directory}/it-${surefire.forkNumber}</test.directory>
     <!-- the optimising compiler costs a short test run more than it gains -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=50 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm>
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=50 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576</test.jvm>
     <argLine>${test.jvm}</argLine>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <surefire.printSummary>false</surefire.printSummary>
+    <failsafe.printSummary>false</failsafe.printSummary>
     <maven.main.skip>true</maven.main.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -144,7 +146,7 @@
         <executions><execution><id>default-test</id><phase>${test.unit.phase}</phase></execution></executions>
         <configuration>
           <includes><include>**/*Test.java</include></includes>
-          <forkCount>2</forkCount>
+          <forkCount>3</forkCount>
           <basedir>${top.directory}</basedir>
           <workingDirectory>${top.directory}</workingDirectory>
           <reportsDirectory>${output.directory}/surefire-reports</reportsDirectory>
@@ -224,14 +226,14 @@
             <id>skipped</id><phase>post-integration-test</phase><goals><goal>exec</goal></goals>
             <configuration>
               <executable>${java.home}/bin/java</executable>
-              <arguments><argument>../build/SkippedTests.java</argument><argument>${output.directory}</argument></arguments>
+              <arguments><argument>-XX:TieredStopAtLevel=1</argument><argument>../build/SkippedTests.java</argument><argument>${output.directory}</argument></arguments>
             </configuration>
           </execution>
           <execution>
             <id>costs</id><phase>post-integration-test</phase><goals><goal>exec</goal></goals>
             <configuration>
               <executable>${java.home}/bin/java</executable>
-              <arguments><argument>../build/TestCosts.java</argument><argument>${output.directory}</argument></arguments>
+              <arguments><argument>-XX:TieredStopAtLevel=1</argument><argument>../build/TestCosts.java</argument><argument>${output.directory}</argument></arguments>
             </configuration>
           </execution>
         </executions>
@@ -244,7 +246,11 @@
     <profile>
       <id>full</id>
       <activation><property><name>it.test</name></property></activation>
-      <properties><test.tier>full</test.tier><test.wildfly.phase>pre-integration-test</test.wildfly.phase></properties>
+      <properties>
+        <test.tier>full</test.tier>
+        <test.wildfly.phase>pre-integration-test</test.wildfly.phase>
+        <failsafe.printSummary>true</failsafe.printSummary>
+      </properties>
     </profile>
     <!-- another name for `mvn verify` -->
     <profile><id>quick</id></profile>
