@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
@@ -25,7 +23,6 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** An application beside Lockstep stores entities with its own persistence provider, in one transaction with its steps. */
 @ArquillianTest
-@FullTier(Cost.DEPLOYMENTS)
 class CallerEntitiesIT {
     private static final String HIBERNATE = "org.hibernate.jpa.HibernatePersistenceProvider";
     private static final String HIBERNATE_FILES =

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Management;
 import dev.lockstep.testing.TestDatabase;
@@ -30,7 +28,6 @@ import org.junit.jupiter.api.Test;
  * undeployment.
  */
 @ArquillianTest
-@FullTier(Cost.DEPLOYMENTS)
 class DeploymentsIT {
     private static final int ROUNDS = Integer.getInteger("worker.rounds", 6);
 

@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.console.Browser;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.ServerProcess;
@@ -30,7 +28,6 @@ import org.openqa.selenium.Keys;
  * One server with three cells. Each cell numbers its queues and partitions from 1, so what belongs to one would be taken for something of
  * another if anything in the server mixed them up.
  */
-@FullTier(Cost.STARTS)
 class CellsIT {
     private static final String FIRST = "lockstep";
 

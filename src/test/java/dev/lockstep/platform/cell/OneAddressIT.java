@@ -8,8 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.FreePorts;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.HaProxy;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Http.Response;
@@ -44,7 +42,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @ArquillianTest
 @RunAsClient
-@FullTier(Cost.STARTS)
 class OneAddressIT {
     private static final String IN_EU = "5b0f3c8e-6f5d-4a77-8a5e-1f2f4f6a7b01";
     private static final String IN_US = "9c4e1d20-3b7a-4f58-b6d1-7e8a9c0b1d02";

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.testing.FullTier;
 import dev.lockstep.testing.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** If the database admits no session, health and the log say why in its words. */
-@FullTier(FullTier.Cost.WAITS)
 class RefusedLoginIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String DISCONNECT =

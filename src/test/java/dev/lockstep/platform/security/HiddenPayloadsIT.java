@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.console.Browser;
 import dev.lockstep.platform.security.Routes.Route;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.TokensAndCells;
@@ -29,7 +27,6 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.openqa.selenium.Keys;
 
 /** A server that hides payloads from callers that may only read. */
-@FullTier(Cost.STARTS)
 class HiddenPayloadsIT {
     /** The name of everything that the test creates, so that the parameters of a route lead to it. */
     private static final String NAME = "accounts";

@@ -11,8 +11,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.step.PayloadMapper;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.worker.PunctualHandler;
@@ -30,7 +28,6 @@ import org.junit.jupiter.api.Test;
 
 /** An application works, or is told at its deployment what to change. */
 @ArquillianTest
-@FullTier(Cost.DEPLOYMENTS)
 class ApplicationSetupIT extends SetupCase {
     private static final String SOURCE = """
         <data-source>

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.worker.BesideArchive;
 import dev.lockstep.worker.beside.BesideHandlers;
@@ -22,7 +20,6 @@ import org.junit.jupiter.api.Test;
 
 /** Applications in which nothing of Lockstep runs, because of how they depend on it. Lockstep finds them from outside. */
 @ArquillianTest
-@FullTier(Cost.DEPLOYMENTS)
 class WildFlySetupIT extends SetupCase {
     private static final String STRUCTURE = "jboss-deployment-structure.xml";
     private static final String EJB_MODULE = "<ejb-jar xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'/>";
