@@ -99,6 +99,9 @@ final class HandlerRun {
      * transaction, and may come before a failure is recorded. Then the failure counts only if the message is the next one again.
      */
     private JsonNode overtake(Got got, Lease lease, Ack result, boolean holdsLock) {
+        // seen only after a seek, the dead letter of an expired message would mean that the group has reached it again
+        List<Letters.Seen> letters = history.queue.deadLetters();
+        history.tell(model -> model.letters.learn(letters));
         history.tell(model -> {
             if (holdsLock && (result.status() == Status.COMPLETED || model.either())) {
                 finish(model, group, got, lease, result);

@@ -83,7 +83,8 @@ final class Letters {
         return filed.remove(place).message();
     }
 
-    void compare(List<Seen> all) {
+    /** Each of these must be a dead letter. Others may be missing, because a regular handler goes on while its last result is settled. */
+    void learn(List<Seen> all) {
         for (Seen seen : all) {
             Place place = seen.place();
             require(filed.containsKey(place) || expired.containsKey(place), "%s is a dead letter: %s", place, seen.error());
@@ -91,6 +92,10 @@ final class Letters {
             require(seen.error().contains(letter.error()), "the dead letter %s says '%s', not '%s'", place, seen.error(), letter.error());
             filed.put(place, new Letter(letter.message(), "", true));
         }
+    }
+
+    void compare(List<Seen> all) {
+        learn(all);
         List<Place> places = all.stream().map(Seen::place).toList();
         require(places.size() == filed.size(), "the dead letters are %s", places);
     }
