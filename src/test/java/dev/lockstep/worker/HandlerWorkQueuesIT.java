@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.Leases;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
 import java.sql.Connection;
@@ -96,6 +97,24 @@ class HandlerWorkQueuesIT {
             found -> !found.isEmpty()).get(0);
         assertTrue(broker.http().post("/api/v1/resources/partitions/" + partition + "/retry", Map.of("consumerGroup", "workers")).json()
             .get("wasDelayed").asBoolean());
+    }
+
+    @Test
+    void aHandlerThatHasLostItsLeaseCommitsNothing() throws SQLException {
+        use("scripted");
+        String atGate = "select count(*) from pg_locks where objid = 3502";
+        try (Connection gate = database.open()) {
+            gate.createStatement().execute("select pg_advisory_lock(3502)");
+            push(null, List.of(insert + "gate:3502|completed;" + insert + "completed"));
+            ScriptedMessages.await().until(() -> database.number(atGate) == 2);
+
+            Leases.end(queue);
+            push(null, List.of("completed"));
+            assertEquals(List.of("2"), awaitAttempts(1));
+        }
+
+        ScriptedMessages.await().until(() -> database.number(atGate) == 0);
+        assertEquals(List.of("2"), awaitAttempts(1));
     }
 
     @Test
