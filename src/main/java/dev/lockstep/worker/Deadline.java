@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class Deadline implements Synchronization {
-    private record Running(int seconds, long since, Runnable endWork, Consumer<Throwable> settle) {
+    private record Running(int seconds, long since, Runnable askToStop, Runnable endWork, Consumer<Throwable> settle) {
     }
 
     private final Thread thread = Thread.currentThread();
@@ -27,13 +27,14 @@ final class Deadline implements Synchronization {
     private boolean expired;
 
     /**
-     * Starts the clock. At the expiry, the two actions run in this order.
+     * Starts the clock. At the expiry, the actions run in this order.
      *
+     * @param askToStop comes first, so that the handler can tell why its statement fails or its thread is interrupted
      * @param endWork ends the transaction in the database; left out if the JTA transaction has ended
      * @param settle gets an exception with the stack of the handler's thread
      */
-    void start(int seconds, Runnable endWork, Consumer<Throwable> settle) {
-        running = new Running(seconds, System.nanoTime(), endWork, settle);
+    void start(int seconds, Runnable askToStop, Runnable endWork, Consumer<Throwable> settle) {
+        running = new Running(seconds, System.nanoTime(), askToStop, endWork, settle);
     }
 
     /** Whether it is time to call {@link #expire}. It never waits. */
@@ -75,6 +76,7 @@ final class Deadline implements Synchronization {
                 expired = true;
                 timeout = new TimeoutException("the handler timed out after " + late.seconds() + " s");
                 timeout.setStackTrace(thread.getStackTrace());
+                late.askToStop().run();
                 if (!ended.isDone()) {
                     late.endWork().run();
                 }

@@ -125,9 +125,12 @@ final class HandlerCall {
             .orElseGet(() -> dispositionOf(thrown));
     }
 
-    /** For a handler that is still running at its timeout. Asks it to stop. */
-    Disposition timeOut(Throwable timeout) {
+    void askToStop() {
         timedOut = true;
+    }
+
+    /** For a handler that is still running at its timeout. */
+    Disposition timeOut(Throwable timeout) {
         return isStopping() ? Disposition.abandoned("stopped: " + timeout.getMessage()) : failed(timeout.getMessage(), timeout);
     }
 

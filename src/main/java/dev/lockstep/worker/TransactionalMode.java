@@ -76,7 +76,7 @@ public class TransactionalMode {
         int seconds = transaction.timeoutSeconds(plan.timeoutSeconds());
         if (seconds > 0) {
             transaction.register(deadline);
-            deadline.start(seconds, () -> {
+            deadline.start(seconds, () -> work.last().askToStop(), () -> {
                 work.reserve();
                 work.session().disconnect();
             }, settle);

@@ -16,7 +16,8 @@ class DeadlineTest {
     private final Deadline deadline = new Deadline();
 
     private void start() {
-        deadline.start(2, () -> done.add("disconnected"), timeout -> done.add("settled"));
+        deadline.start(2, () -> done.add(Thread.currentThread().isInterrupted() ? "asked too late" : "asked"),
+            () -> done.add("disconnected"), timeout -> done.add("settled"));
     }
 
     private void expire() {
@@ -54,9 +55,9 @@ class DeadlineTest {
         assertFalse(deadline.meet());
         assertFalse(Thread.interrupted());
         assertFalse(deadline.unlessExpired(() -> done.add("took another")));
-        assertEquals(List.of("disconnected", "settled"), done);
+        assertEquals(List.of("asked", "disconnected", "settled"), done);
         deadline.afterCompletion(Status.STATUS_ROLLEDBACK);
-        assertEquals(List.of("disconnected", "settled", "freed"), done);
+        assertEquals(List.of("asked", "disconnected", "settled", "freed"), done);
     }
 
     @Test
@@ -66,7 +67,7 @@ class DeadlineTest {
         expire();
 
         assertFalse(deadline.meet());
-        assertEquals(List.of("settled", "freed"), done);
+        assertEquals(List.of("asked", "settled", "freed"), done);
     }
 
     @Test
