@@ -7,11 +7,14 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
 
 /** Lets one side work in turns, and checks that each job left one row and one follow-up. */
 final class JobTurns {
     private static final int FIRST_TURN = 1000;
+    private static final Duration SAMPLE = Duration.ofMillis(250);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
 
     private final Bench bench;
     private final Jobs jobs;
@@ -27,7 +30,19 @@ final class JobTurns {
         double seconds = 0;
         while (seconds < length.toSeconds()) {
             seconds += turn(Duration.ofSeconds(Math.min(length.toSeconds(), 3))).seconds();
+            awaitCompilers();
         }
+    }
+
+    /** Under full load a JIT compiler gets so little CPU that it would work on into the measured turns, of both sides. */
+    private void awaitCompilers() throws SQLException {
+        Usage used;
+        long end = System.nanoTime() + MAX_PAUSE.toNanos();
+        do {
+            Usage before = bench.usage();
+            LockSupport.parkNanos(SAMPLE.toNanos());
+            used = bench.usage().minus(before);
+        } while (used.serverCpu() + used.clientCpu() > SAMPLE.toMillis() / 2000.0 && System.nanoTime() - end < 0);
     }
 
     /** Adds as many jobs as take about so long, and measures from the first row to the last. */
