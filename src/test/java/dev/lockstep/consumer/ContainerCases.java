@@ -1,11 +1,9 @@
 package dev.lockstep.consumer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.lockstep.testing.FullTier;
 import dev.lockstep.testing.FullTier.Cost;
-import dev.lockstep.testing.Http;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;
 
@@ -27,11 +25,11 @@ public interface ContainerCases extends Cases {
 
     @Test
     default void aSecondTransactionCommitsOnce() {
-        assumeTrue(Http.contextRoot().isEmpty(), "Payara does not report a second transaction");
         variants().with(Trait.SHARED).each(run -> {
             String increment = increment(run);
-            run.startSharing().push("sql:" + increment, "newTransaction:" + increment).assertCommitted("0@1", "1@1");
-            assertEquals(2, run.database.number("select attempt from public.consumer_row where run = ?", "counter-" + run.id));
+            run.startSharing().push("sql:" + increment, "newTransaction:" + increment + "; newTransaction:" + increment)
+                .assertCommitted("0@1", "1@1");
+            assertEquals(3, run.database.number("select attempt from public.consumer_row where run = ?", "counter-" + run.id));
         });
     }
 
