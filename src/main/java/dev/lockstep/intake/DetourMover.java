@@ -4,6 +4,8 @@ import dev.lockstep.append.DueMessages.Scope;
 import dev.lockstep.platform.OwnThreads;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.FailureLog;
+import dev.lockstep.platform.security.Caller;
+import dev.lockstep.ready.ReadinessIndexes;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -49,6 +51,9 @@ public class DetourMover {
     private Transactions transactions;
     @Inject
     private OwnThreads factory;
+
+    @Inject
+    private ReadinessIndexes consumers;
 
     /** What waits for the next transaction. A queue is in here as long as its thread runs. */
     private final Map<String, Deque<Parcel>> waiting = new HashMap<>();
@@ -119,17 +124,35 @@ public class DetourMover {
 
     private void moveAll(String queue) {
         for (List<Parcel> parcels = next(queue); !parcels.isEmpty(); parcels = next(queue)) {
-            long gatherUntil = System.nanoTime() + GATHER_NANOS;
+            List<IntakeRow> rows = parcels.stream().flatMap(parcel -> parcel.rows().stream()).toList();
+            long start = System.nanoTime();
             try {
-                move(queue, parcels.stream().flatMap(parcel -> parcel.rows().stream()).toList());
+                move(queue, rows);
             } catch (RuntimeException | Error e) {
                 FAILURES.add(queue, e);
             }
             parcels.forEach(parcel -> parcel.arrived().complete(true));
             if (parcels.stream().noneMatch(Parcel::isUrgent)) {
-                LockSupport.parkNanos(gatherUntil - System.nanoTime());
+                LockSupport.parkNanos(start + GATHER_NANOS - System.nanoTime());
+                Gathering gathering = Gathering.after(rows, start);
+                while (gathering.continues(System.nanoTime(), this::isAwaited)) {
+                    LockSupport.parkNanos(GATHER_NANOS);
+                }
             }
         }
+    }
+
+    /** It throws nothing, because the queue's thread must go on. */
+    private boolean isAwaited(String queue) {
+        try {
+            return hasUrgent(queue) || consumers.hasWaiting(Caller.DEFAULT_TENANT, queue);
+        } catch (RuntimeException undeployed) {
+            return true;
+        }
+    }
+
+    private synchronized boolean hasUrgent(String queue) {
+        return Objects.requireNonNull(waiting.get(queue)).stream().anyMatch(Parcel::isUrgent);
     }
 
     /** Outlasts an outage, so that later messages stay behind these. A failure of the messages themselves is left to the job. */

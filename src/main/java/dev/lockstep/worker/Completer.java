@@ -1,10 +1,13 @@
 package dev.lockstep.worker;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finishes messages whose slots have gone on to the next: with a settlement in regular mode, or with the report of a transaction whose
@@ -12,34 +15,34 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class Completer {
-    private final Executor threads;
-    private final IntSupplier most;
-    private final Consumer<Throwable> failed;
-    private int pending;
+    /** A report holds neither a lease nor a connection. The more may wait, the more pushes are appended together. */
+    private static final int REPORTS_PER_SLOT = 8;
 
-    /** {@code most} limits the number of pending completions. */
-    Completer(Executor threads, IntSupplier most, Consumer<Throwable> failed) {
+    private final Executor threads;
+    private final IntSupplier slots;
+    private final Consumer<Throwable> failed;
+    private final Deque<Runnable> ready = new ArrayDeque<>();
+    private int pending;
+    private int running;
+
+    /** At most as many completions run at once as the handler has {@code slots}. */
+    Completer(Executor threads, IntSupplier slots, Consumer<Throwable> failed) {
         this.threads = threads;
-        this.most = most;
+        this.slots = slots;
         this.failed = failed;
     }
 
     /** Completes a message in another thread. Blocks while too many are pending, unless the thread is interrupted. */
     void submit(Runnable rest) {
-        after(CompletableFuture.completedFuture(true), rest);
+        enter(1);
+        start(rest);
     }
 
-    /** Like {@link #submit}, but only after the condition has completed. */
+    /** Like {@link #submit}, for a report that must wait for a condition. With one slot, the reports stay in order. */
     @SuppressWarnings("FutureReturnValueIgnored") // the action throws nothing
-    void after(CompletableFuture<?> condition, Runnable rest) {
-        enter();
-        condition.whenComplete((any, failure) -> {
-            try {
-                threads.execute(() -> run(rest));
-            } catch (RuntimeException | Error noThread) {
-                run(rest);
-            }
-        });
+    void after(CompletableFuture<?> condition, Runnable report) {
+        enter(slots.getAsInt() == 1 ? 1 : REPORTS_PER_SLOT);
+        condition.whenComplete((any, failure) -> start(report));
     }
 
     synchronized boolean isDone() {
@@ -47,9 +50,13 @@ final class Completer {
     }
 
     /** Blocks while too many completions are pending. With one slot, this keeps the settlements in order. */
-    synchronized void awaitRoom() {
+    void awaitRoom() {
+        awaitRoom(1);
+    }
+
+    private synchronized void awaitRoom(int perSlot) {
         try {
-            while (pending >= most.getAsInt()) {
+            while (pending >= perSlot * slots.getAsInt()) {
                 wait();
             }
         } catch (InterruptedException e) {
@@ -57,23 +64,50 @@ final class Completer {
         }
     }
 
-    private synchronized void enter() {
-        awaitRoom();
+    private synchronized void enter(int perSlot) {
+        awaitRoom(perSlot);
         pending++;
     }
 
-    private void run(Runnable rest) {
+    private void start(Runnable rest) {
+        synchronized (this) {
+            if (running >= slots.getAsInt()) {
+                ready.add(rest);
+                return;
+            }
+            running++;
+        }
         try {
-            rest.run();
-        } catch (RuntimeException | Error e) {
-            failed.accept(e);
-        } finally {
-            leave();
+            threads.execute(() -> runFrom(rest));
+        } catch (RuntimeException | Error noThread) {
+            runFrom(rest);
         }
     }
 
-    private synchronized void leave() {
+    private void runFrom(Runnable first) {
+        for (Runnable rest = first; rest != null; rest = leaveAndTakeNext()) {
+            try {
+                rest.run();
+            } catch (RuntimeException | Error e) {
+                report(e);
+            }
+        }
+    }
+
+    private void report(Throwable failure) {
+        try {
+            failed.accept(failure);
+        } catch (RuntimeException | Error ignored) {
+            // with a full heap even logging fails, and the other completions must still run
+        }
+    }
+
+    private synchronized @Nullable Runnable leaveAndTakeNext() {
         pending--;
         notifyAll();
+        if (ready.isEmpty()) {
+            running--;
+        }
+        return ready.poll();
     }
 }
