@@ -1,5 +1,6 @@
 package dev.lockstep.client;
 
+import dev.lockstep.internal.SqlEffect;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -41,9 +42,10 @@ record DatabaseTraits(boolean hasDeferrableConstraints, boolean functionsLeaveSt
             select pg_catalog.pg_get_ruledef(oid) from pg_catalog.pg_rewrite
             where oid >= 16384 and ev_action::text ~ ':funcid (2077|3294) ')
         select exists (select from pg_catalog.pg_constraint where condeferrable and connamespace not in (table own)),
-            exists (select from code where source ~* 'set_config|set[[:space:]]+(local|role)|create[[:space:]]+temp'),
+            exists (select from code where source ~* '%s'),
             (select string_agg(distinct found[2], ',') from code, regexp_matches(source,
-                '(current_setting|set_config|set[[:space:]]+local)[[:space:](''"]+([[:alnum:]_]+[.][[:alnum:]_.]+)', 'gi') found)""";
+                '(current_setting|set_config|set[[:space:]]+local)[[:space:](''"]+([[:alnum:]_]+[.][[:alnum:]_.]+)', 'gi') found)"""
+        .formatted(SqlEffect.SOURCE_THAT_LEAVES_STATE);
 
     private static final String SESSION_STATE = """
         select string_agg(coalesce(pg_catalog.current_setting(name, true), ''), ',')

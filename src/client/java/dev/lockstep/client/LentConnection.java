@@ -1,5 +1,6 @@
 package dev.lockstep.client;
 
+import dev.lockstep.internal.SqlEffect;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -74,6 +74,11 @@ public class HeldRepository extends PipelineRepository {
             return new DatabaseSession(row.getString("session"), driver.getParameterStatus("application_name"), row.getInt("pid"), driver);
         }
 
+        /** Whether it may have had temporary tables when the transaction began. */
+        public boolean hasTemporarySchema() {
+            return !settings.endsWith("|0");
+        }
+
         boolean beganAs(String role) {
             return settings.startsWith(role + "|");
         }

@@ -1,5 +1,6 @@
 package dev.lockstep.worker;
 
+import dev.lockstep.hold.StatementWatch;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.step.Expiry;
 import dev.lockstep.step.Json;
@@ -34,6 +35,7 @@ final class CallContext implements HandlerContext {
     private final ContextSteps steps;
     private final HandlerSqlRepository statements;
     private volatile boolean closed;
+    private @Nullable StatementWatch watch;
     private Optional<Disposition> refusal = Optional.empty();
 
     CallContext(Message message, int attempt, Signals signals, HandlerOutput output, Caller caller,
@@ -55,6 +57,10 @@ final class CallContext implements HandlerContext {
      * @param hasTransaction whether the current thread has the handler's transaction; null in regular mode
      */
     record Signals(BooleanSupplier stopRequested, BooleanSupplier leaseLost, @Nullable BooleanSupplier hasTransaction) {
+    }
+
+    void reportStatementsTo(@Nullable StatementWatch newWatch) {
+        watch = newWatch;
     }
 
     void close() {
@@ -168,7 +174,7 @@ final class CallContext implements HandlerContext {
             output.endTransaction();
         }
         try {
-            return statement.get();
+            return watch == null ? statement.get() : watch.run(sql, statement);
         } catch (RuntimeException e) {
             output.endTransaction();
             throw e;

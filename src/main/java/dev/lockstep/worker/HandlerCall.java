@@ -2,6 +2,7 @@ package dev.lockstep.worker;
 
 import dev.lockstep.claim.PoppedMessage;
 import dev.lockstep.hold.HeldMessage;
+import dev.lockstep.hold.StatementWatch;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.security.Caller;
@@ -88,21 +89,27 @@ final class HandlerCall {
 
     /** Calls the handler. The thread must be in a request of its application. */
     Disposition run() {
-        return activity.during(message, attempt(), this::call);
+        return run(null);
     }
 
-    private Disposition call() {
+    /** The same, with a watch for the statements of its context. */
+    Disposition run(StatementWatch watch) {
+        return activity.during(message, attempt(), () -> call(watch));
+    }
+
+    private Disposition call(StatementWatch watch) {
         fire(Kind.STARTED, null, null);
         AtomicReference<String> leak = new AtomicReference<>();
-        Disposition returned = application.call("the handler", this::invoke, leak::set);
+        Disposition returned = application.call("the handler", () -> invoke(watch), leak::set);
         boolean counts = returned.failed() || returned.action() == Disposition.Action.DEAD_LETTER;
         return leak.get() == null || counts ? returned : spoilt(leak.get());
     }
 
-    private Disposition invoke() {
+    private Disposition invoke(StatementWatch watch) {
         services.metrics().begin();
         Signals own = new Signals(() -> timedOut || signals.stopRequested().getAsBoolean(), signals.leaseLost(), signals.hasTransaction());
         CallContext context = new CallContext(message, attempt(), own, output, caller, services.steps(), services.sql());
+        context.reportStatementsTo(watch);
         try {
             Disposition returned = Disposition.of(handler.handler().onMessage(message, context), plan.retry(), countedAttempt());
             return returned.keepsWork() ? context.refusal().orElse(returned) : returned;

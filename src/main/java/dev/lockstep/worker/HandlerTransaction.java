@@ -137,7 +137,7 @@ final class HandlerTransaction {
         if (shared != null && calls.size() > 1) {
             shared.beginMessage();
         }
-        Disposition returned = conflict().orElseGet(call::run);
+        Disposition returned = conflict().orElseGet(() -> call.run(shared == null ? null : shared.statements()));
         if (worker.isAbandoned() || !deadline.unlessExpired(() -> true)) {
             return Disposition.abandoned("stopped");
         }

@@ -2,6 +2,9 @@ package dev.lockstep.worker;
 
 import dev.lockstep.hold.HeldRepository.DatabaseSession;
 import dev.lockstep.hold.SharedSessionRepository;
+import dev.lockstep.hold.StatementWatch;
+import dev.lockstep.hold.StoredCodeRepository;
+import dev.lockstep.platform.database.ConnectionActivity;
 import dev.lockstep.platform.database.NewTransactionService;
 import dev.lockstep.platform.jta.AttachmentRepository;
 import dev.lockstep.platform.jta.ServerTransactions;
@@ -30,8 +33,8 @@ final class TransactionSharing {
     private static final long LOCK_CHECK_INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
     /** The beans that all handlers use. */
-    record Services(ServerTransactions server, SharedSessionRepository sessions, NewTransactionService otherTransaction,
-                    WorkerTransactionService transaction) {
+    record Services(ServerTransactions server, SharedSessionRepository sessions, StoredCodeRepository storedCode,
+                    NewTransactionService otherTransaction, WorkerTransactionService transaction) {
     }
 
     private final String handler;
@@ -75,16 +78,25 @@ final class TransactionSharing {
         private final DatabaseSession session;
         private final AttachmentRepository attachments;
         private final SuspensionWatch suspensions;
+        private final StatementWatch statements;
         private final AtomicBoolean isChecking = new AtomicBoolean();
         private volatile long checkedAt = System.nanoTime();
         private volatile @Nullable String conflict;
         private boolean hasEnded;
+        private boolean hasReset;
+        private boolean hasSkippedReset;
 
         private Shared(Transaction jta, DatabaseSession session) {
             this.session = session;
             services.transaction().register(this);
             this.attachments = new AttachmentRepository(jta, this);
             this.suspensions = new SuspensionWatch(jta, () -> giveUp("a second transaction"));
+            this.statements = new StatementWatch(new ConnectionActivity(session.driver()));
+            statements.beginMessage();
+        }
+
+        StatementWatch statements() {
+            return statements;
         }
 
         /** Flushes and clears the entities of a message. Returns whether another message may follow, and throws if the flush fails. */
@@ -97,21 +109,34 @@ final class TransactionSharing {
 
         /** Does in the database what a commit of the previous message would have done. A failure becomes a {@link #conflict}. */
         void beginMessage() {
-            boolean isFirstReset = !open.contains(this);
             watch();
             try {
+                boolean isUnchanged = statements.wasPlain() && !session.hasTemporarySchema() && !services.storedCode().mayLeaveState();
                 services.sessions().checkDeferredConstraints();
-                if (!services.sessions().resetSettings(session, isFirstReset)) {
-                    giveUp("a role, a setting or a temporary table of the database session");
+                if (isUnchanged) {
+                    hasSkippedReset = true;
+                } else {
+                    resetSettings();
                 }
+                statements.beginMessage();
             } catch (RuntimeException e) {
                 conflict = Disposition.text(e);
             }
         }
 
+        private void resetSettings() {
+            if (!services.sessions().resetSettings(session, !hasReset)) {
+                giveUp("a role, a setting or a temporary table of the database session");
+            }
+            hasReset = true;
+        }
+
         /** No further message follows. */
         void beginCommit() {
             suspensions.expectCommit();
+            if (hasSkippedReset) {
+                services.storedCode().confirmWithNext();
+            }
         }
 
         /** Why the transaction must roll back, so that its messages run one by one; null if it may commit. */

@@ -5,6 +5,7 @@ import dev.lockstep.hold.HeldMessages;
 import dev.lockstep.hold.LeaseRenewals;
 import dev.lockstep.hold.LeaseService;
 import dev.lockstep.hold.SharedSessionRepository;
+import dev.lockstep.hold.StoredCodeRepository;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.configuration.Setting;
@@ -90,6 +91,9 @@ public class WorkerRuntime extends HandlerHost {
     private ServerTransactions server;
     @Inject
     private SharedSessionRepository sessions;
+
+    @Inject
+    private StoredCodeRepository storedCode;
     @Inject
     private NewTransactionService otherTransaction;
     @Inject
@@ -127,7 +131,8 @@ public class WorkerRuntime extends HandlerHost {
     private void deployInCell(HandlerDeployment deployment, List<DeployedHandler> handlers) {
         Worker.Services services = new Worker.Services(transactional, regular,
             new MessageSource.Services(messages, leases, renewals, releases, transaction, pulls),
-            new HandlerCall.Services(steps, sql, metrics), new TransactionSharing.Services(server, sessions, otherTransaction, transaction), threads,
+            new HandlerCall.Services(steps, sql, metrics),
+            new TransactionSharing.Services(server, sessions, storedCode, otherTransaction, transaction), threads,
             Cell.bound(threads::isSuspended)::get);
         List<Worker> workers = handlers.stream().map(handler -> {
             HandlerPlan plan = HandlerPlan.of(handler.type(), handler.options());

@@ -1,4 +1,4 @@
-package dev.lockstep.client;
+package dev.lockstep.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -16,7 +16,7 @@ class SqlEffectTest {
     @ParameterizedTest
     @ValueSource(strings = {"SET LOCAL ROLE clerk", "-- why\n /* and\nhow */ set constraints all deferred", "select 1;reset all",
         "select pg_catalog.set_config(?, ?, true)", "create temp table t () on commit drop", "select 1 into temporary t", "notify shop",
-        "declare c cursor for select 1", "do $$ begin end $$"})
+        "declare c cursor for select 1", "do $$ begin end $$", "execute prepared_earlier", "update pg_settings set setting = ?"})
     void theseEndTheSharedTransaction(String sql) {
         assertEquals(SqlEffect.LEAVES_STATE, SqlEffect.of(sql));
     }
