@@ -82,7 +82,8 @@ public final class AttachmentRepository {
      */
     public Optional<String> detach() {
         Optional<String> obstacle = findObstacle();
-        List<EntityManager> used = contexts.stream().filter(AttachmentRepository::mayHaveEntities).toList();
+        List<EntityManager> used = new ArrayList<>(contexts);
+        used.removeIf(context -> !mayHaveEntities(context));
         if (obstacle.isEmpty() && !used.isEmpty()) {
             used.forEach(EntityManager::flush);
             // entity callbacks may have attached more
@@ -110,14 +111,25 @@ public final class AttachmentRepository {
             return Optional.of(others.get(0) instanceof Synchronization callback ? "the synchronization " + callback.getClass().getName()
                 : "a transaction-scoped bean or resource");
         }
-        return flushes > contexts.size() || contexts.stream().anyMatch(AttachmentRepository::isCustomized)
-            ? Optional.of("a persistence context that the application manages or has configured") : Optional.empty();
+        boolean isCustomized = flushes > contexts.size();
+        for (EntityManager context : contexts) {
+            isCustomized |= isCustomized(context);
+        }
+        return isCustomized ? Optional.of("a persistence context that the application manages or has configured") : Optional.empty();
     }
 
     private static boolean isCustomized(EntityManager context) {
         return !context.isJoinedToTransaction() || context.getFlushMode() != FlushModeType.AUTO || (context instanceof Session session
-            && (session.isDefaultReadOnly()
-                || session.getSessionFactory().getDefinedFilterNames().stream().anyMatch(name -> session.getEnabledFilter(name) != null)));
+            && (session.isDefaultReadOnly() || hasFilter(session)));
+    }
+
+    private static boolean hasFilter(Session session) {
+        for (String name : session.getSessionFactory().getDefinedFilterNames()) {
+            if (session.getEnabledFilter(name) != null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** With an XA resource, Payara hands its synchronizations to another object. */
@@ -145,7 +157,9 @@ public final class AttachmentRepository {
         } else if (kind.isFlush()) {
             flushes++;
         } else if (!kind.fields().isEmpty()) {
-            kind.fields().forEach(field -> visitField(field, attachment));
+            for (Field field : kind.fields()) {
+                visitField(field, attachment);
+            }
         } else if (!kind.isInvisible() && !initial.contains(identity) && !kindOf(identity).isInvisible()) {
             others.add(identity);
         }
@@ -166,7 +180,9 @@ public final class AttachmentRepository {
                 }
             });
         } else if (value instanceof Collection<?> all) {
-            all.forEach(one -> visit(one, one));
+            for (Object one : all) {
+                visit(one, one);
+            }
         } else if (value != null) {
             visit(value, value);
         }
