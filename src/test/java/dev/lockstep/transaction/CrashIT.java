@@ -97,6 +97,31 @@ class CrashIT {
         assertEquals(2, new Broker(server.http()).drain("lost").size());
     }
 
+    /** The lease is on the disk, but no consumer has learnt of it. */
+    @Test
+    void aPopWhoseCommitIsUnknownLeavesNoLease() {
+        ServerProcess server = ServerProcess.shared();
+        TestDatabase database = server.database();
+        Broker broker = new Broker(server.http());
+        String pop = "/api/v1/pop/queue/unconfirmed?leaseSeconds=3600";
+        broker.push("unconfirmed", "p", null, 0);
+        broker.ack(Broker.messages(server.http().get(pop)).get(0), "completed");
+        broker.push("unconfirmed", "p", null, 1);
+        configure(database, "set synchronous_standby_names = 'none'");
+        try {
+            database.execute("checkpoint");
+            CompletableFuture<Response> lost = CompletableFuture.supplyAsync(() -> server.http().get(pop));
+            Awaitility.await("the commit").until(() -> database.number("""
+                select count(pg_terminate_backend(pid)) from pg_stat_activity where wait_event = 'SyncRep' and pid in (
+                    select pid from pg_locks where relation = 'lockstep.cursor'::regclass and mode = 'RowExclusiveLock')""") > 0);
+            assertEquals(503, lost.join().status());
+        } finally {
+            configure(database, "reset synchronous_standby_names");
+        }
+        Response again = Awaitility.await("the release").until(() -> server.http().get(pop), response -> response.status() == 200);
+        assertEquals(1, Broker.messages(again).get(0).get("data").asInt());
+    }
+
     private static void configure(TestDatabase database, String change) {
         database.execute("alter system " + change);
         database.execute("select pg_reload_conf()");
