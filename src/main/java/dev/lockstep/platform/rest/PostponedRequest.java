@@ -10,6 +10,7 @@ import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,8 @@ final class PostponedRequest implements AsyncListener {
         context.addListener(this);
         request.setAttribute(ATTRIBUTE, this);
         RunningRequests.add(1);
-        call.awaitTurn().thenRun(() -> context.dispatch(DISPATCH_PATH)).exceptionally(failure -> {
+        CompletableFuture<?> turn = call.awaitTurn().thenCompose(any -> DispatchGate.whenOpen(context));
+        turn.thenRun(() -> context.dispatch(DISPATCH_PATH)).exceptionally(failure -> {
             abandon();
             FailureMapper.logFault(uri, failure);
             return null;

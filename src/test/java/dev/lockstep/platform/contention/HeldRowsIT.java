@@ -145,6 +145,21 @@ class HeldRowsIT {
     }
 
     @Test
+    void aCallGoesOnIfItsTurnComesBeforeItsLastThreadHasReturned() throws SQLException {
+        broker.push(name, "p", "first", 0);
+        Map<String, String> slow = Map.of(SlowDispatches.HEADER, "yes");
+        try (Connection holder = hold(PARTITION, name)) {
+            List<CompletableFuture<Response>> calls = IntStream.range(0, PERMITS + 2).mapToObj(i ->
+                http.sendAsync("POST", "/api/v1/push", Map.of("items", List.of(Broker.item(name, "p", null, i))), slow)).toList();
+            await(() -> Integer.parseInt(http.send("GET", "/api/v1/me", null, slow).header(SlowDispatches.HEADER)) > 0);
+            holder.rollback();
+
+            await(() -> calls.stream().allMatch(CompletableFuture::isDone));
+            assertEquals(Map.of(201, PERMITS + 2L), statuses(calls.stream().map(CompletableFuture::join).toList()));
+        }
+    }
+
+    @Test
     void purgesWaitForAnAckInSql() throws SQLException {
         broker.push(name, "p", "first", 0);
 
