@@ -12,10 +12,11 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class SuspensionWatch implements ServerHook.Listener {
-    /** The containers suspend to create a bean, and Lockstep to commit a batch that has the calls of others too. */
+    /** The containers suspend to create a bean. Lockstep does to enter a request, and to commit a batch that has the calls of others. */
     private static final List<String> EXEMPT_CALLERS = List.of("org.jboss.as.ejb3.tx.LifecycleCMTTxInterceptor",
         "com.sun.ejb.containers.AbstractSingletonContainer$SingletonContextFactory",
         "com.sun.ejb.containers.StatelessSessionContainer$SessionContextFactory",
+        "dev.lockstep.worker.spi.HandlerDeployment.enterTransaction",
         "dev.lockstep.platform.batch.", "dev.lockstep.platform.database.Transactions");
 
     private final BooleanSupplier refusesNew;
@@ -63,7 +64,7 @@ public final class SuspensionWatch implements ServerHook.Listener {
     }
 
     private static boolean isExempt() {
-        return StackWalker.getInstance()
-            .walk(frames -> frames.anyMatch(frame -> EXEMPT_CALLERS.stream().anyMatch(frame.getClassName()::startsWith)));
+        return StackWalker.getInstance().walk(frames -> frames.map(frame -> frame.getClassName() + "." + frame.getMethodName())
+            .anyMatch(caller -> EXEMPT_CALLERS.stream().anyMatch(caller::startsWith)));
     }
 }
