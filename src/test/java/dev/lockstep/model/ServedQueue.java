@@ -40,6 +40,9 @@ final class ServedQueue implements AutoCloseable {
         having bool_or(data_type like 'timestamp%') and bool_or(column_name in ('queue_id', 'partition_id'))
         order by array_position(array['cursor', 'open_message', 'partition'], table_name::text), table_name""";
 
+    /** The job that deletes purged messages locks no partition, only this row. */
+    private static final String AWAIT_SWEEP = "select from lockstep.purged_range where partition_id in (:partitions) for update;";
+
     private static String shifts;
 
     final String name = Broker.unique("model");
@@ -131,7 +134,7 @@ final class ServedQueue implements AutoCloseable {
 
     private static synchronized String shifts() {
         if (shifts == null) {
-            shifts = String.join(";", TestDatabase.ofTestServer().texts(SHIFTS));
+            shifts = AWAIT_SWEEP + String.join(";", TestDatabase.ofTestServer().texts(SHIFTS));
         }
         return shifts;
     }
