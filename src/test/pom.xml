@@ -194,6 +194,7 @@
             <LOCKSTEP_PG_HOST>localhost</LOCKSTEP_PG_HOST>
             <LOCKSTEP_PG_PORT>${surefire.forkNumber}${test.ports}3</LOCKSTEP_PG_PORT>
             <LOCKSTEP_PG_PASSWORD>${test.postgres.password}</LOCKSTEP_PG_PASSWORD>
+            <XDG_CACHE_HOME>${output.directory}/cache</XDG_CACHE_HOME>
           </environmentVariables>
           <systemPropertyVariables>
             <test.tier>${test.tier}</test.tier>

@@ -59,10 +59,29 @@ class LaunchedServerTest {
     }
 
     @Test
+    void anotherBuildOfTheArchiveIsNotTakenFromTheCache() throws Exception {
+        assertFails("one " + classPath.resolve("cache"), packed("echo one $0"));
+        assertFails("two " + classPath.resolve("cache"), packed("echo two $0"));
+    }
+
+    @Test
+    void startsWithoutACacheThatCannotBeWritten() throws Exception {
+        Files.createFile(classPath.resolve("cache"));
+        assertFails("runs in " + temporary, packed("echo runs in $0"));
+    }
+
+    private String packed(String script) throws Exception {
+        Path archive = classPath.resolve("lockstep.tar.gz");
+        Programs.assertSucceeds("tar", "-czf", archive, "-C", classPath, launcher(script).getFileName());
+        return archive.toString();
+    }
+
+    @Test
     void passesNoVariableOfTheShellOn() throws Exception {
         Path seen = classPath.resolve("seen");
         assertFails("its log ends with", launcher("env > '" + seen + "'").toString());
-        assertEquals(List.of(), Files.readAllLines(seen).stream().map(line -> line.split("=")[0]).filter(System.getenv()::containsKey)
+        assertEquals(List.of(), Files.readAllLines(seen).stream().map(line -> line.split("=", 2))
+            .filter(variable -> variable[1].equals(System.getenv(variable[0]))).map(variable -> variable[0])
             .filter(name -> !name.matches("PATH|HOME|LANG|LC_.*|TZ|JAVA_HOME|JAVA_OPTS|PWD|OLDPWD|SHLVL|_")).toList());
     }
 
@@ -112,7 +131,8 @@ class LaunchedServerTest {
 
     private LaunchedServer start(String archive) throws IOException, InterruptedException {
         try (URLClassLoader resources = resources()) {
-            return LaunchedServer.start(new ServerArchive(archive, resources), ServerSettings.read(resources), temporary);
+            return LaunchedServer.start(new ServerArchive(archive, resources), new ServerCache(classPath.resolve("cache")),
+                ServerSettings.read(resources), temporary);
         }
     }
 

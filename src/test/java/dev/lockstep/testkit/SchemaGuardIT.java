@@ -45,7 +45,8 @@ class SchemaGuardIT {
         Map<String, String> settings = Map.of(LaunchedServer.DATABASE_URL, database.url(), "LOCKSTEP_PG_USER", "postgres",
             "LOCKSTEP_PG_PASSWORD", database.password(), "LOCKSTEP_SCHEMA", "queues");
         ServerArchive archive = new ServerArchive(home.toString(), getClass().getClassLoader());
-        String message = assertThrows(IllegalStateException.class, () -> LaunchedServer.start(archive, settings, home)).getMessage();
+        String message = assertThrows(IllegalStateException.class,
+            () -> LaunchedServer.start(archive, new ServerCache(home.resolve("cache")), settings, home)).getMessage();
         assertTrue(message.contains(text), message);
     }
 }

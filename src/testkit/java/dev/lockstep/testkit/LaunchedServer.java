@@ -14,11 +14,9 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The archive's launcher, running in a temporary folder for as long as this JVM does. */
@@ -35,8 +33,8 @@ final class LaunchedServer {
         "-XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=50 -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576",
         "-Xms512m -Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UseTransparentHugePages -XX:-BytecodeVerificationRemote");
     /**
-     * Runs the launcher until it ends or the input does, which happens however this JVM ends. Then it prints the end of the log, and
-     * deletes the folder. Ctrl-C in a terminal must not keep it from that.
+     * Runs the launcher until it ends or the input does, which happens however this JVM ends. Then it prints the end of the log, keeps
+     * the classes of a server that was healthy, and deletes the folder. Ctrl-C in a terminal must not keep it from that.
      */
     private static final String KEEPER = """
         exec 3<&0
@@ -48,6 +46,7 @@ final class LaunchedServer {
         wait $launcher
         kill -9 $reader 2> /dev/null
         tail -n 10 lockstep.log | cut -c 1-400
+        [ -f healthy ] && [ -f "$3" ] && mv -f "$3" "$4.$$" && mv -f "$4.$$" "$4"
         cd / && rm -rf "$2"
         """;
     /** Lockstep's schema and its cells are recognized by one of their tables. */
@@ -74,16 +73,16 @@ final class LaunchedServer {
     private final AtomicBoolean isDatabaseEmpty = new AtomicBoolean(true);
     private String password = "";
 
-    private LaunchedServer(Path home, Path folder, Map<String, String> settings) throws IOException {
+    private LaunchedServer(ServerPrograms programs, Path folder, Map<String, String> settings) throws IOException {
         this.folder = folder;
         this.hasOwnDatabase = !settings.containsKey(DATABASE_URL);
-        ProcessBuilder command = new ProcessBuilder("sh", "-c", KEEPER, "lockstep-keeper", home.toString(), folder.toString())
-            .directory(folder.toFile()).redirectErrorStream(true);
+        ProcessBuilder command = new ProcessBuilder("sh", "-c", KEEPER, "lockstep-keeper", programs.home().toString(), folder.toString(),
+            ServerPrograms.NEW_CLASSES, String.valueOf(programs.classes())).directory(folder.toFile()).redirectErrorStream(true);
         Map<String, String> environment = command.environment();
         // a developer's variables may name a real database
         environment.keySet().removeIf(name -> !name.matches("PATH|HOME|LANG|LC_.*|TZ"));
         environment.put("JAVA_HOME", System.getProperty("java.home"));
-        environment.put("JAVA_OPTS", JAVA_OPTS);
+        environment.put("JAVA_OPTS", JAVA_OPTS + programs.classOptions());
         environment.putAll(settings);
         try (ServerSocket http = freePort(); ServerSocket management = freePort(); ServerSocket database = freePort()) {
             port = http.getLocalPort();
@@ -96,23 +95,31 @@ final class LaunchedServer {
     }
 
     /** Returns when the server is healthy. A start that fails leaves nothing in the temporary folder. */
-    static LaunchedServer start(ServerArchive archive, Map<String, String> settings, Path temporary)
+    static LaunchedServer start(ServerArchive archive, ServerCache cache, Map<String, String> settings, Path temporary)
             throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory(temporary.toAbsolutePath(), "embedded-lockstep-");
+        Path postgres = folder.resolve("data/bin");
+        ServerPrograms programs;
         LaunchedServer server;
         try {
-            Path home = archive.unpack(folder);
+            programs = ServerPrograms.of(archive, cache, folder);
             if (settings.containsKey(DATABASE_URL)) {
-                SchemaGuard.requireNoUpgrade(home, settings);
+                SchemaGuard.requireNoUpgrade(programs.home(), settings);
+            } else {
+                programs.providePostgres(postgres);
             }
-            server = new LaunchedServer(home, folder, settings);
+            server = new LaunchedServer(programs, folder, settings);
         } catch (IOException | InterruptedException | RuntimeException e) {
-            delete(folder);
+            Folders.delete(folder);
             throw e;
         }
         try {
             server.awaitHealthy();
-            server.password = settings.containsKey(DATABASE_URL) ? "" : Files.readString(folder.resolve("data/password"));
+            Files.createFile(folder.resolve("healthy"));
+            if (server.hasOwnDatabase) {
+                server.password = Files.readString(folder.resolve("data/password"));
+                programs.keepPostgres(postgres);
+            }
         } catch (IOException | InterruptedException e) {
             server.stop();
             throw e;
@@ -122,14 +129,6 @@ final class LaunchedServer {
 
     private static ServerSocket freePort() throws IOException {
         return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 
     private void awaitHealthy() throws IOException, InterruptedException {

@@ -5,6 +5,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -15,15 +17,28 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record ServerArchive(String named, ClassLoader resources) {
     static final String PROPERTY = "lockstep.archive";
+    static final String HOME = "home";
     private static final String RESOURCE = "dev/lockstep/testserver/lockstep.tar.gz";
 
     boolean isPresent() {
         return !named.isEmpty() || resources.getResource(RESOURCE) != null;
     }
 
+    boolean isUnpacked() {
+        return !named.isEmpty() && Files.isDirectory(Path.of(named));
+    }
+
+    /** Tells packed archives apart, also two builds of one version. */
+    String checksum() throws IOException {
+        try (CheckedInputStream archive = new CheckedInputStream(open(), new CRC32C())) {
+            long size = archive.transferTo(OutputStream.nullOutputStream());
+            return "%x-%08x".formatted(size, archive.getChecksum().getValue());
+        }
+    }
+
     /** Returns the folder with {@code bin/lockstep}. It is in the given one, unless the archive was unpacked before. */
     Path unpack(Path folder) throws IOException, InterruptedException {
-        Path home = !named.isEmpty() && Files.isDirectory(Path.of(named)) ? Path.of(named).toAbsolutePath() : extract(folder);
+        Path home = isUnpacked() ? Path.of(named).toAbsolutePath() : extract(folder);
         if (!Files.isExecutable(home.resolve("bin/lockstep"))) {
             throw new IllegalStateException(name() + " has no bin/lockstep that can be run in " + home);
         }
@@ -31,7 +46,7 @@ record ServerArchive(String named, ClassLoader resources) {
     }
 
     private Path extract(Path folder) throws IOException, InterruptedException {
-        Path home = Files.createDirectory(folder.resolve("home"));
+        Path home = Files.createDirectory(folder.resolve(HOME));
         Path errors = folder.resolve("tar.log");
         try (InputStream archive = open()) {
             Process tar = new ProcessBuilder("tar", "-xzf", "-", "--strip-components=1").directory(home.toFile())

@@ -49,7 +49,7 @@ final class SharedServers {
         try {
             Map<String, String> settings = new HashMap<>(ServerSettings.read(SharedServers.class.getClassLoader()));
             settings.putAll(variables);
-            return LaunchedServer.start(archive(), settings, Path.of(System.getProperty("java.io.tmpdir")));
+            return LaunchedServer.start(archive(), ServerCache.ofUser(), settings, Path.of(System.getProperty("java.io.tmpdir")));
         } catch (IOException | IllegalStateException e) {
             String failure = "The embedded Lockstep does not start: " + (e instanceof IOException ? e : e.getMessage());
             FAILURES.put(variables, failure);
