@@ -1,6 +1,8 @@
 package dev.lockstep.internal;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,30 +15,62 @@ public enum SqlEffect {
     /** It may leave something behind that only a commit removes, such as a setting, a cursor or a temporary table. */
     LEAVES_STATE;
 
-    /** A regular expression of PostgreSQL for the source of such a function. The source of one in C is its name. */
-    public static final String SOURCE_THAT_LEAVES_STATE =
-        "set_config|^set_|set[[:space:]]+(local|role|transaction)|(create|local|global)[[:space:]]+temp|pg_temp[.]";
-
     private static final Pattern FIRST_WORD =
-        Pattern.compile("(?s)(?:\\s++|--[^\\n]*+|/\\*.*?\\*/)*+"
-            + "(?:set|reset|declare|create|do|lock|notify|execute|begin|start|commit|end|load)\\b");
-    private static final Pattern TEMPORARY = Pattern.compile("pg_temp|into\\s+(?:local\\s+|global\\s+)?temp(?:orary)?\\s");
+        Pattern.compile("(?:set|reset|declare|create|alter|do|lock|notify|execute|explain|begin|start|commit|end|load)\\b");
+    private static final List<String> SUSPECT_NAMES =
+        List.of(("set_config|pg_notify|pg_settings|u&\"|" + StoredCode.RUNS_QUERY).split("\\|"));
+    private static final Pattern TEMPORARY = Pattern.compile("pg_temp|(?:into|local|global|\\*/|--.*)\\s*\\btemp(?:orary)?\\b");
+    private static final Pattern SHOW = Pattern.compile("show\\b");
     private static final Pattern FUNCTION = Pattern.compile("\\b(?:push|ack|set_timer|cancel_timer)\"?\\s*\\(");
 
     public static SqlEffect of(String sql) {
         String text = sql.toLowerCase(Locale.ROOT);
-        for (String statement : text.split(";", -1)) {
-            if (FIRST_WORD.matcher(statement).lookingAt()) {
-                return LEAVES_STATE;
-            }
-        }
         // this runs for each statement, and contains is much cheaper than find
-        if (text.contains("set_config") || text.contains("pg_notify") || text.contains("pg_settings")
+        if (hasStatement(text, FIRST_WORD) || SUSPECT_NAMES.stream().anyMatch(text::contains)
                 || text.contains("temp") && TEMPORARY.matcher(text).find()) {
             return LEAVES_STATE;
         }
         boolean mayCall = text.contains("push") || text.contains("ack") || text.contains("_timer");
         return text.contains("savepoint") || text.contains("rollback") || mayCall && FUNCTION.matcher(text).find() ? DEPENDS_ON_PUSHES
             : NONE;
+    }
+
+    /** Whether the SQL asks for the value of a setting. */
+    public static boolean readsSettings(String sql) {
+        String text = sql.toLowerCase(Locale.ROOT);
+        return text.contains("current_setting") || hasStatement(text, SHOW);
+    }
+
+    /** Looks behind every semicolon, even one in a literal or a comment. */
+    private static boolean hasStatement(String text, Pattern firstWord) {
+        Matcher word = firstWord.matcher(text);
+        int start = 0;
+        do {
+            if (word.region(skipComments(text, start), text.length()).lookingAt()) {
+                return true;
+            }
+            start = text.indexOf(';', start) + 1;
+        } while (start > 0);
+        return false;
+    }
+
+    /** Skips white space too. PostgreSQL's block comments nest. */
+    private static int skipComments(String text, int start) {
+        int depth = 0;
+        boolean isInLineComment = false;
+        int at = start;
+        while (at < text.length()) {
+            char next = text.charAt(at);
+            if (isInLineComment || depth == 0 && text.startsWith("--", at)) {
+                isInLineComment = next != '\n' && next != '\r';
+            } else if (text.startsWith("/*", at) || depth > 0 && text.startsWith("*/", at)) {
+                depth += next == '/' ? 1 : -1;
+                at++;
+            } else if (depth == 0 && !Character.isWhitespace(next)) {
+                break;
+            }
+            at++;
+        }
+        return at;
     }
 }

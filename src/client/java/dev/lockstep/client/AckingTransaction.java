@@ -210,6 +210,9 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
                 }
                 call(List.of(messages.get(last)), own, lent);
             }
+            if (messages.size() > 1) {
+                shared.confirm();
+            }
             shared.pushes().close(receipts(acked, messages.size()));
         } catch (Throwable failure) {
             // before the connection goes back to its pool

@@ -1,11 +1,12 @@
 package dev.lockstep.client;
 
-import dev.lockstep.internal.SqlEffect;
+import dev.lockstep.internal.StoredCode;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -14,39 +15,30 @@ import org.jspecify.annotations.Nullable;
  * What the application's database objects can carry from one message of a shared transaction to the next. It is read from the catalog, so
  * that a database without such objects needs no statement between messages.
  *
- * @param functionsLeaveState whether a function changes settings or creates temporary tables
+ * @param version see {@link StoredCode#VERSION}
+ * @param functionsLeaveState whether stored code may change settings or create temporary tables
+ * @param readsUnknownSettings whether stored code reads a setting whose name it computes
  * @param settings the names of the settings to compare between messages, separated by commas
  */
 @NullMarked
-record DatabaseTraits(boolean hasDeferrableConstraints, boolean functionsLeaveState, String settings) {
+record DatabaseTraits(String version, boolean hasDeferrableConstraints, boolean functionsLeaveState, boolean readsUnknownSettings,
+                      String settings) {
     private static final String COMMON_SETTINGS = "role,session_authorization,search_path,timezone,row_security,session_replication_role,"
-        + "statement_timeout,lock_timeout,idle_in_transaction_session_timeout,synchronous_commit,transaction_read_only,application_name";
+        + "statement_timeout,lock_timeout,idle_in_transaction_session_timeout,synchronous_commit,transaction_read_only,application_name,"
+        + "datestyle,intervalstyle,extra_float_digits,bytea_output,default_text_search_config,lc_monetary,lc_numeric,lc_time";
 
     /**
-     * PostgreSQL cannot list custom settings such as app.tenant, so their names come from the objects that use them. Ids below 16384 are
-     * built in, and 2077 and 3294 are those of current_setting. Each of Lockstep's schemas has a function refuse_commit.
+     * PostgreSQL cannot list custom settings such as app.tenant, so their names come from the code that uses them. The numbers are the
+     * ids of current_setting and set_config.
      */
-    private static final String CATALOG = """
-        with own as (select pronamespace from pg_catalog.pg_proc where proname = 'refuse_commit'),
-        code (source) as (
-            select coalesce(pg_catalog.pg_get_function_sqlbody(oid), prosrc) from pg_catalog.pg_proc
-            where oid >= 16384 and pronamespace not in (table own)
-                and (prosqlbody is null or prosqlbody::text ~ ':funcid (2077|2078|3294) ')
-            union all
-            select pg_catalog.pg_get_expr(tree, relation)
-            from (select polqual, polrelid from pg_catalog.pg_policy
-                union all select polwithcheck, polrelid from pg_catalog.pg_policy
-                union all select adbin, adrelid from pg_catalog.pg_attrdef) e (tree, relation)
-            where tree::text ~ ':funcid (2077|3294) '
-            union all
-            select pg_catalog.pg_get_ruledef(oid) from pg_catalog.pg_rewrite
-            where oid >= 16384 and ev_action::text ~ ':funcid (2077|3294) ')
-        select exists (select from pg_catalog.pg_constraint where condeferrable and connamespace not in (table own)),
-            exists (select from code where source ~* '%s'),
+    private static final String CATALOG = StoredCode.WITH_CODE + """
+        , code as (table routine union all select source from parsed where tree::text ~ ':funcid (2077|2078|3294) ')
+        select %s, exists (select from pg_catalog.pg_constraint where condeferrable and connamespace not in (table own)), %s,
+            exists (select from code where source ~* ('[[:<:]]current_setting[[:>:]]'
+                || '(?![[:space:]]*[(][[:space:]]*''+[[:alnum:]_.]+''+(::text)?[[:space:]]*[,)])')),
             (select string_agg(distinct found[2], ',') from code, regexp_matches(source,
-                '(current_setting|set_config|set[[:space:]]+local)[[:space:](''"]+([[:alnum:]_]+[.][[:alnum:]_.]+)', 'gi') found)"""
-        .formatted(SqlEffect.SOURCE_THAT_LEAVES_STATE);
-
+                '(current_setting|set_config|set[[:space:]]+local|show)[[:space:](''"]+([[:alnum:]_]+[.][[:alnum:]_.]+)', 'gi') found)"""
+        .formatted(StoredCode.VERSION, StoredCode.LEAVES_STATE);
     private static final String SESSION_STATE = """
         select string_agg(coalesce(pg_catalog.current_setting(name, true), ''), ',')
         from pg_catalog.string_to_table(?, ',') name
@@ -64,9 +56,26 @@ record DatabaseTraits(boolean hasDeferrableConstraints, boolean functionsLeaveSt
     static DatabaseTraits read(Connection connection) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(CATALOG); ResultSet row = statement.executeQuery()) {
             row.next();
-            String custom = row.getString(3);
-            return new DatabaseTraits(row.getBoolean(1), row.getBoolean(2), COMMON_SETTINGS + (custom == null ? "" : "," + custom));
+            String custom = row.getString(5);
+            return new DatabaseTraits(row.getString(1), row.getBoolean(2), row.getBoolean(3), row.getBoolean(4),
+                COMMON_SETTINGS + (custom == null ? "" : "," + custom));
         }
+    }
+
+    /** Reads the traits again if the database's code has changed. */
+    DatabaseTraits refresh(Connection connection) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement("select " + StoredCode.VERSION);
+             ResultSet row = statement.executeQuery()) {
+            row.next();
+            return version.equals(row.getString(1)) ? this : read(connection);
+        }
+    }
+
+    /** Whether the checks that these traits call for are enough for the newer ones. */
+    boolean covers(DatabaseTraits newer) {
+        return (hasDeferrableConstraints || !newer.hasDeferrableConstraints) && (functionsLeaveState || !newer.functionsLeaveState)
+            && (readsUnknownSettings || !newer.readsUnknownSettings)
+            && List.of(settings.split(",")).containsAll(List.of(newer.settings.split(",")));
     }
 
     /** The time after which PostgreSQL may close the connection of a slow transaction; zero if it never does. */

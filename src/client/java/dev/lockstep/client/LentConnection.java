@@ -90,7 +90,7 @@ final class LentConnection implements InvocationHandler {
             if (first == PushBatch.class) {
                 return name.equals("unwrap") ? isolation.pushes() : true;
             }
-            isolation.before(effectOf(name, first));
+            announce(isolation, name, first);
         }
         try {
             Object result = method.invoke(target, arguments);
@@ -110,10 +110,15 @@ final class LentConnection implements InvocationHandler {
         }
     }
 
-    private static SqlEffect effectOf(String method, @Nullable Object first) {
+    private static void announce(MessageIsolation isolation, String method, @Nullable Object first) throws SQLException {
         if (first instanceof String sql && (method.startsWith("prepare") || method.startsWith("execute") || method.equals("addBatch"))) {
-            return SqlEffect.of(sql);
+            isolation.before(sql);
+        } else {
+            isolation.before(effectOf(method, first));
         }
+    }
+
+    private static SqlEffect effectOf(String method, @Nullable Object first) {
         return switch (method) {
             case "setSavepoint", "rollback" -> SqlEffect.DEPENDS_ON_PUSHES;
             case "setSchema", "setClientInfo", "setNetworkTimeout" -> SqlEffect.LEAVES_STATE;

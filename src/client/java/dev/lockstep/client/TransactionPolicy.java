@@ -42,6 +42,15 @@ final class TransactionPolicy {
         return known;
     }
 
+    /** Throws if the database has got code that a transaction with these traits did not check for. */
+    void confirm(DatabaseTraits used, Connection connection) throws SQLException {
+        DatabaseTraits current = used.refresh(connection);
+        traits = current;
+        if (!used.covers(current)) {
+            throw new IllegalStateException("the code in the database has changed during a shared transaction");
+        }
+    }
+
     /** Whether PostgreSQL's timeouts could have ended a transaction that has been open since this {@link System#nanoTime}. */
     boolean exceedsTimeout(long since) {
         Duration limit = timeout;

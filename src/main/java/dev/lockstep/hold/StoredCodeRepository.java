@@ -1,6 +1,6 @@
 package dev.lockstep.hold;
 
-import dev.lockstep.internal.SqlEffect;
+import dev.lockstep.internal.StoredCode;
 import dev.lockstep.platform.database.ConcurrentChangeException;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -9,6 +9,7 @@ import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Knows whether a plain statement could change a setting through the applications' code in the database, such as a trigger. */
 @NullMarked
@@ -16,62 +17,44 @@ import org.jspecify.annotations.NullMarked;
 public class StoredCodeRepository extends PipelineRepository {
     private static final long MAX_AGE = TimeUnit.SECONDS.toNanos(10);
 
-    /**
-     * Reads no source if the functions still have the version that was found harmless. Ids below 16384 are built in, and 2078 is that of
-     * set_config. Each of Lockstep's schemas has a function refuse_commit.
-     */
-    private static final String FUNCTIONS = """
-        select version, case when version = ? then false else exists (select from pg_catalog.pg_proc
-            where oid >= 16384 and pronamespace not in (select pronamespace from pg_catalog.pg_proc where proname = 'refuse_commit')
-                and (prosrc ~* '%s' or prosqlbody::text ~ ':funcid 2078 ')) end as leave_state
-        from (select concat(count(*), ' ', sum(xmin::text::bigint)) as version from pg_catalog.pg_proc where oid >= 16384) functions"""
-        .formatted(SqlEffect.SOURCE_THAT_LEAVES_STATE);
+    private static final String READ = StoredCode.WITH_CODE + "select " + StoredCode.VERSION + ", " + StoredCode.LEAVES_STATE;
+    /** Has no row, and reads no source, if the version is the same. */
+    private static final String CONFIRM =
+        StoredCode.WITH_CODE + "select " + StoredCode.LEAVES_STATE + " where " + StoredCode.VERSION + " <> ?";
 
-    private static final String EXPRESSIONS = """
-        select from (select concat(polqual, polwithcheck) from pg_catalog.pg_policy
-            union all select adbin::text from pg_catalog.pg_attrdef
-            union all select conbin::text from pg_catalog.pg_constraint
-            union all select tgqual::text from pg_catalog.pg_trigger
-            union all select ev_action::text from pg_catalog.pg_rewrite where oid >= 16384) e (tree)
-        where strpos(tree, ':funcid 2078 ') > 0 limit 1""";
+    private record Verdict(String version, boolean leavesState, long expiresAt) {
+    }
 
-    private volatile String harmlessVersion = "";
-    private volatile boolean leavesState = true;
-    private volatile long readAt = System.nanoTime() - MAX_AGE;
+    private volatile @Nullable Verdict verdict;
 
     /** Payara finds the persistence unit in the deployment that first uses it, which must not be that of a handler. */
     void start(@Observes @Initialized(ApplicationScoped.class) Object started) {
         entities.getEntityManagerFactory();
     }
 
-    /** The answer may be some seconds old. A transaction that relies on "no" must call {@link #confirmWithNext} before its commit. */
-    public boolean mayLeaveState() {
-        if (System.nanoTime() - readAt >= MAX_AGE) {
-            readAt = System.nanoTime();
-            leavesState = search(FUNCTIONS, row -> note(row.getString(1), row.getBoolean(2)), harmlessVersion).list().get(0)
-                || search(EXPRESSIONS, row -> true).count() > 0;
+    /**
+     * The version of the code, or null if it may change settings. The answer may be out of date, so a transaction that relies on it must
+     * call {@link #confirmWithNext} before its commit.
+     */
+    public @Nullable String harmlessVersion() {
+        Verdict known = verdict;
+        if (known == null || System.nanoTime() - known.expiresAt() >= 0) {
+            known = search(READ, row -> new Verdict(row.getString(1), row.getBoolean(2), System.nanoTime() + MAX_AGE)).list().get(0);
+            verdict = known;
         }
-        return leavesState;
+        return known.leavesState() ? null : known.version();
     }
 
-    /** Makes the transaction's next pipeline fail if a function that changes settings has been created meanwhile. */
-    public void confirmWithNext() {
+    /** Makes the transaction's next pipeline fail if code that may change settings has been added since that version. */
+    public void confirmWithNext(String version) {
         Pipeline pipeline = new Pipeline();
-        pipeline.call(FUNCTIONS, row -> {
-            if (note(row.getString(1), row.getBoolean(2))) {
-                throw new ConcurrentChangeException("a function that changes settings was created");
+        pipeline.call(CONFIRM, row -> {
+            verdict = null;
+            if (row.getBoolean(1)) {
+                throw new ConcurrentChangeException("code that may change settings was added to the database");
             }
             return true;
-        }, harmlessVersion);
+        }, version);
         runWithNext(pipeline);
-    }
-
-    private boolean note(String version, boolean functionsLeaveState) {
-        if (functionsLeaveState) {
-            leavesState = true;
-        } else {
-            harmlessVersion = version;
-        }
-        return functionsLeaveState;
     }
 }

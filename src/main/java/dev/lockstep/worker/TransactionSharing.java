@@ -84,7 +84,8 @@ final class TransactionSharing {
         private volatile @Nullable String conflict;
         private boolean hasEnded;
         private boolean hasReset;
-        private boolean hasSkippedReset;
+        /** The version of the stored code that a skipped reset has relied on. */
+        private @Nullable String harmlessCode;
 
         private Shared(Transaction jta, DatabaseSession session) {
             this.session = session;
@@ -111,11 +112,12 @@ final class TransactionSharing {
         void beginMessage() {
             watch();
             try {
-                boolean isUnchanged = statements.wasPlain() && !session.hasTemporarySchema() && !services.storedCode().mayLeaveState();
+                boolean isPlain = statements.wasPlain() && !session.hasTemporarySchema();
+                if (isPlain && harmlessCode == null) {
+                    harmlessCode = services.storedCode().harmlessVersion();
+                }
                 services.sessions().checkDeferredConstraints();
-                if (isUnchanged) {
-                    hasSkippedReset = true;
-                } else {
+                if (!isPlain || harmlessCode == null) {
                     resetSettings();
                 }
                 statements.beginMessage();
@@ -134,8 +136,8 @@ final class TransactionSharing {
         /** No further message follows. */
         void beginCommit() {
             suspensions.expectCommit();
-            if (hasSkippedReset) {
-                services.storedCode().confirmWithNext();
+            if (harmlessCode != null) {
+                services.storedCode().confirmWithNext(harmlessCode);
             }
         }
 

@@ -26,6 +26,7 @@ import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 
@@ -133,14 +134,50 @@ class SharedTransactionIT extends ConsumerFixture {
             execute(transaction, message.payload().equals("0") ? "select 1" : "select " + table + "()");
             return DONE;
         });
-        Runnable feed = () -> queue.pushAll(Collections.nCopies(8, 0));
-        feed.run();
-        queue.feedUntil(() -> database.number("select count(*) - count(distinct writer) from " + table) > 0, feed);
+        awaitSharing();
         queue.pushAll(Collections.nCopies(8, 1));
         await().until(() -> queue.depth("g") == 0);
         database.execute("drop function " + table + "()");
         assertEquals(8, database.number("select count(distinct writer) from " + table + " where payload = '1'"));
         assertEquals(rows().size(), calls.get());
+    }
+
+    /** The functions are created while the consumer runs. {@code NAME} stands for a setting's name that is computed. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        set /* the till */ local shop.till = 7   | current_setting('shop.till', true) = '7'     | true
+        execute format('set local %s = 7', NAME) | current_setting('shop.till', true) = '7'     | true
+        perform set_config(NAME, '7', true)      | current_setting(NAME, true) = '7'            | true
+        perform set_config(NAME, '7', true)      | current_setting('shop.till', true) = '7'     | false
+        set local intervalstyle = iso_8601       | interval '1 day'::text = 'P1D'               | false""")
+    void aSettingOfAFunctionEndsWithItsMessage(String change, String isChanged, boolean readsInFunction) {
+        database.execute("alter table " + table + " add writer xid8 default pg_current_xact_id(), add has_leaked boolean");
+        subscription = subscription.messagesPerTransaction(16);
+        consume((message, transaction) -> {
+            if (message.payload().equals("1")) {
+                execute(transaction, "update %s set has_leaked = true where %s; select %1$s()"
+                    .formatted(table, readsInFunction ? table + "(1)" : isChanged));
+            }
+            return DONE;
+        });
+        awaitSharing();
+        database.execute("""
+            create function %1$s() returns void language plpgsql as $$ begin %2$s; end $$;
+            create function %1$s(int) returns boolean language sql as $$ select %3$s $$"""
+            .formatted(table, change, readsInFunction ? isChanged : "false").replace("NAME", "concat('shop', '.till')"));
+        for (int round = 0; round < 2; round++) {
+            queue.pushAll(Collections.nCopies(8, 1));
+            await().until(() -> queue.depth("g") == 0);
+        }
+        database.execute("drop function %s(), %1$s(int)".formatted(table));
+        assertEquals(16, database.number("select count(*) from " + table + " where payload = '1'"));
+        assertEquals(0, database.number("select count(has_leaked) from " + table));
+    }
+
+    private void awaitSharing() {
+        Runnable feed = () -> queue.pushAll(Collections.nCopies(8, 0));
+        feed.run();
+        queue.feedUntil(() -> database.number("select count(*) - count(distinct writer) from " + table) > 0, feed);
     }
 
     @Test

@@ -16,7 +16,10 @@ class SqlEffectTest {
     @ParameterizedTest
     @ValueSource(strings = {"SET LOCAL ROLE clerk", "-- why\n /* and\nhow */ set constraints all deferred", "select 1;reset all",
         "select pg_catalog.set_config(?, ?, true)", "create temp table t () on commit drop", "select 1 into temporary t", "notify shop",
-        "declare c cursor for select 1", "do $$ begin end $$", "execute prepared_earlier", "update pg_settings set setting = ?"})
+        "declare c cursor for select 1", "do $$ begin end $$", "execute prepared_earlier", "update pg_settings set setting = ?",
+        "/* a; b */ set local role clerk", "-- a; b\rset local role clerk", "/* a /* nested */ comment */ set local role clerk",
+        "select '/*'; set local role clerk", "explain analyze create temp table t as select 1", "select 1 into /**/ temp t",
+        "select query_to_xml(?, true, true, '')"})
     void theseEndTheSharedTransaction(String sql) {
         assertEquals(SqlEffect.LEAVES_STATE, SqlEffect.of(sql));
     }

@@ -81,26 +81,35 @@ class RoundTripsIT {
         assertEquals(0, database.number("select count(*) from lockstep.queue"));
     }
 
-    /** The function comes last, because with it every message is followed by a reset. */
     @Test
     void aSharedTransactionResetsSettingsOnlyIfAMessageMayHaveChangedThem() {
         database.execute("create table clerk_row (clerk text default current_setting('shop.clerk', true), mark text)");
         String insert = "insert into clerk_row (mark) values ('" + CountingProxy.MARK + "')";
-        compare(11, "push of 4 and their shared transaction", i -> {
-            int before = proxy.markedTransactions().size();
-            share(insert, insert, insert, insert);
-            return Awaitility.await().until(proxy::markedTransactions, all -> all.size() >= before + 2).stream().skip(before)
-                .mapToLong(Integer::longValue).sum();
-        });
+        compare(11, "push of 4 and their shared transaction", i -> sharedRoundTrips(insert));
         assertEquals(List.of(), tooMany, table.toString());
 
         String set = "set local shop.clerk = 'ann'";
         share("select 1", set, insert, set + "\nselect 1", insert, SharingHandler.DIRECT + set + "\nselect 1", insert,
             "select 1\n" + SharingHandler.DIRECT + set, insert);
-        database.execute("create function log_in() returns text language sql as $$ select set_config('shop.clerk', 'bob', true) $$");
-        share("select log_in()", insert);
-        share("select log_in()", insert);
         assertEquals(List.of(), database.texts("select clerk from clerk_row where clerk <> ''"));
+
+        // the first transaction after each change still believes that the database has no such code
+        Map.of("function log_in() returns void language plpgsql as $$ begin execute 'se' || 't local shop.clerk = bob'; end $$",
+            "select log_in()", "view log_in as select set_config('shop.clerk', 'cid', true)", "table log_in").forEach((code, call) -> {
+                Awaitility.await().until(() -> sharedRoundTrips(insert) <= 11);
+                database.execute("create " + code);
+                share(call, insert);
+                share(call, insert);
+                database.execute("drop function if exists log_in; drop view if exists log_in");
+            });
+        assertEquals(List.of(), database.texts("select clerk from clerk_row where clerk <> ''"));
+    }
+
+    private static long sharedRoundTrips(String insert) {
+        int before = proxy.markedTransactions().size();
+        share(insert, insert, insert, insert);
+        return Awaitility.await().until(proxy::markedTransactions, all -> all.size() >= before + 2).stream().skip(before)
+            .mapToLong(Integer::longValue).sum();
     }
 
     private static void share(String... scripts) {
