@@ -110,7 +110,7 @@ final class LaunchedServer {
             }
             server = new LaunchedServer(programs, folder, settings);
         } catch (IOException | InterruptedException | RuntimeException e) {
-            Folders.delete(folder);
+            FileTrees.delete(folder);
             throw e;
         }
         try {

@@ -75,7 +75,7 @@ record ServerCache(Path root) {
             Files.writeString(draft.resolve(SIZE), sizeOf(draft));
             Files.move(draft, entry, StandardCopyOption.ATOMIC_MOVE);
         } finally {
-            Folders.delete(work);
+            FileTrees.delete(work);
         }
     }
 
@@ -90,7 +90,7 @@ record ServerCache(Path root) {
         try (Stream<Path> entries = Files.list(root)) {
             for (Path entry : entries.toList()) {
                 if (Files.getLastModifiedTime(entry).toInstant().isBefore(Instant.now().minus(MAX_IDLE))) {
-                    Folders.delete(entry);
+                    FileTrees.delete(entry);
                 }
             }
         }

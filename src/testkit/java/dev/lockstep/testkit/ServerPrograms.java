@@ -35,13 +35,13 @@ record ServerPrograms(Path home, ServerCache cache, @Nullable String key, boolea
     void providePostgres(Path programs) throws IOException {
         Path kept = key == null ? null : cache.find(key + "-postgres");
         if (kept != null) {
-            Folders.copy(kept, programs);
+            FileTrees.copy(kept, programs);
         }
     }
 
     void keepPostgres(Path programs) throws InterruptedException {
         if (key != null) {
-            cache.findOrCreate(key + "-postgres", folder -> Folders.copy(programs, folder));
+            cache.findOrCreate(key + "-postgres", folder -> FileTrees.copy(programs, folder));
         }
     }
 

@@ -10,8 +10,8 @@ import org.jspecify.annotations.NullMarked;
 
 /** Operations on a folder with all that it contains. Links are not followed. */
 @NullMarked
-final class Folders {
-    private Folders() {
+final class FileTrees {
+    private FileTrees() {
     }
 
     static void copy(Path from, Path to) throws IOException {
