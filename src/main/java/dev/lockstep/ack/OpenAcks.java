@@ -65,15 +65,17 @@ public final class OpenAcks {
      * of them. Of several acks of one message the last status in the order of {@link Ack.Status} counts.
      */
     List<Result> decide(List<Ack> acks, @Nullable UUID token, RetryPolicy policy) {
-        return decide(acks, (ack, open) -> ack.leaseId() == null ? open.wasDelivered() : isLive(open, token), policy);
+        // an ack without a lease comes from whoever has a message, so it does not mean a twin that waits for its retry
+        Comparator<Open> leasedFirst = Comparator.comparingInt(open -> open.lease() == null ? 2 : isLive(open, open.lease()) ? 0 : 1);
+        return decide(acks, (ack, open) -> ack.leaseId() == null ? open.wasDelivered() : isLive(open, token), leasedFirst, policy);
     }
 
-    private List<Result> decide(List<Ack> acks, BiPredicate<Ack, Open> mayMean, RetryPolicy policy) {
+    private List<Result> decide(List<Ack> acks, BiPredicate<Ack, Open> mayMean, Comparator<Open> preference, RetryPolicy policy) {
         Map<Open, Ack> counting = new LinkedHashMap<>();
         List<Optional<Open>> meant = new ArrayList<>();
         for (Ack ack : acks) {
             List<Open> own = state.open().open().getOrDefault(MessageKey.of(ack), List.of()).stream()
-                .filter(open -> !decided.contains(open) && mayMean.test(ack, open)).toList();
+                .filter(open -> !decided.contains(open) && mayMean.test(ack, open)).sorted(preference).toList();
             Optional<Open> message = own.stream().filter(open -> !counting.containsKey(open)).findFirst().or(own.stream()::findFirst);
             message.ifPresent(open -> counting.merge(open, ack, BinaryOperator.maxBy(Comparator.comparing(Ack::status))));
             meant.add(message);
@@ -87,7 +89,7 @@ public final class OpenAcks {
 
     /** An operator may also mean a message that is open because of its priority, and was never delivered. */
     Result skip(Ack ack, RetryPolicy policy) {
-        return decide(List.of(ack), (any, open) -> true, policy).get(0);
+        return decide(List.of(ack), (any, open) -> true, Comparator.comparingLong(Open::offset), policy).get(0);
     }
 
     private boolean isLive(Open open, @Nullable UUID token) {

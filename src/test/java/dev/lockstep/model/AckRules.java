@@ -23,7 +23,7 @@ record AckRules(Reader reader) {
         List<Task> held = named.stream().filter(reader::isLeased).filter(task -> lease == null || task.hasLease(lease)).toList();
         if (!held.isEmpty()) {
             require(success, "the ack of %s is refused", held);
-            settle(oneOf(reader.shared && lease == null ? named : held), ack);
+            settle(oneOf(held), ack);
         } else if (success && !named.isEmpty()) {
             boolean mayRepeatTwin = Collections.frequency(reader.partition.ids, id) > named.size();
             if (lease != null || !reader.shared && reader.isLeased()) {

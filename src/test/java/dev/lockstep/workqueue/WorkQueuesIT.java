@@ -11,6 +11,8 @@ import dev.lockstep.testing.Leases;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.TestQueue;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -125,6 +127,18 @@ class WorkQueuesIT {
         assertTrue(http.post("/api/v1/ack", Map.of("transactionId", "m1", "partitionId", again.get(1).get("partitionId"),
             "consumerGroup", "g")).json().at("/0/success").asBoolean(), "without a lease");
         assertEquals(0, depth());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"completed", "failed"})
+    void anAckWithoutALeaseMeansTheLeasedOneOfTwoMessagesWithOneId(String status) {
+        TestQueue twins = new TestQueue("ordered", false, "dedupWindowSeconds", 0, "retryLimit", 0);
+        twins.push("waits", "transactionId", "same");
+        twins.push("leased", "transactionId", "same");
+        twins.ack(twins.one(), "retry", "delayMs", 600_000);
+        assertTrue(twins.ack(twins.one(), status, "leaseId", ""));
+        twins.age(Duration.ofHours(1));
+        assertEquals(List.of("waits"), twins.drain("g"));
     }
 
     @Test
