@@ -5,7 +5,9 @@ import static dev.lockstep.model.Judge.require;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -16,6 +18,9 @@ final class Letters {
 
     private final Map<Place, Letter> filed = new TreeMap<>(ORDER);
     private final Map<Place, Letter> expired = new TreeMap<>(ORDER);
+    /** Expired messages that a pop may have filed since the last look, and those of them that a seek has then reopened. */
+    private final Set<Place> reached = new TreeSet<>(ORDER);
+    private final Set<Place> reopened = new TreeSet<>(ORDER);
 
     /** A group has at most one dead letter of a message. */
     record Place(String group, String partition, long offset) {
@@ -53,6 +58,13 @@ final class Letters {
         Place place = Place.of(group, message);
         boolean isFirst = !filed.containsKey(place) && !expired.containsKey(place);
         expired.put(place, new Letter(message, isFirst ? error : "", !filed.containsKey(place)));
+        if (reached.contains(place)) {
+            reopened.add(place);
+        }
+    }
+
+    void visit(String group, String partition) {
+        unfiled(group, partition).forEach(message -> reached.add(Place.of(group, message)));
     }
 
     /** These expired messages need not be filed any more. */
@@ -88,10 +100,12 @@ final class Letters {
         for (Seen seen : all) {
             Place place = seen.place();
             require(filed.containsKey(place) || expired.containsKey(place), "%s is a dead letter: %s", place, seen.error());
-            Letter letter = filed.computeIfAbsent(place, expired::remove);
+            Letter letter = filed.computeIfAbsent(place, reopened.contains(place) ? expired::get : expired::remove);
             require(seen.error().contains(letter.error()), "the dead letter %s says '%s', not '%s'", place, seen.error(), letter.error());
             filed.put(place, new Letter(letter.message(), "", true));
         }
+        reached.clear();
+        reopened.clear();
     }
 
     void compare(List<Seen> all) {
@@ -106,6 +120,6 @@ final class Letters {
 
     @Override
     public String toString() {
-        return filed + ", expired " + expired;
+        return filed + ", expired " + expired + (reopened.isEmpty() ? "" : ", reopened " + reopened);
     }
 }

@@ -41,6 +41,7 @@ record PopRules(Reader reader) {
     /** A consumer has come by, and may have met messages whose leases have expired too often. */
     void visit() {
         reader.mayShare();
+        reader.queue.letters.visit(reader.group, reader.name);
         reader.countLastOfExpiredLeases();
         for (Task task : reader.tasks(this::mayBeGivenUp)) {
             if ((reader.shared || task == reader.first()) && reader.queue.either()) {
