@@ -193,6 +193,8 @@ create table lockstep.failed_attempt (
     error text,
     detail text,
     failed_at timestamp with time zone not null,
+    later_offsets bigint[],
+    later_errors text[],
     PRIMARY KEY (partition_id, consumer_group)
 ) with (fillfactor=70, autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
 

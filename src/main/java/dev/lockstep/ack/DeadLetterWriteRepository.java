@@ -32,23 +32,27 @@ public class DeadLetterWriteRepository extends PipelineRepository {
             producer_sub, headers, priority, replay_of, payload, message_created_at, error, detail, skip_reason, retry_count)
         select gen_random_uuid(), p.queue_id, m.partition_id, m.message_offset, a.consumer_group, m.message_id, m.transaction_id,
             m.trace_id, m.producer_sub, m.headers, m.priority, m.replay_of, coalesce(a.payload, m.payload), m.created_at,
-            case when w.is_of_pop then concat_ws('. Last error: ', a.error, coalesce(o.error, f.error))
+            case when w.is_of_pop then concat_ws('. Last error: ',
+                     case when l.partition_id is not null and starts_with(a.error, '%2$s') then '%2$scompleted' else a.error end,
+                     coalesce(o.error, f.error, l.later_errors[array_position(l.later_offsets, a.message_offset)]))
                  else coalesce(a.error, o.error, f.error, nullif(a.skip_reason, ''),
                      case when a.skip_reason is null then 'Retries exhausted' else 'Skipped' end) end,
             case when a.error is null or w.is_of_pop then coalesce(o.detail, f.detail) else w.detail end, a.skip_reason, a.retry_count
         from (select ?::boolean as is_of_pop, ?::text as detail) w
         cross join unnest(?, ?, ?, ?, ?, ?, ?) as a (partition_id, message_offset, consumer_group, error, skip_reason, retry_count, payload)
         join lockstep.message m on m.partition_id = a.partition_id and m.message_offset = a.message_offset
-        cross join lateral %s p
+        cross join lateral %1$s p
         left join lockstep.failed_attempt f on f.partition_id = a.partition_id and f.consumer_group = a.consumer_group
             and f.message_offset = a.message_offset
+        left join lockstep.failed_attempt l on l.partition_id = a.partition_id and l.consumer_group = a.consumer_group
+            and a.message_offset = any (l.later_offsets)
         left join lateral (select o.error, o.detail from lockstep.open_message o where o.partition_id = a.partition_id
             and o.consumer_group = a.consumer_group and o.message_offset = a.message_offset offset 0) o on true
         order by m.partition_id, m.message_offset, a.consumer_group collate "C"
         on conflict (partition_id, message_offset, consumer_group) where message_offset >= 0 do update
         set error = excluded.error, detail = excluded.detail, skip_reason = excluded.skip_reason, retry_count = excluded.retry_count,
             failed_at = excluded.failed_at
-        where not starts_with(excluded.error, '%s')"""
+        where not starts_with(excluded.error, '%2$s')"""
         .formatted(Newest.of("lockstep.partition", "id", "a.partition_id"), EXPIRED);
 
     private static final String ADD_OF_TIMER = """

@@ -28,6 +28,9 @@ public class FailedAttempt {
     /** The first frames of a handler's exception; null for other consumers. */
     private String detail;
     private Instant failedAt;
+    /** Up to 100 failed messages behind this one, and their errors, newest first. Null if there are none. */
+    private long[] laterOffsets;
+    private String[] laterErrors;
 
     protected FailedAttempt() {
     }

@@ -23,12 +23,16 @@ public class FailureRepository extends PipelineRepository {
 
     /** The cursors are locked, so no other transaction writes these rows. */
     private static final String ADD_FAILED_ATTEMPTS = """
-        insert into lockstep.failed_attempt (partition_id, consumer_group, message_offset, attempt, error, detail, failed_at)
+        insert into lockstep.failed_attempt as f (partition_id, consumer_group, message_offset, attempt, error, detail, failed_at)
         select a.partition_id, a.consumer_group, a.message_offset, a.attempt, a.error, a.detail, clock_timestamp()
         from unnest(?, ?, ?, ?, ?, ?) as a (partition_id, consumer_group, message_offset, attempt, error, detail)
         on conflict (partition_id, consumer_group) do update
         set message_offset = excluded.message_offset, attempt = excluded.attempt, error = excluded.error, detail = excluded.detail,
-            failed_at = excluded.failed_at""";
+            failed_at = excluded.failed_at,
+            later_offsets = case when excluded.message_offset < f.message_offset then array_prepend(f.message_offset, f.later_offsets[:99])
+                when excluded.message_offset < any (f.later_offsets) then f.later_offsets end,
+            later_errors = case when excluded.message_offset < f.message_offset then array_prepend(f.error, f.later_errors[:99])
+                when excluded.message_offset < any (f.later_offsets) then f.later_errors end""";
 
     /** Those of settled messages, and of cursors that are gone. */
     private static final String DELETE_SETTLED = """
@@ -37,7 +41,7 @@ public class FailureRepository extends PipelineRepository {
             select f.partition_id, f.consumer_group
             from lockstep.failed_attempt f
             left join lateral %s c on true
-            where coalesce(c.committed >= f.message_offset, true)
+            where coalesce(c.committed >= f.message_offset and c.committed >= all (f.later_offsets), true)
             order by f.partition_id, f.consumer_group
             offset ? limit ?
             for update of f skip locked)""".formatted(Newest.of("lockstep.cursor", "partition_id, consumer_group", "f.partition_id, f.consumer_group"));

@@ -66,6 +66,20 @@ class GoneMessagesIT {
         assertEquals(List.of(), queue.deadLetters());
     }
 
+    @Test
+    void anExpiredMessageKeepsItsErrorWhenThoseBeforeItFailToo() {
+        TestQueue queue = new TestQueue("retryLimit", 9);
+        queue.push("first");
+        queue.pushAll(List.of("second", "third"), "ttlMs", 600_000);
+        for (int batch : List.of(3, 2, 1, 1)) {
+            queue.ack(queue.pop("batch", batch).get(batch - 1), "failed", "error", "error " + batch);
+        }
+        queue.age(Duration.ofMinutes(11));
+        assertEquals(List.of("first"), queue.drain("g"));
+        String expired = "The message expired before it was completed. Last error: ";
+        assertEquals(List.of(expired + "error 2", expired + "error 3"), errors(queue).stream().sorted().toList());
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aBackOffEndsWhenItsMessageExpiresAndTheDeadLetterHasTheError(boolean ordered) {
