@@ -10,6 +10,7 @@ import dev.lockstep.step.Push;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,15 @@ public final class OpenMessageWriteRepository {
         delete from lockstep.open_message o
         using unnest(?, ?, ?, ?) as a (partition_id, consumer_group, message_offset, token)
         where %s and o.lease_id is not distinct from a.token""".formatted(SAME);
+
+    /**
+     * The same without a join. If the table was almost empty when a connection planned that join, it reads all open messages each time.
+     * The offsets are sorted, so {@code width_bucket} finds the position of one.
+     */
+    private static final String CLOSE_OF_ONE_CURSOR = """
+        delete from lockstep.open_message
+        where partition_id = ? and consumer_group = ? and message_offset between ? and ? and message_offset = any (?)
+          and lease_id is not distinct from (?::uuid[])[width_bucket(message_offset, ?::bigint[])]""";
 
     private static final String GIVE_BACK = """
         update lockstep.open_message o
@@ -220,6 +230,13 @@ public final class OpenMessageWriteRepository {
 
     /** Adds the statement that settles messages, and forgets their attempts. It counts those that still have their lease, or still none. */
     public static Rows<Void> close(Pipeline pipeline, List<Closed> all) {
+        if (all.size() > 1 && all.stream().allMatch(one -> one.cursor().equals(all.get(0).cursor()))) {
+            List<Closed> sorted = all.stream().sorted(Comparator.comparingLong(Closed::offset)).toList();
+            Closed first = sorted.get(0);
+            SqlArray offsets = SqlArray.bigints(sorted, Closed::offset);
+            return pipeline.update(CLOSE_OF_ONE_CURSOR, first.cursor().partitionId(), first.cursor().group(), first.offset(),
+                sorted.get(sorted.size() - 1).offset(), offsets, SqlArray.uuids(sorted, Closed::token), offsets);
+        }
         return all.isEmpty() ? Rows.none() : pipeline.update(CLOSE, SqlArray.bigints(all, one -> one.cursor().partitionId()),
             SqlArray.texts(all, one -> one.cursor().group()), SqlArray.bigints(all, Closed::offset), SqlArray.uuids(all, Closed::token));
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http.Response;
+import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,6 +72,19 @@ interface WhatLiesAround {
         assertCosts("open_message", ROWS, 2, 100, () -> assertCosts("message", ROWS, 3, 100,
             () -> assertEquals(List.of(7L, 4000L, (long) MANY), peek(queue, -1))));
         assertEquals(List.of(4000L, (long) MANY), peek(queue, 7));
+    }
+
+    @Test
+    default void aBatchOfAcksReadsNoOtherLeaseAlthoughTheStatisticsKnowOfNone() {
+        String queue = leasedJobs(4);
+        broker().push(IntStream.range(0, 16).mapToObj(i -> Broker.item(queue, null, null, i)).toList());
+        StepRequest step = new StepRequest();
+        Broker.messages(broker().pop(queue, "batch=16")).forEach(step::ack);
+        // as after a vacuum in an idle moment
+        database().execute("update pg_class set reltuples = 0, relpages = 50 where relname like 'open_message%'");
+
+        assertCosts("open_message", ROWS, 16, 200, () -> assertTrue(broker().commit(step).json().get("success").asBoolean()));
+        database().execute("analyze lockstep.open_message");
     }
 
     /** Up to 1000 are found by when they are due, more by their offsets. */
