@@ -267,9 +267,11 @@ class ArchitectureTest {
     /** The released types of the API are left out: a step names its parts, and they implement an interface inside it. */
     @ArchTest
     static final ArchRule NO_CYCLES_OF_FILES = slices().assignedFrom(new SliceAssignment() {
+        private final DescribedPredicate<JavaClass> isInternal = areOfLockstepOutside(API);
+
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {
-            return areOfLockstepOutside(API).test(type) ? SliceIdentifier.of(topLevel(type.getBaseComponentType()).getName())
+            return isInternal.test(type) ? SliceIdentifier.of(topLevel(type.getBaseComponentType()).getName())
                     : SliceIdentifier.ignore();
         }
 
