@@ -2,6 +2,8 @@ package dev.lockstep.hold;
 
 import dev.lockstep.internal.SqlEffect;
 import dev.lockstep.platform.database.ConnectionActivity;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -11,7 +13,11 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class StatementWatch {
+    private static final int MAX_REMEMBERED = 16;
+
     private final ConnectionActivity connection;
+    /** Messages tend to repeat their statements. */
+    private final Map<String, SqlEffect> effects = new HashMap<>();
     private boolean isPlain;
 
     public StatementWatch(ConnectionActivity connection) {
@@ -25,10 +31,14 @@ public final class StatementWatch {
 
     /** Runs a statement of the handler's context. */
     public <T> T run(String sql, Supplier<T> statement) {
-        isPlain = wasPlain() && SqlEffect.of(sql) == SqlEffect.NONE;
+        isPlain = wasPlain() && effectOf(sql) == SqlEffect.NONE;
         T result = statement.get();
         connection.mark();
         return result;
+    }
+
+    private SqlEffect effectOf(String sql) {
+        return effects.size() < MAX_REMEMBERED ? effects.computeIfAbsent(sql, SqlEffect::of) : SqlEffect.of(sql);
     }
 
     public boolean wasPlain() {

@@ -39,6 +39,8 @@ public class StoredCodeRepository extends PipelineRepository {
     public @Nullable String harmlessVersion() {
         Verdict known = verdict;
         if (known == null || System.nanoTime() - known.expiresAt() >= 0) {
+            // meanwhile other threads go on with the old answer
+            verdict = known == null ? null : new Verdict(known.version(), known.leavesState(), System.nanoTime() + MAX_AGE);
             known = search(READ, row -> new Verdict(row.getString(1), row.getBoolean(2), System.nanoTime() + MAX_AGE)).list().get(0);
             verdict = known;
         }

@@ -2,6 +2,7 @@ package dev.lockstep.message;
 
 import dev.lockstep.message.AttributesRepository.Written;
 import dev.lockstep.message.PushState.LockedPartition;
+import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -43,6 +44,14 @@ public class FastAppendRepository extends PipelineRepository {
             a.trace_context, a.headers, a.priority, statement_timestamp() + a.ttl::float8 * interval '1 millisecond') f
         where f.created_micros is not null""";
 
+    /** Each commit wakes all who wait for a row, but only the next one who waits for an advisory lock. The row's holder never waits. */
+    static final String WAIT_IN_LINE = """
+        select pg_advisory_xact_lock(hashtextextended('lockstep.partition', p.id))
+        from lockstep.queue q cross join lateral %s p
+        where q.tenant = ? and q.name = ?
+            and not exists (select from lockstep.partition f where f.id = p.id and f.era >= p.era for no key update skip locked)"""
+        .formatted(Newest.narrow("lockstep.partition", "queue_id, name", "q.id, ?", "id", "era"));
+
     @Inject
     private QueueVersionRepository queues;
     @Inject
@@ -52,6 +61,9 @@ public class FastAppendRepository extends PipelineRepository {
     public Supplier<PushState> appendOrLoad(Pipeline pipeline, UUID tenant, List<NewMessage> all) {
         if (all.size() > 1 || !planner.prefersFunctions()) {
             pipeline.expectAnother();
+            if (planner.prefersFunctions() && all.stream().allMatch(one -> one.target().equals(all.get(0).target()))) {
+                pipeline.query(WAIT_IN_LINE, row -> true, all.get(0).partition(), tenant, all.get(0).queue());
+            }
             return messages.lockAndLoad(pipeline, tenant, all);
         }
         NewMessage message = all.get(0);

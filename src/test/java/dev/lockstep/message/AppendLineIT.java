@@ -2,9 +2,11 @@ package dev.lockstep.message;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.lockstep.platform.security.Caller;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Race;
+import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -76,6 +78,32 @@ class AppendLineIT {
             holder.commit();
 
             assertEquals(Set.of(3L, 4L, 5L), Set.copyOf(others.get(1, TimeUnit.MINUTES)));
+        }
+    }
+
+    /** What a push of several messages does before it appends them. */
+    private SqlSession lockInLine(SqlSession session) {
+        return session.run(FastAppendRepository.WAIT_IN_LINE, "p", Caller.DEFAULT_TENANT, queue).run(
+            "update lockstep.partition p set largest_message = 9 from lockstep.queue q where q.id = p.queue_id and q.name = ?", queue);
+    }
+
+    @Test
+    void pushesOfSeveralMessagesWaitInLineTooAndTheHolderPassesThem() throws Exception {
+        try (SqlSession holder = lockInLine(SqlSession.open())) {
+            var others = CompletableFuture.supplyAsync(() -> Race.of(4, any -> {
+                try (SqlSession other = SqlSession.open()) {
+                    for (int round = 0; round < 50; round++) {
+                        lockInLine(other).commit();
+                    }
+                    return true;
+                }
+            }));
+            Awaitility.await().until(() -> database.number(
+                "select count(*) from pg_stat_activity where wait_event = 'advisory' and query like '%f.era >= p.era%'") == 3);
+
+            lockInLine(holder).commit();
+
+            assertEquals(4, others.get(1, TimeUnit.MINUTES).size());
         }
     }
 
