@@ -159,7 +159,7 @@ public class HeldMessages {
         return () -> {
             if (session.get().filter(settings -> !settings.equals(Objects.requireNonNull(message.session()).settings())).isPresent()) {
                 // not at once: a persistence context may still write with the handler's settings
-                beforeCommit.run(held::resetSession);
+                beforeCommit.run(() -> held.resetSession(Objects.requireNonNull(message.session())));
             }
             return session.get().isPresent();
         };

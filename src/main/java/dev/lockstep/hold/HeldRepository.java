@@ -170,7 +170,9 @@ public class HeldRepository extends PipelineRepository {
     }
 
     /** Resets the session's settings and drops its temporary tables, so that the next user of the connection does not meet them. */
-    void resetSession() {
+    void resetSession(DatabaseSession session) {
         RESET_SESSION.forEach(statement -> run(Pipeline.ofCommand(statement)));
+        // the driver sets the name after the login, so the reset has removed it
+        runAlone(pipeline -> pipeline.call("select set_config('application_name', ?, false)", row -> true, session.applicationName()));
     }
 }

@@ -196,7 +196,8 @@ class HandlerTransactionsIT {
     void leavesNothingInTheDatabaseSession() {
         int messages = 20;
         for (int i = 0; i < messages; i++) {
-            scene.push("insert|sql:create temp table lingering (x int)|sql:set search_path = pg_catalog, public|completed");
+            scene.push("insert|sql:select 1 / length(current_setting('application_name'))"
+                + "|sql:create temp table lingering (x int)|sql:set search_path = pg_catalog, public|completed");
         }
         scene.awaitSettled(messages);
         for (int i = 0; i < messages; i++) {
