@@ -23,7 +23,6 @@ public interface OrderCases extends Cases {
     }
 
     @Test
-    @FullTier(Cost.WAITS)
     default void aRetryFromBeforeTheStartKeepsItsPlace() {
         variants().where(variant -> variant.has(Trait.ORDERED) || variant.has(Trait.FIFO)).together(run -> run.push("ok"), run -> {
             run.client.apply(new Step().ack(run.pop().get(0).ack().failed("earlier").delay(Duration.ofSeconds(1))));
