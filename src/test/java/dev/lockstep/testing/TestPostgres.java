@@ -1,6 +1,7 @@
 package dev.lockstep.testing;
 
 import dev.lockstep.run.LocalPostgres;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,6 +26,11 @@ public final class TestPostgres {
         LocalPostgres postgres = new LocalPostgres(folder, port, connections, password);
         if (Files.exists(PROGRAMS) && !Files.exists(postgres.programs())) {
             link(PROGRAMS, postgres.programs());
+            // the library unpacks again unless its marker file is as old as the folders beside it
+            for (File version : postgres.programs().toFile().listFiles(File::isDirectory)) {
+                long unpackedAt = new File(version, ".exists").lastModified();
+                Stream.of(version.listFiles(File::isDirectory)).forEach(part -> part.setLastModified(unpackedAt));
+            }
         }
         return postgres;
     }

@@ -3,6 +3,9 @@ package dev.lockstep.testkit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +39,13 @@ record ServerPrograms(Path home, ServerCache cache, @Nullable String key, boolea
         Path kept = key == null ? null : cache.find(key + "-postgres");
         if (kept != null) {
             FileTrees.copy(kept, programs);
+            // the launcher's library unpacks again unless its marker file is as old as the folders beside it
+            FileTime now = FileTime.from(Instant.now());
+            try (Stream<Path> top = Files.walk(programs, 2)) {
+                for (Path file : top.toList()) {
+                    Files.setLastModifiedTime(file, now);
+                }
+            }
         }
     }
 
