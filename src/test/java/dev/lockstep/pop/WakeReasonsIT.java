@@ -74,13 +74,15 @@ class WakeReasonsIT {
         int count = 10;
         List<CompletableFuture<Response>> pops = Stream.generate(() -> broker.popAsync(queue,
             "wait=true&timeout=60000&subscriptionMode=all&autoAck=true&batch=1&consumerGroup=" + GROUP)).limit(count).toList();
-        Awaitility.await().pollInSameThread().until(() -> areWaiting(count));
-        refills = new HeldRefills(indexes, queue);
         for (int i = 1; i <= count; i++) {
             int pushed = i;
-            broker.push(queue, "p", null, pushed);
-            Awaitility.await().atMost(Duration.ofSeconds(WOKEN_SECONDS))
-                .until(() -> pops.stream().filter(CompletableFuture::isDone).count() == pushed);
+            Awaitility.await().pollInSameThread().until(() -> areWaiting(count - pushed + 1));
+            // only for one push: a tick may wake a second pop, which finds nothing and needs a refill before it waits again
+            try (HeldRefills held = new HeldRefills(indexes, queue)) {
+                broker.push(queue, "p", null, pushed);
+                Awaitility.await().atMost(Duration.ofSeconds(WOKEN_SECONDS))
+                    .until(() -> pops.stream().filter(CompletableFuture::isDone).count() == pushed);
+            }
         }
         assertEquals(count, pops.stream().flatMap(pop -> Broker.messages(pop.join()).stream())
             .map(one -> one.get("data")).distinct().count());
