@@ -210,9 +210,6 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
                 }
                 call(List.of(messages.get(last)), own, lent);
             }
-            if (messages.size() > 1) {
-                shared.confirm();
-            }
             shared.pushes().close(receipts(acked, messages.size()));
         } catch (Throwable failure) {
             // before the connection goes back to its pool
@@ -294,8 +291,11 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
 
     private void end(boolean commits) throws SQLException {
         stopWatchdog();
-        stage = Stage.COMMITTING;
         try {
+            if (isolation != null && messages.size() > 1) {
+                isolation.confirm();
+            }
+            stage = Stage.COMMITTING;
             SqlFunctions.allowCommit(Objects.requireNonNull(connection), commits);
             isEnded = true;
         } catch (SQLException e) {

@@ -18,11 +18,13 @@ import org.jspecify.annotations.Nullable;
  * @param version see {@link StoredCode#VERSION}
  * @param functionsLeaveState whether stored code may change settings or create temporary tables
  * @param readsUnknownSettings whether stored code reads a setting whose name it computes
+ * @param usesTemporaryTables whether a connection of the consumer has ever created one
  * @param settings the names of the settings to compare between messages, separated by commas
  */
 @NullMarked
 record DatabaseTraits(String version, boolean hasDeferrableConstraints, boolean functionsLeaveState, boolean readsUnknownSettings,
-                      String settings) {
+                      boolean usesTemporaryTables, String settings) {
+    private static final String USES_TEMPORARY_TABLES = "pg_catalog.pg_my_temp_schema() <> 0";
     private static final String COMMON_SETTINGS = "role,session_authorization,search_path,timezone,row_security,session_replication_role,"
         + "statement_timeout,lock_timeout,idle_in_transaction_session_timeout,synchronous_commit,transaction_read_only,application_name,"
         + "datestyle,intervalstyle,extra_float_digits,bytea_output,default_text_search_config,lc_monetary,lc_numeric,lc_time";
@@ -37,8 +39,9 @@ record DatabaseTraits(String version, boolean hasDeferrableConstraints, boolean 
             exists (select from code where source ~* ('[[:<:]]current_setting[[:>:]]'
                 || '(?![[:space:]]*[(][[:space:]]*''+[[:alnum:]_.]+''+(::text)?[[:space:]]*[,)])')),
             (select string_agg(distinct found[2], ',') from code, regexp_matches(source,
-                '(current_setting|set_config|set[[:space:]]+local|show)[[:space:](''"]+([[:alnum:]_]+[.][[:alnum:]_.]+)', 'gi') found)"""
-        .formatted(StoredCode.VERSION, StoredCode.LEAVES_STATE);
+                '(current_setting|set_config|set[[:space:]]+local|show)[[:space:](''"]+([[:alnum:]_.]+)', 'gi') found
+             where found[2] like '%%.%%' or found[1] ilike 'set%%'), %s"""
+        .formatted(StoredCode.VERSION, StoredCode.LEAVES_STATE, USES_TEMPORARY_TABLES);
     private static final String SESSION_STATE = """
         select string_agg(coalesce(pg_catalog.current_setting(name, true), ''), ',')
         from pg_catalog.string_to_table(?, ',') name
@@ -57,24 +60,28 @@ record DatabaseTraits(String version, boolean hasDeferrableConstraints, boolean 
         try (PreparedStatement statement = connection.prepareStatement(CATALOG); ResultSet row = statement.executeQuery()) {
             row.next();
             String custom = row.getString(5);
-            return new DatabaseTraits(row.getString(1), row.getBoolean(2), row.getBoolean(3), row.getBoolean(4),
+            return new DatabaseTraits(row.getString(1), row.getBoolean(2), row.getBoolean(3), row.getBoolean(4), row.getBoolean(6),
                 COMMON_SETTINGS + (custom == null ? "" : "," + custom));
         }
     }
 
-    /** Reads the traits again if the database's code has changed. */
+    /** Reads the traits again if the database's code has changed, or this is the first connection with temporary tables. */
     DatabaseTraits refresh(Connection connection) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement("select " + StoredCode.VERSION);
+        try (PreparedStatement statement = connection.prepareStatement("select " + StoredCode.VERSION + ", " + USES_TEMPORARY_TABLES);
              ResultSet row = statement.executeQuery()) {
             row.next();
-            return version.equals(row.getString(1)) ? this : read(connection);
+            return version.equals(row.getString(1)) && (usesTemporaryTables || !row.getBoolean(2)) ? this : read(connection);
         }
+    }
+
+    boolean needsCheckBetweenMessages() {
+        return hasDeferrableConstraints || functionsLeaveState || usesTemporaryTables;
     }
 
     /** Whether the checks that these traits call for are enough for the newer ones. */
     boolean covers(DatabaseTraits newer) {
         return (hasDeferrableConstraints || !newer.hasDeferrableConstraints) && (functionsLeaveState || !newer.functionsLeaveState)
-            && (readsUnknownSettings || !newer.readsUnknownSettings)
+            && (readsUnknownSettings || !newer.readsUnknownSettings) && (needsCheckBetweenMessages() || !newer.usesTemporaryTables)
             && List.of(settings.split(",")).containsAll(List.of(newer.settings.split(",")));
     }
 

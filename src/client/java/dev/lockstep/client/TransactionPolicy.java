@@ -42,12 +42,12 @@ final class TransactionPolicy {
         return known;
     }
 
-    /** Throws if the database has got code that a transaction with these traits did not check for. */
+    /** Throws if the database has got code or temporary tables that a transaction with these traits did not check for. */
     void confirm(DatabaseTraits used, Connection connection) throws SQLException {
         DatabaseTraits current = used.refresh(connection);
         traits = current;
         if (!used.covers(current)) {
-            throw new IllegalStateException("the code in the database has changed during a shared transaction");
+            throw new IllegalStateException("the database has new code or temporary tables, which the shared transaction ignored");
         }
     }
 

@@ -149,6 +149,7 @@ class SharedTransactionIT extends ConsumerFixture {
         execute format('set local %s = 7', NAME) | current_setting('shop.till', true) = '7'     | true
         perform set_config(NAME, '7', true)      | current_setting(NAME, true) = '7'            | true
         perform set_config(NAME, '7', true)      | current_setting('shop.till', true) = '7'     | false
+        set local array_nulls = off              | ('{NULL}'::varchar::text[])[1] is not null   | false
         set local intervalstyle = iso_8601       | interval '1 day'::text = 'P1D'               | false""")
     void aSettingOfAFunctionEndsWithItsMessage(String change, String isChanged, boolean readsInFunction) {
         database.execute("alter table " + table + " add writer xid8 default pg_current_xact_id(), add has_leaked boolean");
@@ -174,18 +175,42 @@ class SharedTransactionIT extends ConsumerFixture {
         assertEquals(0, database.number("select count(has_leaked) from " + table));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theRowsOfATemporaryTableEndWithTheirMessage(boolean isCreatedByThePool) {
+        String create = "create temp table basket (item int) on commit delete rows";
+        pool.setConnectionInitSql(isCreatedByThePool ? create : null);
+        database.execute("alter table " + table + " add items int");
+        subscription = subscription.messagesPerTransaction(16);
+        queue.pushAll(Collections.nCopies(40, 0));
+        consume((message, transaction) -> {
+            try (ResultSet tables = transaction.connection().createStatement().executeQuery("select where to_regclass('basket') is null")) {
+                if (tables.next()) {
+                    execute(transaction, create);
+                }
+            }
+            execute(transaction, "insert into basket values (1); update " + table + " set items = (select count(*) from basket)"
+                + " where items is null");
+            return DONE;
+        });
+        await().until(() -> queue.depth("g") == 0);
+        assertEquals(40, database.number("select sum(items) from " + table));
+    }
+
     private void awaitSharing() {
         Runnable feed = () -> queue.pushAll(Collections.nCopies(8, 0));
         feed.run();
         queue.feedUntil(() -> database.number("select count(*) - count(distinct writer) from " + table) > 0, feed);
     }
 
-    @Test
-    void aTransactorThatKnowsNothingOfSharingGetsOneMessageAtATime() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTransactorThatHidesItsStateOrItsSqlGetsOneMessageAtATime(boolean passesSharing) {
         database.execute("alter table " + table + " add writer xid8 default pg_current_xact_id()");
         subscription = subscription.messagesPerTransaction(16);
         queue.pushAll(Collections.nCopies(30, 0));
-        consume(work -> Transactor.of(pool).transact(work::run), (message, transaction) -> DONE);
+        consume(work -> Transactor.of(pool).transact(passesSharing ? own -> work.begin(own, () -> true).allowCommit() : work::run),
+            (message, transaction) -> DONE);
         await().until(() -> queue.depth("g") == 0);
         assertEquals(30, database.number("select count(distinct writer) from " + table));
     }
