@@ -20,20 +20,24 @@ public final class StoredCode {
     static final String RUNS_QUERY = "query_to_xml|ts_stat|ts_rewrite";
 
     /**
-     * Defines {@code own}, the schemas of Lockstep; {@code routine}, the code that is stored as text; and {@code parsed}, the code that is
-     * stored as a tree. The source of a tree waits for the locks of its tables. A function in another language, such as C, counts as
-     * dynamic SQL, unless it is immutable or from a library that is known to be harmless.
+     * Defines {@code routine}, the code that is stored as text, and {@code parsed}, the code that is stored as a tree. The source of a tree
+     * waits for the locks of its tables. A function in another language, such as C, counts as dynamic SQL, unless it is immutable or from
+     * a library that is known to be harmless. Lockstep's functions that use settings are excluded by name, because an application may
+     * share its schema.
      */
     public static final String WITH_CODE = """
-        with own as (select pronamespace from pg_catalog.pg_proc where proname = 'refuse_commit'),
+        with own as (
+            select oid from pg_catalog.pg_proc
+            where pronamespace in (select pronamespace from pg_catalog.pg_proc where proname = 'refuse_commit')
+              and proname in ('accepting_queue', 'ack', 'ack_batch', 'cancel_timer', 'complete_leased', 'lock_for_migration', 'push',
+                  'queue_for_plain_push', 'refresh_rights', 'set_right', 'set_timer')),
         routine (source) as (
             select case when lanname in ('sql', 'plpgsql') then prosrc
                 when provolatile <> 'i' and coalesce(probin, '') !~ '(^|/)(pg_stat_statements|pgcrypto|uuid-ossp)$' then 'execute' end
             from pg_catalog.pg_proc p join pg_catalog.pg_language l on l.oid = prolang
-            where p.oid >= 16384 and pronamespace not in (table own)),
+            where p.oid >= 16384 and p.oid not in (table own)),
         parsed (tree, source) as not materialized (
-            select prosqlbody, pg_catalog.pg_get_function_sqlbody(oid) from pg_catalog.pg_proc
-            where oid >= 16384 and pronamespace not in (table own)
+            select prosqlbody, pg_catalog.pg_get_function_sqlbody(oid) from pg_catalog.pg_proc where oid >= 16384
             union all select polqual, pg_catalog.pg_get_expr(polqual, polrelid) from pg_catalog.pg_policy
             union all select polwithcheck, pg_catalog.pg_get_expr(polwithcheck, polrelid) from pg_catalog.pg_policy
             union all select adbin, pg_catalog.pg_get_expr(adbin, adrelid) from pg_catalog.pg_attrdef

@@ -35,7 +35,7 @@ record DatabaseTraits(String version, boolean hasDeferrableConstraints, boolean 
      */
     private static final String CATALOG = StoredCode.WITH_CODE + """
         , code as (table routine union all select source from parsed where tree::text ~ ':funcid (2077|2078|3294) ')
-        select %s, exists (select from pg_catalog.pg_constraint where condeferrable and connamespace not in (table own)), %s,
+        select %s, exists (select from pg_catalog.pg_constraint where condeferrable and conname <> 'cursor_claim_is_settled'), %s,
             exists (select from code where source ~* ('[[:<:]]current_setting[[:>:]]'
                 || '(?![[:space:]]*[(][[:space:]]*''+[[:alnum:]_.]+''+(::text)?[[:space:]]*[,)])')),
             (select string_agg(distinct found[2], ',') from code, regexp_matches(source,
@@ -56,12 +56,15 @@ record DatabaseTraits(String version, boolean hasDeferrableConstraints, boolean 
         select 1000 * extract(epoch from min(nullif(pg_catalog.current_setting(name, true), '0')::interval))
         from (values ('idle_in_transaction_session_timeout'), ('transaction_timeout')) s (name)""";
 
-    static DatabaseTraits read(Connection connection) throws SQLException {
+    private static final String ABORT = "do $$ begin raise 'a callback may read a setting of an earlier message'; end $$";
+
+    /** @param hadTemporaryTables whether another connection is known to have had some */
+    static DatabaseTraits read(Connection connection, boolean hadTemporaryTables) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(CATALOG); ResultSet row = statement.executeQuery()) {
             row.next();
             String custom = row.getString(5);
-            return new DatabaseTraits(row.getString(1), row.getBoolean(2), row.getBoolean(3), row.getBoolean(4), row.getBoolean(6),
-                COMMON_SETTINGS + (custom == null ? "" : "," + custom));
+            return new DatabaseTraits(row.getString(1), row.getBoolean(2), row.getBoolean(3), row.getBoolean(4),
+                hadTemporaryTables || row.getBoolean(6), COMMON_SETTINGS + (custom == null ? "" : "," + custom));
         }
     }
 
@@ -70,7 +73,8 @@ record DatabaseTraits(String version, boolean hasDeferrableConstraints, boolean 
         try (PreparedStatement statement = connection.prepareStatement("select " + StoredCode.VERSION + ", " + USES_TEMPORARY_TABLES);
              ResultSet row = statement.executeQuery()) {
             row.next();
-            return version.equals(row.getString(1)) && (usesTemporaryTables || !row.getBoolean(2)) ? this : read(connection);
+            return version.equals(row.getString(1)) && (usesTemporaryTables || !row.getBoolean(2)) ? this
+                : read(connection, usesTemporaryTables);
         }
     }
 
@@ -101,6 +105,13 @@ record DatabaseTraits(String version, boolean hasDeferrableConstraints, boolean 
     /** Whether the session is still in the given state. Throws if a deferred constraint would reject a commit now. */
     boolean isUnchanged(Connection connection, String before) throws SQLException {
         return Objects.equals(before, query(connection, hasDeferrableConstraints ? SESSION_STATE + CHECK_CONSTRAINTS : SESSION_STATE));
+    }
+
+    /** Aborts the transaction, and throws. */
+    static void abort(Connection connection) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(ABORT)) {
+            statement.execute();
+        }
     }
 
     private @Nullable String query(Connection connection, String sql) throws SQLException {

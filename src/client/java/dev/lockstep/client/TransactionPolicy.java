@@ -16,6 +16,7 @@ final class TransactionPolicy {
     private volatile long refreshAt = System.nanoTime();
     private volatile Duration timeout = Duration.ZERO;
     private volatile @Nullable DatabaseTraits traits;
+    private volatile boolean hadTemporaryTables;
     private volatile boolean shares;
     private volatile boolean batchesPushes = true;
 
@@ -35,8 +36,8 @@ final class TransactionPolicy {
 
     DatabaseTraits traits(Connection connection) throws SQLException {
         DatabaseTraits known = traits;
-        if (known == null) {
-            known = DatabaseTraits.read(connection);
+        if (known == null || hadTemporaryTables && !known.usesTemporaryTables()) {
+            known = DatabaseTraits.read(connection, hadTemporaryTables);
             traits = known;
         }
         return known;
@@ -46,6 +47,9 @@ final class TransactionPolicy {
     void confirm(DatabaseTraits used, Connection connection) throws SQLException {
         DatabaseTraits current = used.refresh(connection);
         traits = current;
+        if (current.usesTemporaryTables()) {
+            hadTemporaryTables = true;
+        }
         if (!used.covers(current)) {
             throw new IllegalStateException("the database has new code or temporary tables, which the shared transaction ignored");
         }

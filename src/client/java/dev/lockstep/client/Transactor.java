@@ -79,8 +79,7 @@ public interface Transactor {
         /**
          * Offers the handler's view of the connection, in which the consumer notices savepoints and changes of settings.
          *
-         * @return true if all SQL goes through it until you call the {@link Ending}. Otherwise the handler is called only once in a
-         *     transaction
+         * @return true if all SQL goes through it until the commit. Otherwise the handler is called only once in a transaction
          */
         default boolean routeThrough(Connection handlerConnection) {
             return false;

@@ -25,10 +25,27 @@ final class ConnectionRedirect {
     }
 
     void start() {
-        ConnectionHolder holder = new ConnectionHolder(watched, hibernate == null);
+        ConnectionHolder original = (ConnectionHolder) TransactionSynchronizationManager.unbindResource(database);
+        ConnectionHolder holder = new ConnectionHolder(watched, hibernate == null) {
+            @Override
+            public void setRollbackOnly() {
+                original.setRollbackOnly();
+            }
+
+            @Override
+            public void resetRollbackOnly() {
+                original.resetRollbackOnly();
+            }
+
+            @Override
+            public boolean isRollbackOnly() {
+                return original.isRollbackOnly();
+            }
+        };
         holder.setSynchronizedWithTransaction(true);
-        managersHolder = bind(holder);
-        Date deadline = managersHolder.getDeadline();
+        TransactionSynchronizationManager.bindResource(database, holder);
+        managersHolder = original;
+        Date deadline = original.getDeadline();
         if (deadline != null) {
             holder.setTimeoutInMillis(deadline.toInstant().toEpochMilli() - System.currentTimeMillis());
         }
@@ -38,18 +55,13 @@ final class ConnectionRedirect {
     }
 
     void stop() {
-        if (managersHolder != null && bind(managersHolder).isRollbackOnly()) {
-            managersHolder.setRollbackOnly();
+        if (managersHolder != null) {
+            TransactionSynchronizationManager.unbindResource(database);
+            TransactionSynchronizationManager.bindResource(database, managersHolder);
+            managersHolder = null;
         }
-        managersHolder = null;
         if (hibernate != null) {
             hibernate.restore();
         }
-    }
-
-    private ConnectionHolder bind(ConnectionHolder holder) {
-        ConnectionHolder before = (ConnectionHolder) TransactionSynchronizationManager.unbindResource(database);
-        TransactionSynchronizationManager.bindResource(database, holder);
-        return before;
     }
 }

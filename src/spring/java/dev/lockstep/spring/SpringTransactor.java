@@ -149,8 +149,7 @@ final class SpringTransactor implements Transactor {
             outcome.check = check;
             Ending ending = work.begin(connection, sharing);
             check.endWith(() -> {
-                sharing.restoreConnection();
-                sharing.requireUninterrupted();
+                sharing.beforeEnding();
                 allowCommit(ending, outcome);
             });
         } finally {

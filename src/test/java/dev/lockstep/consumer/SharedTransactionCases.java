@@ -32,8 +32,16 @@ public interface SharedTransactionCases extends Cases {
     default void eachMessageLoadsItsEntitiesAfresh() {
         transactional().with(Trait.JPA).each(run -> {
             String account = openAccount(run);
-            run.startSharing().push(20, job -> "deposit:" + account).assertCommitted(firstAttempts(20));
+            run.startSharing().push(20, job -> (job % 3 == 2 ? "increment:" : "deposit:") + account).assertCommitted(firstAttempts(20));
             assertEquals(20, balance(run, account));
+        });
+    }
+
+    @Test
+    default void aPropertyOfTheEntityManagerEndsWithItsMessage() {
+        variants().with(Trait.SHARED, Trait.ORDERED, Trait.JPA).each(run -> {
+            run.startSharing().push(4, job -> "property").assertCommitted(firstAttempts(4));
+            assertEquals(0, run.database.number("select count(*) from public.consumer_row where run = 'leaked property'"));
         });
     }
 

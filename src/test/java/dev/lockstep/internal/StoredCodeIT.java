@@ -60,6 +60,12 @@ class StoredCodeIT {
         assertFound(definition.replace("%s", "set_config('a.b', '1', true)"));
     }
 
+    @Test
+    void anApplicationMayKeepItsFunctionsInTheSchemaOfLockstep() {
+        DATABASE.execute("create function refuse_commit() returns int return 1");
+        assertFound(FUNCTION.formatted("set local a.b = 1"));
+    }
+
     private static void assertFound(String definition) {
         String version = DATABASE.text("select " + StoredCode.VERSION);
         DATABASE.execute(definition);

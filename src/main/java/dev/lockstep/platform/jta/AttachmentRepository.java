@@ -1,7 +1,6 @@
 package dev.lockstep.platform.jta;
 
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.FlushModeType;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.Transaction;
 import java.lang.reflect.Field;
@@ -16,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -59,6 +57,7 @@ public final class AttachmentRepository {
     private final Set<Object> initial = Collections.newSetFromMap(new IdentityHashMap<>());
     private final List<EntityManager> contexts = new ArrayList<>();
     private final List<Object> others = new ArrayList<>();
+    private final PersistenceState state;
     private final boolean isReadable;
     private int flushes;
 
@@ -71,6 +70,7 @@ public final class AttachmentRepository {
         this.transaction = transaction;
         scan();
         initial.addAll(others);
+        state = new PersistenceState(contexts);
         isReadable = initial.contains(probe) && !contexts.isEmpty();
     }
 
@@ -83,12 +83,12 @@ public final class AttachmentRepository {
     public Optional<String> detach() {
         Optional<String> obstacle = findObstacle();
         List<EntityManager> used = new ArrayList<>(contexts);
-        used.removeIf(context -> !mayHaveEntities(context));
+        used.removeIf(context -> !PersistenceState.mayHaveEntities(context));
         if (obstacle.isEmpty() && !used.isEmpty()) {
             used.forEach(EntityManager::flush);
             // entity callbacks may have attached more
             obstacle = findObstacle();
-            if (obstacle.isEmpty() && contexts.stream().anyMatch(context -> !used.contains(context) && mayHaveEntities(context))) {
+            if (obstacle.isEmpty() && !contexts.stream().filter(PersistenceState::mayHaveEntities).allMatch(used::contains)) {
                 obstacle = Optional.of("an entity callback that uses another persistence context");
             }
             if (obstacle.isEmpty()) {
@@ -96,10 +96,6 @@ public final class AttachmentRepository {
             }
         }
         return obstacle;
-    }
-
-    private static boolean mayHaveEntities(EntityManager context) {
-        return !(context instanceof Session session) || session.getStatistics().getEntityCount() > 0 || session.isDirty();
     }
 
     private Optional<String> findObstacle() {
@@ -111,25 +107,16 @@ public final class AttachmentRepository {
             return Optional.of(others.get(0) instanceof Synchronization callback ? "the synchronization " + callback.getClass().getName()
                 : "a transaction-scoped bean or resource");
         }
-        boolean isCustomized = flushes > contexts.size();
-        for (EntityManager context : contexts) {
-            isCustomized |= isCustomized(context);
+        if (flushes > contexts.size()) {
+            return Optional.of("a persistence context that the application manages");
         }
-        return isCustomized ? Optional.of("a persistence context that the application manages or has configured") : Optional.empty();
-    }
-
-    private static boolean isCustomized(EntityManager context) {
-        return !context.isJoinedToTransaction() || context.getFlushMode() != FlushModeType.AUTO || (context instanceof Session session
-            && (session.isDefaultReadOnly() || hasFilter(session)));
-    }
-
-    private static boolean hasFilter(Session session) {
-        for (String name : session.getSessionFactory().getDefinedFilterNames()) {
-            if (session.getEnabledFilter(name) != null) {
-                return true;
+        for (EntityManager context : contexts) {
+            Optional<String> obstacle = state.findObstacle(context);
+            if (obstacle.isPresent()) {
+                return obstacle;
             }
         }
-        return false;
+        return Optional.empty();
     }
 
     /** With an XA resource, Payara hands its synchronizations to another object. */

@@ -79,6 +79,8 @@ public record Job(String run, int number, JobContext context) {
             }
             case "sql" -> context.withConnection(statement(argument));
             case "deposit" -> JobRow.deposit(context.entities().orElseThrow(), argument);
+            case "increment" -> JobRow.increment(context.entities().orElseThrow(), argument);
+            case "property" -> JobRow.setProperty(context.entities().orElseThrow());
             case "newTransaction" -> context.inNewTransaction(statement(argument));
             case "callbacks" -> context.synchronize(() -> note("beforeCommit", ""), () -> note("afterCommit", ""),
                 () -> note("afterRollback", ""));

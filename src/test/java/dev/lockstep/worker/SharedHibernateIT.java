@@ -1,0 +1,86 @@
+package dev.lockstep.worker;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.till.Till;
+import dev.lockstep.worker.units.UnitsHandler;
+import java.util.Collections;
+import java.util.List;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What a flush and a clear of Hibernate's session cannot hide from the next message of a shared transaction. */
+@ArquillianTest
+@RunAsClient
+class SharedHibernateIT {
+    private static final String UNIT = """
+        <persistence-unit name="%s">
+          <jta-data-source>jdbc/lockstep</jta-data-source><shared-cache-mode>%s</shared-cache-mode><properties>%s</properties>
+        </persistence-unit>""";
+
+    private final TestDatabase database = TestDatabase.ofTestServer();
+    private final Broker broker = Broker.ofTestServer();
+    private final String name = Broker.unique("row");
+
+    @Deployment(name = "lockstep", order = 1, testable = false)
+    static WebArchive lockstep() {
+        return LockstepArchive.with();
+    }
+
+    @Deployment(name = "units", order = 2, testable = false)
+    static WebArchive units() {
+        String resolver = "<property name='hibernate.tenant_identifier_resolver' value='" + UnitsHandler.CurrentTenant.class.getName() + "'/>";
+        return BesideArchive.named("units.war").addClasses(UnitsHandler.class, Till.class).addAsResource(new StringAsset(
+            "<persistence xmlns='https://jakarta.ee/xml/ns/persistence' version='3.0'>" + UNIT.formatted("plain", "UNSPECIFIED", "")
+            + UNIT.formatted("cached", "ALL", "") + UNIT.formatted("tenants", "NONE", resolver) + "</persistence>"),
+            "META-INF/persistence.xml");
+    }
+
+    @BeforeEach
+    void awaitSharing() {
+        database.execute(Till.TABLE + "; create table if not exists units_draft (name text, version int)"
+            + "; create table if not exists units_call (place serial, message text, seen text, writer xid8 default pg_current_xact_id())");
+        await().until(() -> handle(Collections.nCopies(8, "read nothing")) < 8);
+    }
+
+    @Test
+    void aMessageThatUsesASecondLevelCacheEndsItsTransaction() {
+        database.execute("insert into till values (?)", name);
+        long transactions = 0;
+        for (int round = 0; round < 5; round++) {
+            transactions += handle(List.of("entity " + name)) + handle(List.of("bulk " + name, "entity " + name));
+        }
+        assertEquals(15, database.number("select coins from till where name = ?", name));
+        assertEquals(15, transactions);
+    }
+
+    @Test
+    void eachOptimisticLockTakesEffect() {
+        database.execute("insert into units_draft values (?, 0)", name);
+        handle(Collections.nCopies(8, "lock " + name));
+        assertEquals(8, database.number("select version from units_draft where name = ?", name));
+    }
+
+    @Test
+    void eachMessageHasASessionOfItsTenant() {
+        handle(List.of("tenant a", "tenant b", "tenant c", "tenant d"));
+        assertEquals(List.of("a", "b", "c", "d"), database.texts("select seen from units_call order by place"));
+    }
+
+    /** Returns the number of transactions. */
+    private long handle(List<String> messages) {
+        database.execute("delete from units_call");
+        broker.push(messages.stream().map(text -> Broker.item(UnitsHandler.QUEUE, null, null, text)).toList());
+        await().until(() -> database.number("select count(*) from units_call") == messages.size());
+        return database.number("select count(distinct writer) from units_call");
+    }
+}
