@@ -11,7 +11,6 @@ import dev.lockstep.internal.PayloadCodecs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /** A JSON value as text: the payload of a message, or the value of a key. Numbers keep all their digits. */
@@ -108,8 +107,13 @@ public final class Json {
     }
 
     private static void requireUnicode(String text) {
-        if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-            throw new IllegalArgumentException("half of a surrogate pair is not Unicode text");
+        int at = 0;
+        while (at < text.length()) {
+            int codePoint = text.codePointAt(at);
+            at += Character.charCount(codePoint);
+            if (codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE) {
+                throw new IllegalArgumentException("half of a surrogate pair is not Unicode text");
+            }
         }
     }
 

@@ -137,7 +137,8 @@ public class Appends {
             return noRoom;
         }
         List<BacklogBound> bounds = state.isMaintenance() ? queues.bounds(tenant, queuesOf(all)) : state.bounds(all);
-        return bounds.stream().filter(bound -> !isSettled.test(bound.queue())).flatMap(bound -> full.refusal(bound).stream()).findFirst();
+        return bounds.isEmpty() ? Optional.empty()
+            : bounds.stream().filter(bound -> !isSettled.test(bound.queue())).flatMap(bound -> full.refusal(bound).stream()).findFirst();
     }
 
     /**

@@ -14,11 +14,13 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
 /** Counts pushed messages, and fires {@link PartitionsReady} once they are committed: for pushes, steps and timers. */
 @ApplicationScoped
@@ -43,23 +45,32 @@ public class PushNotifier {
 
     /** Counts and notifies when the current transaction has committed. */
     public void notifyAfterCommit(UUID tenant, PushDecision decision) {
-        Map<String, List<Append>> byQueue = decision.appends().stream().collect(Collectors.groupingBy(append -> append.message().queue()));
-        afterCommit.fire(byQueue.values().stream().map(appends -> ready(tenant, appends)).toList());
-        afterCommit.run(() -> decision.results().stream().filter(result -> result.status() != Status.DETOURED).forEach(this::count));
+        afterCommit.fire(ready(tenant, decision.appends()));
+        afterCommit.run(() -> decision.results().forEach(this::count));
         if (!decision.delayed().isEmpty()) {
             afterCommit.fire(List.of(new DelayedMessage.Added(
                 decision.delayed().stream().mapToLong(one -> one.message().attributes().delayMillis()).min().orElseThrow())));
         }
     }
 
-    private static PartitionsReady ready(UUID tenant, List<Append> appends) {
-        Append any = appends.get(0);
-        Set<Long> partitionIds = appends.stream().map(append -> append.partition().id()).collect(Collectors.toSet());
-        return new PartitionsReady(tenant, any.message().queue(), any.partition().queueId(), null, List.copyOf(partitionIds));
+    private static List<PartitionsReady> ready(UUID tenant, List<Append> appends) {
+        Map<Long, String> names = new HashMap<>();
+        Map<Long, Set<Long>> partitions = new HashMap<>();
+        for (Append append : appends) {
+            names.put(append.partition().queueId(), append.message().queue());
+            partitions.computeIfAbsent(append.partition().queueId(), any -> new HashSet<>()).add(append.partition().id());
+        }
+        List<PartitionsReady> events = new ArrayList<>();
+        partitions.forEach((queueId, ids) -> events.add(new PartitionsReady(tenant, names.get(queueId), queueId, null, List.copyOf(ids))));
+        return events;
     }
 
     private void count(Result result) {
-        pushed.add(result.status() != Status.QUEUED ? Outcome.DUPLICATE : result.original().isDelayed() ? Outcome.DELAYED : Outcome.QUEUED);
+        if (result.status() == Status.QUEUED) {
+            pushed.add(result.original().isDelayed() ? Outcome.DELAYED : Outcome.QUEUED);
+        } else if (result.status() != Status.DETOURED) {
+            pushed.add(Outcome.DUPLICATE);
+        }
     }
 
     /** Counts messages that are buffered or too large. It waits for the commit: a batch that fails is repeated, call by call. */

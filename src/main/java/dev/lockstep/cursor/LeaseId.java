@@ -68,7 +68,9 @@ public record LeaseId(UUID token, List<Long> partitionIds) {
     /** The form on the wire. */
     public String text() {
         StringBuilder text = new StringBuilder(token.toString());
-        partitionIds.stream().skip(1).forEach(id -> text.append('.').append(Long.toHexString(id)));
+        for (int i = 1; i < partitionIds.size(); i++) {
+            text.append('.').append(Long.toHexString(partitionIds.get(i)));
+        }
         return text.toString();
     }
 }

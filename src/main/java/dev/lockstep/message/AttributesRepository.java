@@ -9,11 +9,9 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +30,8 @@ public final class AttributesRepository {
         WAITING;
 
         public Object[] parameters(List<NewMessage> messages, @Nullable Object... first) {
-            List<MessageAttributes> all = messages.stream().map(NewMessage::attributes).toList();
+            List<MessageAttributes> all = new ArrayList<>(messages.size());
+            messages.forEach(message -> all.add(message.attributes()));
             List<SqlArray> arrays = new ArrayList<>(List.of(SqlArray.uuids(all, MessageAttributes::traceId),
                 SqlArray.texts(all, MessageAttributes::producerSub),
                 SqlArray.texts(all, one -> one.trace() == null ? null : one.trace().text())));
@@ -48,7 +47,12 @@ public final class AttributesRepository {
                 Collections.addAll(arrays, SqlArray.instants(all, MessageAttributes::pushedAt),
                     SqlArray.instants(all, MessageAttributes::dueAt), SqlArray.bigints(all, MessageAttributes::delayMillis));
             }
-            return Stream.concat(Arrays.stream(first), arrays.stream().map(SqlArray::emptyIfAllNull)).toArray();
+            Object[] parameters = new Object[first.length + arrays.size()];
+            System.arraycopy(first, 0, parameters, 0, first.length);
+            for (int i = 0; i < arrays.size(); i++) {
+                parameters[first.length + i] = arrays.get(i).emptyIfAllNull();
+            }
+            return parameters;
         }
     }
 

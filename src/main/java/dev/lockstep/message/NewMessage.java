@@ -102,7 +102,7 @@ public record NewMessage(UUID messageId, String queue, String partition, String 
 
     /** Whether two of the messages have one transactionId in one partition. */
     public static boolean repeatAnId(List<NewMessage> messages) {
-        Collection<?> ids = conflicts(messages);
+        Collection<?> ids = messages.size() > 1 ? conflicts(messages) : List.of();
         return Set.copyOf(ids).size() < ids.size();
     }
 

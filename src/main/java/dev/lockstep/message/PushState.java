@@ -4,6 +4,7 @@ import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.queue.BacklogBound;
 import dev.lockstep.step.Push;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,8 +109,12 @@ public record PushState(Map<PartitionName, LockedPartition> partitions, Map<Stor
 
     /** Those of the messages' queues that have a {@code maxBacklog}. */
     public List<BacklogBound> bounds(List<NewMessage> messages) {
-        return partitions.entrySet().stream()
-            .filter(one -> one.getValue().maxBacklog() > 0 && messages.stream().anyMatch(message -> message.target().equals(one.getKey())))
-            .map(one -> new BacklogBound(one.getValue().queueId(), one.getKey().queue(), one.getValue().maxBacklog())).toList();
+        List<BacklogBound> bounds = new ArrayList<>();
+        partitions.forEach((name, partition) -> {
+            if (partition.maxBacklog() > 0 && messages.stream().anyMatch(message -> message.target().equals(name))) {
+                bounds.add(new BacklogBound(partition.queueId(), name.queue(), partition.maxBacklog()));
+            }
+        });
+        return bounds;
     }
 }

@@ -115,10 +115,13 @@ final class KnownPartitions {
                 taken.add(next.id);
             }
         }
-        taken.stream().map(all::get).filter(partition -> partition.shared).forEach(partition -> {
-            serve(partition, Uptime.now());
-            move(partition, State.READY);
-        });
+        for (Long id : taken) {
+            Partition partition = all.get(id);
+            if (partition != null && partition.shared) {
+                serve(partition, Uptime.now());
+                move(partition, State.READY);
+            }
+        }
         return taken;
     }
 

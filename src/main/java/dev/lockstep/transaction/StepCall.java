@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,7 +47,7 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
 
     /** @param trace the trace that the pushed messages continue, or null */
     public static StepCall of(Caller caller, Step step, TraceContext trace) {
-        List<NewMessage> messages = parts(step, Push.class).map(push -> NewMessage.of(push, caller.producerSub(), trace)).toList();
+        List<NewMessage> messages = parts(step, Push.class, push -> NewMessage.of(push, caller.producerSub(), trace));
         return new StepCall(caller, step, acks(step), messages, null, null, null, false, CallRights.UNRESTRICTED);
     }
 
@@ -112,8 +113,8 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
 
     /** Gives acks without a lease the one that the step names, if it names only one (contract section A.3). */
     private static List<Ack> acks(Step step) {
-        List<Ack> acks = parts(step, Ack.class).toList();
-        if (acks.stream().noneMatch(ack -> ack.leaseId() == null || ack.leaseId().isEmpty())) {
+        List<Ack> acks = parts(step, Ack.class, ack -> ack);
+        if (acks.isEmpty() || acks.stream().noneMatch(ack -> ack.leaseId() == null || ack.leaseId().isEmpty())) {
             return acks;
         }
         List<String> leases = Stream.concat(step.leases().stream(), acks.stream().map(Ack::leaseId))
@@ -134,8 +135,14 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
         return hasUnchecked ? List.of("requiredLeases has a lease that no ack has, so it is not checked") : List.of();
     }
 
-    private static <T> Stream<T> parts(Step step, Class<T> kind) {
-        return step.operations().stream().filter(kind::isInstance).map(kind::cast);
+    private static <T, R> List<R> parts(Step step, Class<T> kind, Function<T, R> converted) {
+        List<R> parts = new ArrayList<>();
+        for (Object operation : step.operations()) {
+            if (kind.isInstance(operation)) {
+                parts.add(converted.apply(kind.cast(operation)));
+            }
+        }
+        return List.copyOf(parts);
     }
 
     UUID tenant() {

@@ -31,6 +31,7 @@ import dev.lockstep.timer.TimerRepository;
 import dev.lockstep.timer.TimerState;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -163,7 +164,9 @@ public class StepRepository extends PipelineRepository {
     }
 
     static <T> List<T> all(List<StepCall> calls, Function<StepCall, List<T>> part) {
-        return calls.stream().flatMap(call -> part.apply(call).stream()).toList();
+        List<T> all = new ArrayList<>();
+        calls.forEach(call -> all.addAll(part.apply(call)));
+        return all;
     }
 
     private Supplier<KvState> keys(Pipeline pipeline, UUID tenant, List<KeyOperation> operations) {
