@@ -9,6 +9,7 @@ import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Planner;
 import dev.lockstep.platform.job.PeriodicJob.Run;
 import dev.lockstep.platform.security.Caller;
+import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.retention.RetentionService;
 import dev.lockstep.step.Push;
 import dev.lockstep.testing.Json;
@@ -19,6 +20,7 @@ import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.MessageHandler;
 import dev.lockstep.worker.spi.Mode;
 import dev.lockstep.worker.spi.Subscribe;
+import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
@@ -27,6 +29,7 @@ import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -49,7 +52,7 @@ import org.awaitility.Awaitility;
 public class InsideServer extends HttpServlet {
     static final String PATH = "/model/";
     static final long RETRY_MINUTES = 30;
-    private static final int PATIENCE_SECONDS = 30;
+    static final int PATIENCE_SECONDS = 30;
 
     @Inject
     private DelayedMessageService delayed;
@@ -61,8 +64,13 @@ public class InsideServer extends HttpServlet {
     private CrowdedSender crowdedSender;
     @Inject
     private BeanManager beans;
+    @Inject
+    private AfterCommit afterCommit;
+    @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
+    private TransactionSynchronizationRegistry transaction;
 
     private final Map<String, Puppet> handlers = new ConcurrentHashMap<>();
+    private final Map<String, SharingPuppet> sharing = new ConcurrentHashMap<>();
 
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
@@ -89,6 +97,12 @@ public class InsideServer extends HttpServlet {
             }
             case "next" -> handlers.get(queue).answer(parameter).nextCall();
             case "last" -> handlers.remove(queue).stopAfter(parameter);
+            case "startSharing" -> {
+                sharing.put(queue, new SharingPuppet(parameter, afterCommit, transaction));
+                yield sharing.get(queue).nextTransaction();
+            }
+            case "nextTransaction" -> sharing.get(queue).goOn().nextTransaction();
+            case "stopSharing" -> sharing.remove(queue).stop();
             default -> throw new IllegalArgumentException(what);
         };
     }
@@ -120,29 +134,47 @@ public class InsideServer extends HttpServlet {
         }
     }
 
-    /** A handler that reports each call, and waits to be told its result. Its work is a push to the ledger. */
+    /** The options of all handlers, and one more. */
+    static Map<String, Object> options(UnaryOperator<String> parameter, String name, Object value) {
+        String group = parameter.apply("group");
+        long delay = TimeUnit.MINUTES.toMillis(RETRY_MINUTES);
+        return Map.of("queue", parameter.apply("queue"), "group", group.equals("__QUEUE_MODE__") ? "" : group,
+            "where", parameter.apply("where"), "subscription", Subscribe.ALL, "delayMillis", delay, "maxDelayMillis", delay, name, value);
+    }
+
+    /** The work of all handlers is a push to the ledger. Returns the message as a pop would. */
+    static Object work(UnaryOperator<String> parameter, Message message, HandlerContext context) {
+        context.push(Push.to(parameter.apply("ledger"), parameter.apply("group") + "/" + message.partition() + "/" + message.offset()));
+        return Map.of("partition", message.partition(), "offset", message.offset(), "transactionId", message.transactionId(),
+            "data", message.as(Map.class), "deliveryAttempt", context.attempt());
+    }
+
+    static HandlerResult result(String status, String delayMinutes, String error) {
+        return switch (status) {
+            case "completed" -> HandlerResult.completed();
+            case "failed" -> HandlerResult.retry(Duration.ofMinutes(Long.parseLong(delayMinutes)));
+            case "retry" -> HandlerResult.abandon(error);
+            case "dlq" -> HandlerResult.deadLetter(error);
+            default -> throw new IllegalStateException(error);
+        };
+    }
+
+    /** A handler that reports each call, and waits to be told its result. */
     private static final class Puppet implements MessageHandler<Message> {
         private final BlockingQueue<Object> calls = new LinkedBlockingQueue<>();
         private final BlockingQueue<Callable<HandlerResult>> results = new LinkedBlockingQueue<>();
-        private final String group;
-        private final String ledger;
+        private final UnaryOperator<String> start;
         private final HandlerRegistration registration;
         private volatile boolean stops;
 
         Puppet(UnaryOperator<String> parameter) {
-            group = parameter.apply("group");
-            ledger = parameter.apply("ledger");
-            registration = HandlerRegistration.start(Puppet.class, Map.of("queue", parameter.apply("queue"),
-                "group", group.equals("__QUEUE_MODE__") ? "" : group, "where", parameter.apply("where"), "subscription", Subscribe.ALL,
-                "mode", Mode.valueOf(parameter.apply("mode")), "delayMillis", TimeUnit.MINUTES.toMillis(RETRY_MINUTES),
-                "maxDelayMillis", TimeUnit.MINUTES.toMillis(RETRY_MINUTES)), this);
+            start = parameter;
+            registration = HandlerRegistration.start(Puppet.class, options(parameter, "mode", Mode.valueOf(parameter.apply("mode"))), this);
         }
 
         @Override
         public HandlerResult onMessage(Message message, HandlerContext context) throws Exception {
-            calls.add(Map.of("partition", message.partition(), "offset", message.offset(), "transactionId", message.transactionId(),
-                "data", message.as(Map.class), "deliveryAttempt", context.attempt()));
-            context.push(Push.to(ledger, group + "/" + message.partition() + "/" + message.offset()));
+            calls.add(work(start, message, context));
             Callable<HandlerResult> result = results.take();
             if (stops) {
                 Awaitility.await().dontCatchUncaughtExceptions().pollInSameThread().pollDelay(Duration.ZERO)
@@ -157,16 +189,7 @@ public class InsideServer extends HttpServlet {
         }
 
         Puppet answer(UnaryOperator<String> parameter) {
-            String result = parameter.apply("result");
-            String error = parameter.apply("error");
-            String delay = parameter.apply("delay");
-            results.add(() -> switch (result) {
-                case "completed" -> HandlerResult.completed();
-                case "failed" -> HandlerResult.retry(Duration.ofMinutes(Long.parseLong(delay)));
-                case "retry" -> HandlerResult.abandon(error);
-                case "dlq" -> HandlerResult.deadLetter(error);
-                default -> throw new IllegalStateException(error);
-            });
+            results.add(() -> result(parameter.apply("result"), parameter.apply("delay"), parameter.apply("error")));
             return this;
         }
 

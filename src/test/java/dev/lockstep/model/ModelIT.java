@@ -37,6 +37,11 @@ class ModelIT {
     }
 
     @Test
+    void handlersWithSeveralMessagesInATransaction() throws Exception {
+        compare(Consumers.SHARING_HANDLERS, true);
+    }
+
+    @Test
     void regularHandlers() throws Exception {
         compare(Consumers.REGULAR, true);
     }
