@@ -8,8 +8,10 @@ import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.FullTier;
 import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -78,6 +80,21 @@ class GoneMessagesIT {
         assertEquals(List.of("first"), queue.drain("g"));
         String expired = "The message expired before it was completed. Last error: ";
         assertEquals(List.of(expired + "error 2", expired + "error 3"), errors(queue).stream().sorted().toList());
+    }
+
+    @Test
+    void aPartitionRemembersTheErrorsOfAHundredLaterMessages() {
+        TestQueue queue = new TestQueue("retryLimit", 200);
+        queue.push("first");
+        queue.pushAll(Collections.nCopies(101, "later"), "ttlMs", 600_000);
+        for (int batch = 102; batch > 0; batch--) {
+            queue.ack(queue.pop("batch", batch).get(batch - 1), "failed", "error", "declined");
+        }
+        queue.age(Duration.ofMinutes(11));
+        assertEquals(List.of("first"), queue.drain("g"));
+        assertEquals("100 of 101", TestDatabase.ofTestServer().text("""
+            select count(*) filter (where error like '%declined') || ' of ' || count(*) from lockstep.dead_letter
+            where queue_id = (select id from lockstep.queue where name = ?)""", queue.name()));
     }
 
     @ParameterizedTest
