@@ -45,6 +45,16 @@ public record HibernateSession(Object session) {
         return get("getTenantIdentifierValue") != null || get("getTenantIdentifier") != null;
     }
 
+    /** Other providers keep state that is not known here. EclipseLink, for one, has a shared cache by default. */
+    public boolean isHibernate() {
+        return get("getActionQueue", "hasBeforeTransactionActions") != null;
+    }
+
+    /** Whether a flush and a clear would do nothing. */
+    public boolean isEmpty() {
+        return get("getStatistics", "getEntityCount") instanceof Integer count && count == 0 && Boolean.FALSE.equals(get("isDirty"));
+    }
+
     public boolean isReadOnly() {
         return Boolean.TRUE.equals(get("isDefaultReadOnly"));
     }

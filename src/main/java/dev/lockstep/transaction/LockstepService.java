@@ -76,7 +76,12 @@ public class LockstepService implements Lockstep {
     private StepCall checked(Caller caller, Step step) {
         rules.requireValid(step);
         rules.requireNotPaused(step);
-        return StepCall.of(caller, step, null);
+        StepCall call = StepCall.of(caller, step, null);
+        if (transaction.getTransactionStatus() == Status.STATUS_ACTIVE
+                && transaction.getResource(PushObserver.class) instanceof PushObserver observer) {
+            call.messages().forEach(message -> observer.beforePush(message.queue()));
+        }
+        return call;
     }
 
     /** A step that joined a transaction is not repeated after a deadlock, because the caller's own work was undone too. */

@@ -95,7 +95,7 @@ public final class HandlerOutput {
 
     /** Whether it has parts whose effect the next call of the handler must see, and whose preconditions it must not change. */
     synchronized boolean endsTransaction() {
-        return isLast || !keys.isEmpty() || !positions.isEmpty();
+        return isLast || !keys.isEmpty() || !positions.isEmpty() || !timers.isEmpty();
     }
 
     /** Lets no further message share the transaction. */

@@ -57,7 +57,7 @@ public class HandlerSettlementService implements ContextSteps {
         return steps.apply(StepCall.of(caller, step, null).with(HandlerPart.NOTHING));
     }
 
-    /** Returns what completes the messages of the current transaction, with the steps of their calls as one. Only the last has keys or positions. */
+    /** Returns what completes the messages of the current transaction, with the steps of their calls as one. Only the last has more than pushes. */
     Runnable completion(List<Handled> all) {
         HandlerCall last = all.get(all.size() - 1).call();
         Step step = all.size() == 1 ? last.output().step() : HandlerOutput.together(all.stream().map(one -> one.call().output()).toList());

@@ -135,7 +135,7 @@ final class HandlerTransaction {
 
     private Disposition call(HandlerCall call) {
         if (shared != null && calls.size() > 1) {
-            shared.beginMessage();
+            shared.beginMessage(calls.get(calls.size() - 2).output());
         }
         Disposition returned = conflict().orElseGet(() -> call.run(shared == null ? null : shared.statements()));
         if (worker.isAbandoned() || !deadline.unlessExpired(() -> true)) {

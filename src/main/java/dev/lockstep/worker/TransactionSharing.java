@@ -13,6 +13,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.Transaction;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -80,6 +81,8 @@ final class TransactionSharing {
         private final SuspensionWatch suspensions;
         private final StatementWatch statements;
         private final AtomicBoolean isChecking = new AtomicBoolean();
+        /** The queues of the earlier messages' pushes, which are stored only at the commit. */
+        private final Set<String> pendingQueues = new HashSet<>();
         private volatile long checkedAt = System.nanoTime();
         private volatile @Nullable String conflict;
         private boolean hasEnded;
@@ -90,6 +93,11 @@ final class TransactionSharing {
         private Shared(Transaction jta, DatabaseSession session) {
             this.session = session;
             services.transaction().register(this);
+            services.transaction().observePushes(queue -> {
+                if (pendingQueues.contains(queue)) {
+                    giveUp("a step that would overtake the push of an earlier message");
+                }
+            });
             this.attachments = new AttachmentRepository(jta, this);
             this.suspensions = new SuspensionWatch(jta, () -> giveUp("a second transaction"));
             this.statements = new StatementWatch(new ConnectionActivity(session.driver()));
@@ -109,9 +117,13 @@ final class TransactionSharing {
         }
 
         /** Does in the database what a commit of the previous message would have done. A failure becomes a {@link #conflict}. */
-        void beginMessage() {
+        void beginMessage(HandlerOutput previous) {
             watch();
+            previous.pushes().forEach(push -> pendingQueues.add(push.queue()));
             try {
+                if (suspensions.wasSuspended() || !attachments.isStillDetached()) {
+                    giveUp("work at the end of a request");
+                }
                 boolean isPlain = statements.wasPlain() && !session.hasTemporarySchema();
                 if (isPlain && harmlessCode == null) {
                     harmlessCode = services.storedCode().harmlessVersion();

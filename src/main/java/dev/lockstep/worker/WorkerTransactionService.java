@@ -1,5 +1,6 @@
 package dev.lockstep.worker;
 
+import dev.lockstep.transaction.PushObserver;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -117,6 +118,10 @@ public class WorkerTransactionService {
     /** Registers with this thread's transaction. The synchronization learns of the end before the connection returns to the pool. */
     void register(Synchronization synchronization) {
         registry.registerInterposedSynchronization(synchronization);
+    }
+
+    void observePushes(PushObserver observer) {
+        registry.putResource(PushObserver.class, observer);
     }
 
     void markForRollback() {

@@ -24,6 +24,14 @@ public interface ContainerCases extends Cases {
     }
 
     @Test
+    default void aStatefulBeanSeesATransactionForEachMessage() {
+        variants().with(Trait.SHARED, Trait.ORDERED).where(variant -> !variant.has(Trait.JPA)).each(run -> {
+            run.startSharing().push("ok", "ok:stateful", "ok:stateful").assertCommitted("0@1", "1@1", "2@1");
+            assertEquals(3, run.calls().size());
+        });
+    }
+
+    @Test
     default void aSecondTransactionCommitsOnce() {
         variants().with(Trait.SHARED).each(run -> {
             String increment = increment(run);

@@ -3,6 +3,7 @@ package dev.lockstep.consumer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.consumer.job.Job;
+import dev.lockstep.consumer.server.Basket;
 import dev.lockstep.consumer.server.ContractHandlers;
 import dev.lockstep.consumer.server.ContractServlet;
 import dev.lockstep.consumer.server.ServerJobs;
@@ -31,7 +32,7 @@ abstract class DeployedDriver implements Driver {
 
     static WebArchive archive() {
         return BesideArchive.named(WAR).addPackage(Job.class.getPackage())
-            .addClasses(ServerJobs.class, ContractHandlers.class, ContractServlet.class)
+            .addClasses(ServerJobs.class, Basket.class, ContractHandlers.class, ContractServlet.class)
             .addAsResource(new StringAsset(UNIT), "META-INF/persistence.xml");
     }
 

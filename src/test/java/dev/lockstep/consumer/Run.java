@@ -100,7 +100,8 @@ public final class Run implements AutoCloseable {
     /** For a case that means nothing unless transactions are shared, if the variant does that. */
     Run startSharing() throws Exception {
         start();
-        await("a shared transaction").until(() -> !has(Trait.SHARED) || feed());
+        boolean usesEclipseLink = has(Trait.JPA) && "payara".equals(System.getProperty("test.server"));
+        await("a shared transaction").until(() -> !has(Trait.SHARED) || usesEclipseLink || feed());
         return this;
     }
 

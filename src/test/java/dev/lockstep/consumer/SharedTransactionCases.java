@@ -32,8 +32,18 @@ public interface SharedTransactionCases extends Cases {
     default void eachMessageLoadsItsEntitiesAfresh() {
         transactional().with(Trait.JPA).each(run -> {
             String account = openAccount(run);
-            run.startSharing().push(20, job -> (job % 3 == 2 ? "increment:" : "deposit:") + account).assertCommitted(firstAttempts(20));
+            run.startSharing().push(20, job -> "deposit:" + account).assertCommitted(firstAttempts(20));
             assertEquals(20, balance(run, account));
+        });
+    }
+
+    @Test
+    default void anAssociationLeadsToTheChangesOfEarlierMessages() {
+        variants().with(Trait.SHARED, Trait.ORDERED, Trait.JPA).each(run -> {
+            String account = openAccount(run);
+            run.startSharing().push("increment:" + account).awaitSettled();
+            run.push(8, job -> "increment:" + account).assertCommitted(firstAttempts(9));
+            assertEquals(9, balance(run, account));
         });
     }
 

@@ -135,7 +135,8 @@ class SpringSharingIT extends OnSharedServer {
 
         private void readIn(String phase) {
             if (last.get() != null && last.get().as(String.class).equals(phase)) {
-                jdbc.update("insert into till values (?, concat('0', current_setting('till.coins', true))::int)", last.get().queue() + phase);
+                jdbc.update("insert into till values (?, concat('0', current_setting('till.coins', true))::int)",
+                    last.get().queue() + phase);
             }
         }
     }

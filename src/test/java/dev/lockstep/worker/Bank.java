@@ -58,9 +58,13 @@ public final class Bank {
 
     /** Several nodes must do without the cache, because each has its own. */
     public static WebArchive archive(TestDatabase database, SharedCacheMode cache) {
-        return ShrinkWrap.create(WebArchive.class, "bank.war").addPackage(Debit.class.getPackage())
-            .addAsManifestResource(new StringAsset(MANIFEST), "MANIFEST.MF")
-            .addAsResource(new StringAsset(UNIT.formatted(cache)), "META-INF/persistence.xml")
+        return withXaDataSource("bank.war", database).addPackage(Debit.class.getPackage())
+            .addAsResource(new StringAsset(UNIT.formatted(cache)), "META-INF/persistence.xml");
+    }
+
+    /** An empty application with the data source {@code java:app/jdbc/copies}. */
+    static WebArchive withXaDataSource(String name, TestDatabase database) {
+        return ShrinkWrap.create(WebArchive.class, name).addAsManifestResource(new StringAsset(MANIFEST), "MANIFEST.MF")
             .setWebXML(new StringAsset(WEB.formatted(PGXADataSource.class.getName(), database.port(), database.name(),
                 database.password())));
     }

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds what an application attaches to one transaction: persistence contexts, synchronizations, and resources such as transaction-scoped
@@ -24,23 +25,27 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class AttachmentRepository {
+    /** Narayana's XA resources. Lockstep can reset only its own connection between messages. */
+    private static final String ENLISTED = "_resources";
+
     /** The classes that hold attachments, each with the fields that lead to them. */
     private static final Map<String, List<String>> HOLDERS = Map.of(
         "org.wildfly.transaction.client.LocalTransaction", List.of("transaction"),
         "org.wildfly.transaction.client.AbstractTransaction$AssociatingSynchronization", List.of("sync"),
-        "com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionImple", List.of("_txLocalResources", "_theTransaction"),
+        "com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionImple", List.of("_txLocalResources", "_theTransaction", ENLISTED),
         "com.arjuna.ats.internal.jta.transaction.arjunacore.AtomicAction", List.of("_synchs"),
         "com.arjuna.ats.internal.jta.resources.arjunacore.SynchronizationImple", List.of("_theSynch"),
         "org.jboss.as.txn.service.internal.tsr.JCAOrderedLastSynchronizationList", List.of("preJcaSyncs"),
         "org.jboss.as.jpa.container.ScopedObjects", List.of("em", "statelessSession"),
         "com.sun.enterprise.transaction.JavaEETransactionImpl",
         List.of("syncs", "interposedSyncs", "userResourceMap", "txEntityManagerMap", "extendedEntityManagerMap"),
+        "com.sun.ejb.containers.ContainerSynchronization", List.of("beans", "pmSyncs"),
         "com.sun.enterprise.container.common.impl.PhysicalEntityManagerWrapper", List.of("em"));
 
     /** The bookkeeping of pools, containers, an injected {@code JMSContext} and Lockstep, which no application can observe. */
     private static final List<String> INVISIBLE = List.of("org.jboss.jca.", "org.jboss.as.jpa.transaction.",
         "org.wildfly.extension.messaging.", "com.arjuna.ats.jta.cdi.TransactionScopeCleanup", "com.sun.enterprise.resource.",
-        "com.sun.ejb.containers.ContainerSynchronization", "dev.lockstep.platform.wake.AfterCommit",
+        "dev.lockstep.platform.wake.AfterCommit",
         "dev.lockstep.jms.adapter.DataSourceWatch", "dev.lockstep.platform.database.MoveGuard",
         "dev.lockstep.jms.context.SessionContext", "org.eclipse.persistence.internal.jpa.transaction.JTATransactionWrapper");
 
@@ -48,6 +53,14 @@ public final class AttachmentRepository {
     private static final List<String> FLUSHES = List.of("org.hibernate.resource.transaction.", "org.eclipse.persistence.transaction.");
 
     private record Kind(List<Field> fields, boolean isInvisible, boolean isFlush) {
+    }
+
+    /** A field as the last scan found it. Attachments are only added, so the size of a collection shows whether it has changed. */
+    private record Scanned(Field field, Object holder, @Nullable Object value, int size) {
+        @SuppressWarnings("ReferenceEquality")
+        boolean isCurrent() {
+            return read(field, holder) == value && sizeOf(value) == size;
+        }
     }
 
     /** Not a {@code ClassValue}, which would keep Lockstep's class loader alive in the server's classes. */
@@ -59,6 +72,10 @@ public final class AttachmentRepository {
     private final List<Object> others = new ArrayList<>();
     private final PersistenceState state;
     private final boolean isReadable;
+    private final List<Scanned> scanned = new ArrayList<>();
+    /** A resource without a value could get one, and the size of its map would stay the same. */
+    private boolean hasEmptyResource;
+    private int enlisted;
     private int flushes;
 
     /**
@@ -70,6 +87,7 @@ public final class AttachmentRepository {
         this.transaction = transaction;
         scan();
         initial.addAll(others);
+        others.clear();
         state = new PersistenceState(contexts);
         isReadable = initial.contains(probe) && !contexts.isEmpty();
     }
@@ -83,12 +101,12 @@ public final class AttachmentRepository {
     public Optional<String> detach() {
         Optional<String> obstacle = findObstacle();
         List<EntityManager> used = new ArrayList<>(contexts);
-        used.removeIf(context -> !PersistenceState.mayHaveEntities(context));
+        used.removeIf(context -> !state.mayHaveEntities(context));
         if (obstacle.isEmpty() && !used.isEmpty()) {
             used.forEach(EntityManager::flush);
             // entity callbacks may have attached more
             obstacle = findObstacle();
-            if (obstacle.isEmpty() && !contexts.stream().filter(PersistenceState::mayHaveEntities).allMatch(used::contains)) {
+            if (obstacle.isEmpty() && !contexts.stream().filter(state::mayHaveEntities).allMatch(used::contains)) {
                 obstacle = Optional.of("an entity callback that uses another persistence context");
             }
             if (obstacle.isEmpty()) {
@@ -98,11 +116,29 @@ public final class AttachmentRepository {
         return obstacle;
     }
 
+    /** Whether the application has attached nothing, and loaded no entity, since {@link #detach}. */
+    public boolean isStillDetached() {
+        if (findObstacle().isPresent()) {
+            return false;
+        }
+        for (EntityManager context : contexts) {
+            if (state.mayHaveEntities(context)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     private Optional<String> findObstacle() {
         if (!isReadable || hasBecomeDistributed()) {
             return Optional.of("a transaction that Lockstep cannot inspect");
         }
-        scan();
+        if (mayHaveChanged()) {
+            scan();
+        }
+        if (enlisted > 1) {
+            return Optional.of("a second XA resource");
+        }
         if (!others.isEmpty()) {
             return Optional.of(others.get(0) instanceof Synchronization callback ? "the synchronization " + callback.getClass().getName()
                 : "a transaction-scoped bean or resource");
@@ -129,7 +165,18 @@ public final class AttachmentRepository {
         }
     }
 
+    private boolean mayHaveChanged() {
+        for (Scanned field : scanned) {
+            if (!field.isCurrent()) {
+                return true;
+            }
+        }
+        return hasEmptyResource;
+    }
+
     private void scan() {
+        scanned.clear();
+        hasEmptyResource = false;
         contexts.clear();
         others.clear();
         flushes = 0;
@@ -153,14 +200,13 @@ public final class AttachmentRepository {
     }
 
     private void visitField(Field field, Object holder) {
-        Object value;
-        try {
-            value = field.get(holder);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException(e);
-        }
-        if (value instanceof Map<?, ?> resources) {
+        Object value = read(field, holder);
+        scanned.add(new Scanned(field, holder, value, sizeOf(value)));
+        if (field.getName().equals(ENLISTED)) {
+            enlisted = sizeOf(value);
+        } else if (value instanceof Map<?, ?> resources) {
             resources.forEach((key, resource) -> {
+                hasEmptyResource |= resource == null;
                 // WildFly keeps the transaction and its list of synchronizations among the resources too
                 if (resource != null && !(resource instanceof Transaction) && !isHolderOfSynchronizations(resource)) {
                     visit(key, resource);
@@ -173,6 +219,18 @@ public final class AttachmentRepository {
         } else if (value != null) {
             visit(value, value);
         }
+    }
+
+    private static @Nullable Object read(Field field, Object holder) {
+        try {
+            return field.get(holder);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static int sizeOf(@Nullable Object value) {
+        return value instanceof Map<?, ?> map ? map.size() : value instanceof Collection<?> all ? all.size() : 0;
     }
 
     private static boolean isHolderOfSynchronizations(Object resource) {

@@ -9,14 +9,14 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.hibernate.Session;
+import org.hibernate.engine.spi.SessionImplementor;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds what the persistence contexts of one transaction would keep after a flush and a clear. */
 @NullMarked
 final class PersistenceState {
     private final List<EntityManager> own;
-    private final Map<EntityManager, Map<String, Object>> defaultProperties = new IdentityHashMap<>(2);
+    private final IdentityHashMap<EntityManager, Map<String, Object>> defaultProperties = new IdentityHashMap<>(2);
 
     /** @param own the contexts that Lockstep has opened */
     PersistenceState(List<EntityManager> own) {
@@ -29,6 +29,9 @@ final class PersistenceState {
             return Optional.empty();
         }
         HibernateSession session = new HibernateSession(context);
+        if (!session.isHibernate()) {
+            return Optional.of("a JPA provider other than Hibernate");
+        }
         if (session.hasTenant()) {
             return Optional.of("a persistence context that belongs to one tenant");
         }
@@ -43,8 +46,11 @@ final class PersistenceState {
         return isConfigured ? Optional.of("a persistence context that the application has configured") : Optional.empty();
     }
 
-    static boolean mayHaveEntities(EntityManager context) {
-        return !(context instanceof Session session) || session.getStatistics().getEntityCount() > 0 || session.isDirty();
+    boolean mayHaveEntities(EntityManager context) {
+        if (own.contains(context) && context instanceof SessionImplementor session) {
+            return session.getPersistenceContextInternal().getNumberOfManagedEntities() > 0;
+        }
+        return !new HibernateSession(context).isEmpty();
     }
 
     private static Map<String, Object> defaultsOf(EntityManager context) {

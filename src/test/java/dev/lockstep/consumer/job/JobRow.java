@@ -33,7 +33,7 @@ public class JobRow {
 
     /** Adds 1 to the {@code attempt} of the entity. */
     static void increment(EntityManager entities, String id) {
-        entities.find(JobRow.class, UUID.fromString(id)).attempt++;
+        entities.find(JobLink.class, UUID.fromString(id)).row().attempt++;
     }
 
     /** Writes a row if an earlier job has set the property. EclipseLink takes its tenant from such a property. */

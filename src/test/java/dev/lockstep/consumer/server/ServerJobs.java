@@ -35,6 +35,8 @@ public class ServerJobs {
     private OfRequest ofRequest;
     @Inject
     private OfTransaction ofTransaction;
+    @Inject
+    private Basket basket;
 
     /** Fails if a second job finds the same instance. */
     public static class SingleUse implements Serializable {
@@ -89,6 +91,9 @@ public class ServerJobs {
         ofRequest.use();
         if (text.contains("ok:transactionScope")) {
             ofTransaction.use();
+        }
+        if (text.contains("ok:stateful")) {
+            basket.add();
         }
         return Job.run(text, new Call(this, attempt, !queue.contains("regular"), queue.contains("jpa"), text.contains("ok:autocommit")));
     }

@@ -69,7 +69,7 @@ class SchemaDocumentIT {
         new SchemaMigration(database.dataSource(), new Schema("lockstep"), "a test's database").run(Duration.ofSeconds(60));
         assertEquals(List.of(), database.texts(OTHERS), "this test does not write such objects yet");
         assertEquals("f", database.text(StoredCode.WITH_CODE + "select " + StoredCode.LEAVES_STATE
-            + " or exists (select from routine where source ~ 'current_setting')"), "StoredCode must list each function that uses settings");
+            + " or exists (select from routine where source ~ 'current_setting')"), "StoredCode must list functions that use settings");
 
         String current = describe(database);
         Files.writeString(Path.of("target/schema.sql"), current);

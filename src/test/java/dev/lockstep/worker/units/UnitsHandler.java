@@ -1,5 +1,9 @@
 package dev.lockstep.worker.units;
 
+import dev.lockstep.step.Lockstep;
+import dev.lockstep.step.Push;
+import dev.lockstep.step.Step;
+import dev.lockstep.step.Timer;
 import dev.lockstep.till.Till;
 import dev.lockstep.worker.spi.HandlerContext;
 import dev.lockstep.worker.spi.HandlerDeployment;
@@ -7,17 +11,32 @@ import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.MessageHandler;
 import dev.lockstep.worker.spi.QueueHandler;
 import dev.lockstep.worker.spi.Subscribe;
+import jakarta.annotation.PreDestroy;
+import jakarta.annotation.Resource;
+import jakarta.ejb.EJB;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.Version;
+import jakarta.servlet.annotation.WebServlet;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import javax.sql.DataSource;
 import org.hibernate.Session;
 import org.hibernate.context.spi.CurrentTenantIdentifierResolver;
 
-/** Uses the feature of Hibernate that the first word of a message names. The second word is a name or a tenant. */
+/** Uses the feature that the first word of a message names. The second word is a name or a tenant. */
 @ApplicationScoped
 @QueueHandler(queue = UnitsHandler.QUEUE, group = "g", subscription = Subscribe.ALL, messagesPerTransaction = 16)
 public class UnitsHandler implements MessageHandler<String> {
@@ -30,6 +49,39 @@ public class UnitsHandler implements MessageHandler<String> {
     private EntityManager cached;
     @PersistenceContext(unitName = "tenants")
     private EntityManager tenants;
+    @Resource(lookup = "java:app/jdbc/copies")
+    private DataSource second;
+    @EJB(lookup = Lockstep.JNDI_NAME)
+    private Lockstep lockstep;
+    @Inject
+    private EndOfRequest endOfRequest;
+
+    @RequestScoped
+    public static class EndOfRequest {
+        private Runnable action;
+
+        void then(Runnable next) {
+            action = next;
+        }
+
+        @PreDestroy
+        void end() {
+            action.run();
+        }
+    }
+
+    /** A restart ends a pause of sharing. */
+    @WebServlet("/restart")
+    public static class Restart extends HttpServlet {
+        @Inject
+        private Handlers handlers;
+
+        @Override
+        protected void doGet(HttpServletRequest request, HttpServletResponse response) {
+            handlers.stop(UnitsHandler.class);
+            handlers.start(UnitsHandler.class);
+        }
+    }
 
     @ApplicationScoped
     public static class Handlers extends HandlerDeployment {
@@ -56,20 +108,42 @@ public class UnitsHandler implements MessageHandler<String> {
     }
 
     @Override
-    public HandlerResult onMessage(String text, HandlerContext context) {
+    public HandlerResult onMessage(String text, HandlerContext context) throws SQLException {
         String[] words = text.split(" ");
         String seen = null;
         switch (words[0]) {
             case "entity", "bulk" -> Till.addCoin(cached, words[1], words[0].equals("bulk"));
             case "lock" -> plain.find(Draft.class, words[1], LockModeType.OPTIMISTIC_FORCE_INCREMENT);
-            case "tenant" -> {
-                TENANT.set(words[1]);
-                seen = tenants.unwrap(Session.class).getTenantIdentifier();
-                TENANT.remove();
-            }
+            case "tenant" -> seen = openSession(words[1]);
+            case "lateTenant" -> endOfRequest.then(() -> openSession(words[1]));
+            case "xa" -> seen = replaceSetting(words[1]);
+            case "push" -> context.push(words[1], words[0]);
+            case "apply" -> lockstep.apply(new Step().push(Push.to(words[1], words[0])));
+            case "applyAtCommit" -> lockstep.applyAtCommit(new Step().push(Push.to(words[1], words[0])));
+            case "schedule" -> context.timer(Timer.schedule(words[1], "k", Duration.ofHours(1), "id", "due"));
+            case "cancel" -> seen = context.query("select lockstep.cancel_timer(?, 'k') as found", words[1]).get(0).get("found").toString();
             default -> plain.find(Draft.class, words[1]);
         }
         context.execute("insert into units_call (message, seen) values (?, ?)", text, seen);
         return HandlerResult.completed();
+    }
+
+    private String openSession(String tenant) {
+        TENANT.set(tenant);
+        try {
+            return tenants.unwrap(Session.class).getTenantIdentifier();
+        } finally {
+            TENANT.remove();
+        }
+    }
+
+    private String replaceSetting(String value) throws SQLException {
+        try (Connection connection = second.getConnection(); PreparedStatement query =
+                connection.prepareStatement("select concat(current_setting('units.clerk', true)), set_config('units.clerk', ?, true)")) {
+            query.setString(1, value);
+            ResultSet row = query.executeQuery();
+            row.next();
+            return row.getString(1);
+        }
     }
 }

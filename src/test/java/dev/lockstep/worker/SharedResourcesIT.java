@@ -4,8 +4,10 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.TestQueue;
 import dev.lockstep.till.Till;
 import dev.lockstep.worker.units.UnitsHandler;
 import java.util.Collections;
@@ -17,11 +19,13 @@ import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a flush and a clear of Hibernate's session cannot hide from the next message of a shared transaction. */
+/** Shared transactions of a handler that uses several persistence units, a second data source and several ways to push. */
 @ArquillianTest
 @RunAsClient
-class SharedHibernateIT {
+class SharedResourcesIT {
     private static final String UNIT = """
         <persistence-unit name="%s">
           <jta-data-source>jdbc/lockstep</jta-data-source><shared-cache-mode>%s</shared-cache-mode><properties>%s</properties>
@@ -38,8 +42,10 @@ class SharedHibernateIT {
 
     @Deployment(name = "units", order = 2, testable = false)
     static WebArchive units() {
-        String resolver = "<property name='hibernate.tenant_identifier_resolver' value='" + UnitsHandler.CurrentTenant.class.getName() + "'/>";
-        return BesideArchive.named("units.war").addClasses(UnitsHandler.class, Till.class).addAsResource(new StringAsset(
+        String resolver = "<property name='hibernate.tenant_identifier_resolver' value='"
+            + UnitsHandler.CurrentTenant.class.getName() + "'/>";
+        WebArchive war = Bank.withXaDataSource("units.war", TestDatabase.ofTestServer());
+        return war.addClasses(UnitsHandler.class, Till.class).addAsResource(new StringAsset(
             "<persistence xmlns='https://jakarta.ee/xml/ns/persistence' version='3.0'>" + UNIT.formatted("plain", "UNSPECIFIED", "")
             + UNIT.formatted("cached", "ALL", "") + UNIT.formatted("tenants", "NONE", resolver) + "</persistence>"),
             "META-INF/persistence.xml");
@@ -49,6 +55,7 @@ class SharedHibernateIT {
     void awaitSharing() {
         database.execute(Till.TABLE + "; create table if not exists units_draft (name text, version int)"
             + "; create table if not exists units_call (place serial, message text, seen text, writer xid8 default pg_current_xact_id())");
+        assertEquals(200, Http.to(Integer.parseInt(System.getenv("LOCKSTEP_PORT"))).get("/units/restart").status());
         await().until(() -> handle(Collections.nCopies(8, "read nothing")) < 8);
     }
 
@@ -73,7 +80,38 @@ class SharedHibernateIT {
     @Test
     void eachMessageHasASessionOfItsTenant() {
         handle(List.of("tenant a", "tenant b", "tenant c", "tenant d"));
-        assertEquals(List.of("a", "b", "c", "d"), database.texts("select seen from units_call order by place"));
+        assertEquals(List.of("a", "b", "c", "d"), seen());
+    }
+
+    @Test
+    void aSessionFromTheEndOfARequestDoesNotReachTheNextMessage() {
+        handle(List.of("lateTenant a", "tenant b"));
+        assertEquals(List.of("b"), seen());
+    }
+
+    @Test
+    void aSettingInASecondDataSourceEndsWithItsMessage() {
+        handle(List.of("xa ann", "xa bob", "xa eve", "xa joe"));
+        assertEquals(List.of("", "", "", ""), seen());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"apply", "applyAtCommit"})
+    void aStepDoesNotOvertakeThePushOfAnEarlierMessage(String way) {
+        TestQueue next = new TestQueue();
+        handle(List.of("push " + next.name(), way + " " + next.name()));
+        assertEquals(List.of("push", way), next.drain("g"));
+    }
+
+    @Test
+    void aMessageCanCancelTheTimerOfAnEarlierOne() {
+        TestQueue next = new TestQueue();
+        handle(List.of("schedule " + next.name(), "cancel " + next.name()));
+        assertEquals(List.of("true"), seen());
+    }
+
+    private List<String> seen() {
+        return database.texts("select seen from units_call where seen is not null order by place");
     }
 
     /** Returns the number of transactions. */
