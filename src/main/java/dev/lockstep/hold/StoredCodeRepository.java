@@ -7,6 +7,8 @@ import dev.lockstep.platform.database.PipelineRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +20,8 @@ public class StoredCodeRepository extends PipelineRepository {
     private static final long MAX_AGE = TimeUnit.SECONDS.toNanos(10);
 
     private static final String READ = StoredCode.WITH_CODE + "select " + StoredCode.VERSION + ", " + StoredCode.LEAVES_STATE;
-    /** Has no row, and reads no source, if the version is the same. */
-    private static final String CONFIRM =
-        StoredCode.WITH_CODE + "select " + StoredCode.LEAVES_STATE + " where " + StoredCode.VERSION + " <> ?";
+    /** Has no row if the version is the same. Merely starting the plan of {@link #READ} would cost more than this query. */
+    private static final String CONFIRM = "select 1 where " + StoredCode.VERSION + " <> ?";
 
     private record Verdict(String version, boolean leavesState, long expiresAt) {
     }
@@ -52,8 +53,10 @@ public class StoredCodeRepository extends PipelineRepository {
         Pipeline pipeline = new Pipeline();
         pipeline.call(CONFIRM, row -> {
             verdict = null;
-            if (row.getBoolean(1)) {
-                throw new ConcurrentChangeException("code that may change settings was added to the database");
+            try (Statement statement = row.getStatement().getConnection().createStatement(); ResultSet now = statement.executeQuery(READ)) {
+                if (now.next() && now.getBoolean(2)) {
+                    throw new ConcurrentChangeException("code that may change settings was added to the database");
+                }
             }
             return true;
         }, version);

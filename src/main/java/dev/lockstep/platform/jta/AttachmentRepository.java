@@ -4,6 +4,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.Transaction;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -59,7 +60,7 @@ public final class AttachmentRepository {
     private record Scanned(Field field, Object holder, @Nullable Object value, int size) {
         @SuppressWarnings("ReferenceEquality")
         boolean isCurrent() {
-            return read(field, holder) == value && sizeOf(value) == size;
+            return read(field, holder) == value && (size < 0 || sizeOf(value) == size);
         }
     }
 
@@ -201,9 +202,12 @@ public final class AttachmentRepository {
 
     private void visitField(Field field, Object holder) {
         Object value = read(field, holder);
-        scanned.add(new Scanned(field, holder, value, sizeOf(value)));
+        int size = sizeOf(value);
+        if (size >= 0 || !Modifier.isFinal(field.getModifiers())) {
+            scanned.add(new Scanned(field, holder, value, size));
+        }
         if (field.getName().equals(ENLISTED)) {
-            enlisted = sizeOf(value);
+            enlisted = size;
         } else if (value instanceof Map<?, ?> resources) {
             resources.forEach((key, resource) -> {
                 hasEmptyResource |= resource == null;
@@ -229,8 +233,9 @@ public final class AttachmentRepository {
         }
     }
 
+    /** Negative unless it is a map or a collection. */
     private static int sizeOf(@Nullable Object value) {
-        return value instanceof Map<?, ?> map ? map.size() : value instanceof Collection<?> all ? all.size() : 0;
+        return value instanceof Map<?, ?> map ? map.size() : value instanceof Collection<?> all ? all.size() : -1;
     }
 
     private static boolean isHolderOfSynchronizations(Object resource) {
