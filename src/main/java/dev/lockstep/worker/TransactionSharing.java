@@ -1,12 +1,12 @@
 package dev.lockstep.worker;
 
+import dev.lockstep.hold.AttachmentRepository;
 import dev.lockstep.hold.HeldRepository.DatabaseSession;
 import dev.lockstep.hold.SharedSessionRepository;
 import dev.lockstep.hold.StatementWatch;
 import dev.lockstep.hold.StoredCodeRepository;
 import dev.lockstep.platform.database.ConnectionActivity;
 import dev.lockstep.platform.database.NewTransactionService;
-import dev.lockstep.platform.jta.AttachmentRepository;
 import dev.lockstep.platform.jta.ServerTransactions;
 import dev.lockstep.platform.jta.SuspensionWatch;
 import jakarta.transaction.Status;

@@ -1,4 +1,4 @@
-package dev.lockstep.platform.jta;
+package dev.lockstep.hold;
 
 import dev.lockstep.internal.HibernateSession;
 import jakarta.persistence.EntityManager;
@@ -9,17 +9,17 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.Session;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds what the persistence contexts of one transaction would keep after a flush and a clear. */
 @NullMarked
-final class PersistenceState {
+final class PersistenceContextRepository {
     private final List<EntityManager> own;
     private final IdentityHashMap<EntityManager, Map<String, Object>> defaultProperties = new IdentityHashMap<>(2);
 
     /** @param own the contexts that Lockstep has opened */
-    PersistenceState(List<EntityManager> own) {
+    PersistenceContextRepository(List<EntityManager> own) {
         this.own = List.copyOf(own);
     }
 
@@ -42,13 +42,13 @@ final class PersistenceState {
             return Optional.of("a filter, a fetch profile, or work that Hibernate leaves to the commit");
         }
         boolean isConfigured = !context.isJoinedToTransaction() || context.getFlushMode() != FlushModeType.AUTO || session.isReadOnly()
-            || !context.getProperties().equals(defaultProperties.computeIfAbsent(context, PersistenceState::defaultsOf));
+            || !context.getProperties().equals(defaultProperties.computeIfAbsent(context, PersistenceContextRepository::defaultsOf));
         return isConfigured ? Optional.of("a persistence context that the application has configured") : Optional.empty();
     }
 
     boolean mayHaveEntities(EntityManager context) {
-        if (own.contains(context) && context instanceof SessionImplementor session) {
-            return session.getPersistenceContextInternal().getNumberOfManagedEntities() > 0;
+        if (own.contains(context) && context instanceof Session session) {
+            return session.getStatistics().getEntityCount() > 0;
         }
         return !new HibernateSession(context).isEmpty();
     }

@@ -1,4 +1,4 @@
-package dev.lockstep.platform.jta;
+package dev.lockstep.hold;
 
 import jakarta.persistence.EntityManager;
 import jakarta.transaction.Synchronization;
@@ -71,7 +71,7 @@ public final class AttachmentRepository {
     private final Set<Object> initial = Collections.newSetFromMap(new IdentityHashMap<>());
     private final List<EntityManager> contexts = new ArrayList<>();
     private final List<Object> others = new ArrayList<>();
-    private final PersistenceState state;
+    private final PersistenceContextRepository state;
     private final boolean isReadable;
     private final List<Scanned> scanned = new ArrayList<>();
     /** A resource without a value could get one, and the size of its map would stay the same. */
@@ -89,7 +89,7 @@ public final class AttachmentRepository {
         scan();
         initial.addAll(others);
         others.clear();
-        state = new PersistenceState(contexts);
+        state = new PersistenceContextRepository(contexts);
         isReadable = initial.contains(probe) && !contexts.isEmpty();
     }
 
