@@ -23,8 +23,10 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.convert.ConversionException;
 import org.springframework.core.convert.support.DefaultConversionService;
+import org.springframework.core.env.Environment;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
@@ -41,6 +43,7 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
     /** With any other propagation, a listener's work would not be in the transaction of its ack. */
     private static final Set<Integer> JOINING = Set.of(TransactionDefinition.PROPAGATION_REQUIRED,
         TransactionDefinition.PROPAGATION_SUPPORTS, TransactionDefinition.PROPAGATION_MANDATORY);
+    private static final String BATCH_SIZE = "lockstep.listener.messages-per-transaction";
 
     /** {@code transactions} is null in regular mode. */
     record Listener(String name, Subscription subscription, @Nullable Transactor transactions, ListenerMethod handler,
@@ -91,7 +94,9 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
             name = setting(annotation.id(), Function.identity(), name);
             Subscription subscription = subscription(annotation);
             Mode mode = annotation.mode();
-            boolean hasBatchSize = subscription.messagesPerTransaction() > 1 || !annotation.messagesPerTransaction().isEmpty();
+            Environment environment = beans.factory().getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class);
+            boolean hasBatchSize = subscription.messagesPerTransaction() > 1 || !annotation.messagesPerTransaction().isEmpty()
+                || mode != Mode.REGULAR && environment.containsProperty(BATCH_SIZE);
             ListenerMethod handler = new ListenerMethod(beans.factory().getBean(bean), type, method, mode,
                 new ListenerArguments(type, method, mode, hasBatchSize, payloads, new AttributeResolver(beans.factory())));
             ListenerObserver observer = new ListenerObserver(name, subscription.group(), handler, observations, events);

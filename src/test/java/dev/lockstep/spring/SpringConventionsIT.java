@@ -61,6 +61,13 @@ class SpringConventionsIT extends OnSharedServer {
         }
     }
 
+    static class BatchesByProperty extends Recording {
+        @LockstepListener(queue = "${queue}", group = "g")
+        void pay(List<Payment> payments) {
+            calls.add(payments.stream().map(Payment::amountInCents).toList());
+        }
+    }
+
     @QueueDefinition(name = "#{@environment.getProperty('queue')}", options = "retryLimit=#{3 + 4}")
     @Scheduled(name = "#{'${queue}'}", cron = "#{'${cron}'}", payload = "#{6 * 7}")
     static class Expressions extends Recording {
@@ -142,6 +149,11 @@ class SpringConventionsIT extends OnSharedServer {
         queue.pushAll(List.of(new Payment(9), new Payment(10)));
         try (ConfigurableApplicationContext context = application.with("most", 1).start(Batches.class)) {
             assertEquals("[[9], [10]]", callsOf(context).toString());
+        }
+        queue.push(new Payment(11));
+        application.with("lockstep.listener.messagesPerTransaction", 1);
+        try (ConfigurableApplicationContext context = application.start(BatchesByProperty.class)) {
+            assertEquals("[[11]]", callsOf(context).toString());
         }
         assertEquals(1, errors().size());
     }
