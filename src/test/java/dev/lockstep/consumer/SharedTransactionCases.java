@@ -18,6 +18,10 @@ public interface SharedTransactionCases extends Cases {
         return variants().with(Trait.TRANSACTIONAL).where(variant -> variant.has(Trait.SHARED) || variant.has(Trait.ORDERED));
     }
 
+    private Variants sharedInOrderWithJpa() {
+        return variants().with(Trait.SHARED, Trait.JPA).where(variant -> variant.has(Trait.ORDERED) || variant.has(Trait.FIFO));
+    }
+
     /** A row whose column {@code attempt} serves as a balance. Returns its id. */
     private static String openAccount(Run run) {
         return run.database.texts("insert into public.consumer_row (id, run, job, attempt) values (gen_random_uuid(), 'account', 0, 0)"
@@ -39,7 +43,7 @@ public interface SharedTransactionCases extends Cases {
 
     @Test
     default void anAssociationLeadsToTheChangesOfEarlierMessages() {
-        variants().with(Trait.SHARED, Trait.ORDERED, Trait.JPA).each(run -> {
+        sharedInOrderWithJpa().each(run -> {
             String account = openAccount(run);
             run.startSharing().push("increment:" + account).awaitSettled();
             run.push(8, job -> "increment:" + account).assertCommitted(firstAttempts(9));
@@ -49,7 +53,7 @@ public interface SharedTransactionCases extends Cases {
 
     @Test
     default void aPropertyOfTheEntityManagerEndsWithItsMessage() {
-        variants().with(Trait.SHARED, Trait.ORDERED, Trait.JPA).each(run -> {
+        sharedInOrderWithJpa().each(run -> {
             run.startSharing().push(4, job -> "property").assertCommitted(firstAttempts(4));
             assertEquals(0, run.database.number("select count(*) from public.consumer_row where run = 'leaked property'"));
         });
