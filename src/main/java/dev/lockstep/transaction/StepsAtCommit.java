@@ -77,16 +77,23 @@ public class StepsAtCommit {
         }
     }
 
+    /** The number of steps that wait for the commit. */
+    public int count() {
+        return waiting().size();
+    }
+
     /**
-     * Puts a handler's step behind the steps that wait, and before those that the flush will add. All take their locks together.
+     * Puts a handler's step behind the steps of its call, and before those of the flush. All take their locks together.
      *
+     * @param ofCall the {@link #count} when the handler returned
      * @return applies them, and must run before the commit. It throws a {@link StepRefusedException} only for the handler's step
      */
-    public Runnable including(StepCall ofHandler) {
-        List<StepCall> earlier = fewest(take());
+    public Runnable including(StepCall ofHandler, int ofCall) {
         transaction.putResource(WITH_HANDLER, true);
         return () -> {
-            List<StepCall> later = fewest(take());
+            List<StepCall> all = take();
+            List<StepCall> earlier = fewest(all.subList(0, ofCall));
+            List<StepCall> later = fewest(all.subList(ofCall, all.size()));
             transaction.putResource(WITH_HANDLER, false);
             if (!earlier.isEmpty() || !later.isEmpty()) {
                 List<StepCall> own = ofHandler.mayWrite() ? List.of(ofHandler) : List.of();

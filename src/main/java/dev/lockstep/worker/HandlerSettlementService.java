@@ -57,8 +57,13 @@ public class HandlerSettlementService implements ContextSteps {
         return steps.apply(StepCall.of(caller, step, null).with(HandlerPart.NOTHING));
     }
 
+    /** See {@link StepsAtCommit#count}. */
+    int stepsAtCommit() {
+        return atCommit.count();
+    }
+
     /** Returns what completes the messages of the current transaction, with the steps of their calls as one. Only the last has more than pushes. */
-    Runnable completion(List<Handled> all) {
+    Runnable completion(List<Handled> all, int stepsOfCall) {
         HandlerCall last = all.get(all.size() - 1).call();
         Step step = all.size() == 1 ? last.output().step() : HandlerOutput.together(all.stream().map(one -> one.call().output()).toList());
         List<NewMessage> traced = new ArrayList<>();
@@ -71,7 +76,7 @@ public class HandlerSettlementService implements ContextSteps {
             held.add(one.call().held());
         }
         StepCall own = StepCall.of(last.caller(), step, null).withMessages(traced);
-        return atCommit.including(checked(own, all, held));
+        return atCommit.including(checked(own, all, held), stepsOfCall);
     }
 
     /** Applies only the keys of a call's step, in a transaction that the caller rolls back. Returns what their refusal means. */

@@ -113,6 +113,7 @@ final class HandlerTransaction {
             return Optional.of(rollBack(disposition));
         }
         completed.add(new Handled(last(), disposition));
+        int stepsOfCall = services.settlements().stepsAtCommit();
         boolean mayShare;
         try {
             mayShare = shared != null && hasRoom() && shared.endMessage() && transaction.isActive(key);
@@ -120,7 +121,7 @@ final class HandlerTransaction {
             isFlushing = true;
             return Optional.of(rollBack(last().dispositionOfStep(ofFlush)));
         }
-        return mayShare && deadline.unlessExpired(this::takeNext) ? Optional.empty() : Optional.of(commit(disposition));
+        return mayShare && deadline.unlessExpired(this::takeNext) ? Optional.empty() : Optional.of(commit(disposition, stepsOfCall));
     }
 
     private Optional<Disposition> conflict() {
@@ -158,13 +159,13 @@ final class HandlerTransaction {
             && calls.get(0).age().compareTo(PrefetchPolicy.TIME_SLICE) < 0;
     }
 
-    private Disposition commit(Disposition returned) {
+    private Disposition commit(Disposition returned, int stepsOfCall) {
         if (shared != null) {
             shared.beginCommit();
         }
         try {
             appended = services.detours().allowForWorker();
-            Runnable step = services.settlements().completion(completed);
+            Runnable step = services.settlements().completion(completed, stepsOfCall);
             services.beforeCommit().runAfterFlush(() -> apply(step));
             isFlushing = true;
             transaction.commit();

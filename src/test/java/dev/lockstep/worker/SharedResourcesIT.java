@@ -104,6 +104,14 @@ class SharedResourcesIT {
     }
 
     @Test
+    void aStepOfAnEntityCallbackFollowsThePushOfItsMessage() {
+        TestQueue next = new TestQueue();
+        handle(List.of("flush " + next.name()));
+        handle(List.of("read nothing", "flush " + next.name(), "flush " + next.name()));
+        assertEquals(List.of("push", "flush", "push", "flush", "push", "flush"), next.drain("g"));
+    }
+
+    @Test
     void aMessageCanCancelTheTimerOfAnEarlierOne() {
         TestQueue next = new TestQueue();
         handle(List.of("schedule " + next.name(), "cancel " + next.name()));

@@ -22,6 +22,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
+import jakarta.persistence.PostPersist;
 import jakarta.persistence.Version;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
@@ -93,6 +94,12 @@ public class UnitsHandler implements MessageHandler<String> {
         String name;
         @Version
         int version;
+        transient Runnable whenFlushed;
+
+        @PostPersist
+        void flushed() {
+            whenFlushed.run();
+        }
     }
 
     public static class CurrentTenant implements CurrentTenantIdentifierResolver<String> {
@@ -120,12 +127,23 @@ public class UnitsHandler implements MessageHandler<String> {
             case "push" -> context.push(words[1], words[0]);
             case "apply" -> lockstep.apply(new Step().push(Push.to(words[1], words[0])));
             case "applyAtCommit" -> lockstep.applyAtCommit(new Step().push(Push.to(words[1], words[0])));
+            case "flush" -> {
+                context.push(words[1], "push");
+                inFlush(() -> lockstep.applyAtCommit(new Step().push(Push.to(words[1], words[0]))));
+            }
             case "schedule" -> context.timer(Timer.schedule(words[1], "k", Duration.ofHours(1), "id", "due"));
             case "cancel" -> seen = context.query("select lockstep.cancel_timer(?, 'k') as found", words[1]).get(0).get("found").toString();
             default -> plain.find(Draft.class, words[1]);
         }
         context.execute("insert into units_call (message, seen) values (?, ?)", text, seen);
         return HandlerResult.completed();
+    }
+
+    private void inFlush(Runnable action) {
+        Draft draft = new Draft();
+        draft.name = "new";
+        draft.whenFlushed = action;
+        plain.persist(draft);
     }
 
     private String openSession(String tenant) {
