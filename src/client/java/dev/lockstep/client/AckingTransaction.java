@@ -86,7 +86,7 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
             }
             return e;
         } finally {
-            stopWatchdog();
+            stopWatching();
         }
     }
 
@@ -213,7 +213,7 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
             shared.pushes().close(receipts(acked, messages.size()));
         } catch (Throwable failure) {
             // before the connection goes back to its pool
-            stopWatchdog();
+            stopWatching();
             throw failure;
         }
     }
@@ -234,9 +234,9 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
         return true;
     }
 
-    private void stopWatchdog() {
+    private void stopWatching() {
         if (isolation != null) {
-            isolation.stopWatchdog();
+            isolation.stopWatching();
         }
     }
 
@@ -290,7 +290,7 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
     }
 
     private void end(boolean commits) throws SQLException {
-        stopWatchdog();
+        stopWatching();
         try {
             if (isolation != null && messages.size() > 1) {
                 isolation.confirm();

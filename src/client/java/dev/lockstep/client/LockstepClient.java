@@ -3,6 +3,7 @@ package dev.lockstep.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.internal.SharingGuard;
 import dev.lockstep.queues.Queues;
 import dev.lockstep.step.Bundle;
 import dev.lockstep.step.Json;
@@ -215,6 +216,7 @@ public final class LockstepClient implements RemoteLockstep {
     }
 
     private StepResult submit(Step step, String key) {
+        SharingGuard.beforeSeparateCall();
         return StepJson.result(step, new Submission(calls, step, StepJson.body(step), key, calls.traceparent()).commit());
     }
 
@@ -328,6 +330,7 @@ public final class LockstepClient implements RemoteLockstep {
         if (most < 1 || wait.isNegative() || wait.compareTo(MAX_WAIT) > 0) {
             throw new IllegalArgumentException("a pop takes at least 1 message, and waits 0 to 60 seconds");
         }
+        SharingGuard.beforeSeparateCall();
         return StepJson.stream(repeatable.send("GET", subscription.popPath(most, most, wait), "", wait).path("messages"))
             .map(StepJson::received).toList();
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.transaction;
 
+import dev.lockstep.internal.SharingGuard;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.contention.LockWaits;
 import dev.lockstep.platform.database.Planner;
@@ -98,6 +99,7 @@ public class LockstepService implements Lockstep {
     }
 
     private StepResult commit(StepCall call) {
+        SharingGuard.beforeSeparateCall();
         try {
             return lockWaits.inCallersThread(() -> batches.commit(call)).result();
         } finally {

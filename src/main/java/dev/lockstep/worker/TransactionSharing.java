@@ -5,6 +5,7 @@ import dev.lockstep.hold.HeldRepository.DatabaseSession;
 import dev.lockstep.hold.SharedSessionRepository;
 import dev.lockstep.hold.StatementWatch;
 import dev.lockstep.hold.StoredCodeRepository;
+import dev.lockstep.internal.SharingGuard;
 import dev.lockstep.platform.database.ConnectionActivity;
 import dev.lockstep.platform.database.NewTransactionService;
 import dev.lockstep.platform.jta.ServerTransactions;
@@ -80,6 +81,7 @@ final class TransactionSharing {
         private final AttachmentRepository attachments;
         private final SuspensionWatch suspensions;
         private final StatementWatch statements;
+        private final SharingGuard guard;
         private final AtomicBoolean isChecking = new AtomicBoolean();
         /** The queues of the earlier messages' pushes, which are stored only at the commit. */
         private final Set<String> pendingQueues = new HashSet<>();
@@ -102,6 +104,7 @@ final class TransactionSharing {
             this.suspensions = new SuspensionWatch(jta, () -> giveUp("a second transaction"));
             this.statements = new StatementWatch(new ConnectionActivity(session.driver()));
             statements.beginMessage();
+            this.guard = SharingGuard.open(suspensions::refusesUnreported);
         }
 
         StatementWatch statements() {
@@ -111,7 +114,7 @@ final class TransactionSharing {
         /** Flushes and clears the entities of a message. Returns whether another message may follow, and throws if the flush fails. */
         boolean endMessage() {
             Optional<String> obstacle = attachments.detach()
-                .or(() -> suspensions.wasSuspended() ? Optional.of("a call that suspends the transaction") : Optional.empty());
+                .or(() -> suspensions.wasSuspended() ? Optional.of("a call outside the transaction") : Optional.empty());
             obstacle.ifPresent(TransactionSharing.this::logOnce);
             return obstacle.isEmpty() && conflict == null;
         }
@@ -197,6 +200,7 @@ final class TransactionSharing {
         /** Called by the handler's thread once the application's code has run. May be repeated. */
         void close() {
             afterCompletion(Status.STATUS_UNKNOWN);
+            guard.close();
             suspensions.close();
         }
 

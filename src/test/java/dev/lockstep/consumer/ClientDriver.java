@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.consumer.job.Job;
 import dev.lockstep.consumer.job.JobContext;
+import dev.lockstep.queues.Queues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -27,10 +28,10 @@ final class ClientDriver implements Driver, AutoCloseable {
     public AutoCloseable start(Variant variant, Settings settings) {
         if (variant.has(Trait.TRANSACTIONAL)) {
             return client.consume(settings.subscription(variant), pool, (message, transaction) ->
-                Job.run(message.as(String.class), new Call(pool, transaction.attempt(), transaction.connection())));
+                Job.run(message.as(String.class), new Call(pool, client.queues(), transaction.attempt(), transaction.connection())));
         }
         return client.consume(settings.subscription(variant), (message, delivery) -> {
-            Job.run(message.as(String.class), new Call(pool, delivery.attempt(), null));
+            Job.run(message.as(String.class), new Call(pool, client.queues(), delivery.attempt(), null));
             return null;
         });
     }
@@ -45,7 +46,7 @@ final class ClientDriver implements Driver, AutoCloseable {
         pool.close();
     }
 
-    private record Call(DataSource pool, int attempt, @Nullable Connection connection) implements JobContext {
+    private record Call(DataSource pool, Queues queues, int attempt, @Nullable Connection connection) implements JobContext {
         @Override
         public boolean isTransactional() {
             return connection != null;

@@ -2,6 +2,8 @@ package dev.lockstep.consumer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.lockstep.step.Push;
+import dev.lockstep.step.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -18,8 +20,8 @@ public interface SharedTransactionCases extends Cases {
         return variants().with(Trait.TRANSACTIONAL).where(variant -> variant.has(Trait.SHARED) || variant.has(Trait.ORDERED));
     }
 
-    private Variants sharedInOrderWithJpa() {
-        return variants().with(Trait.SHARED, Trait.JPA).where(variant -> variant.has(Trait.ORDERED) || variant.has(Trait.FIFO));
+    private Variants sharedInOrder() {
+        return variants().with(Trait.SHARED).where(variant -> variant.has(Trait.ORDERED) || variant.has(Trait.FIFO));
     }
 
     /** A row whose column {@code attempt} serves as a balance. Returns its id. */
@@ -43,7 +45,7 @@ public interface SharedTransactionCases extends Cases {
 
     @Test
     default void anAssociationLeadsToTheChangesOfEarlierMessages() {
-        sharedInOrderWithJpa().each(run -> {
+        sharedInOrder().with(Trait.JPA).each(run -> {
             String account = openAccount(run);
             run.startSharing().push("increment:" + account).awaitSettled();
             run.push(8, job -> "increment:" + account).assertCommitted(firstAttempts(9));
@@ -53,7 +55,7 @@ public interface SharedTransactionCases extends Cases {
 
     @Test
     default void aPropertyOfTheEntityManagerEndsWithItsMessage() {
-        sharedInOrderWithJpa().each(run -> {
+        sharedInOrder().with(Trait.JPA).each(run -> {
             run.startSharing().push(4, job -> "property").assertCommitted(firstAttempts(4));
             assertEquals(0, run.database.number("select count(*) from public.consumer_row where run = 'leaked property'"));
         });
@@ -130,6 +132,22 @@ public interface SharedTransactionCases extends Cases {
         transactional().together(Run::start, run -> {
             run.push(idle).assertCommitted();
             assertEquals(List.of("0@1", "0@2"), run.calls());
+        });
+    }
+
+    @Test
+    default void aMessageThatAJobConsumesSurvivesTheFailureOfAnotherJob() {
+        sharedInOrder().each(run -> {
+            run.client.apply(new Step().push(Push.to(run.id, "part")));
+            run.startSharing().push("consume", "throw | ok").assertCommitted("0@1", "1@2");
+        });
+    }
+
+    @Test
+    default void aPushOutsideTheTransactionHappensOnceForEachAttempt() {
+        sharedInOrder().each(run -> {
+            run.startSharing().push("ok", "pushOutside; throw | ok").assertCommitted("0@1", "1@2");
+            assertEquals(1, run.client.queues().popMany(run.id, "", 60, 10).size());
         });
     }
 }

@@ -12,6 +12,7 @@ import dev.lockstep.consumer.Variant;
 import dev.lockstep.consumer.job.Job;
 import dev.lockstep.consumer.job.JobContext;
 import dev.lockstep.consumer.job.JobRow;
+import dev.lockstep.queues.Queues;
 import dev.lockstep.spring.ListenerDiscovery.Listener;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Mode;
@@ -99,6 +100,8 @@ public final class SpringDriver implements Driver, AutoCloseable {
 
     static class Jobs {
         @Autowired
+        private LockstepClient client;
+        @Autowired
         private JdbcTemplate sql;
         @Autowired
         private PlatformTransactionManager jdbc;
@@ -109,35 +112,35 @@ public final class SpringDriver implements Driver, AutoCloseable {
 
         @LockstepListener(queue = "unused", mode = Mode.REGULAR)
         public HandlerResult regular(String text, StepHandler.Delivery delivery) throws Exception {
-            return Job.run(text, new Call(delivery.attempt(), sql, jdbc, Optional.empty()));
+            return Job.run(text, new Call(delivery.attempt(), client.queues(), sql, jdbc, Optional.empty()));
         }
 
         @LockstepListener(queue = "unused")
         @Transactional("jdbc")
         public HandlerResult jdbc(String text, Transaction transaction) throws Exception {
-            return Job.run(text, new Call(transaction.attempt(), sql, jdbc, Optional.empty()));
+            return Job.run(text, new Call(transaction.attempt(), client.queues(), sql, jdbc, Optional.empty()));
         }
 
         @LockstepListener(queue = "unused", messagesPerTransaction = "16")
         @Transactional("jdbc")
         public HandlerResult jdbcShared(String text, Transaction transaction) throws Exception {
-            return Job.run(text, new Call(transaction.attempt(), sql, jdbc, Optional.empty()));
+            return Job.run(text, new Call(transaction.attempt(), client.queues(), sql, jdbc, Optional.empty()));
         }
 
         @LockstepListener(queue = "unused")
         @Transactional("jpa")
         public HandlerResult jpa(String text, Transaction transaction) throws Exception {
-            return Job.run(text, new Call(transaction.attempt(), sql, jpa, Optional.of(entities)));
+            return Job.run(text, new Call(transaction.attempt(), client.queues(), sql, jpa, Optional.of(entities)));
         }
 
         @LockstepListener(queue = "unused", messagesPerTransaction = "16")
         @Transactional("jpa")
         public HandlerResult jpaShared(String text, Transaction transaction) throws Exception {
-            return Job.run(text, new Call(transaction.attempt(), sql, jpa, Optional.of(entities)));
+            return Job.run(text, new Call(transaction.attempt(), client.queues(), sql, jpa, Optional.of(entities)));
         }
     }
 
-    private record Call(int attempt, JdbcTemplate sql, PlatformTransactionManager manager, Optional<EntityManager> entities)
+    private record Call(int attempt, Queues queues, JdbcTemplate sql, PlatformTransactionManager manager, Optional<EntityManager> entities)
         implements JobContext {
         @Override
         public boolean isTransactional() {

@@ -1,5 +1,6 @@
 package dev.lockstep.jms.session;
 
+import dev.lockstep.internal.SharingGuard;
 import dev.lockstep.jms.broker.Provider;
 import dev.lockstep.jms.broker.Receipt;
 import dev.lockstep.jms.broker.Receiver;
@@ -8,6 +9,7 @@ import dev.lockstep.jms.broker.TaskGroup;
 import dev.lockstep.jms.broker.Transport;
 import dev.lockstep.jms.message.Failures;
 import dev.lockstep.jms.message.JmsMessage;
+import dev.lockstep.step.StepFailedException;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -88,6 +90,12 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
         requireOpen();
         if (listener != null) {
             throw new IllegalStateException("the consumer has a listener");
+        }
+        // the pop runs on another thread
+        try {
+            SharingGuard.beforeSeparateCall();
+        } catch (StepFailedException e) {
+            throw Failures.of(e);
         }
         long start = System.nanoTime();
         LongSupplier left = () -> (timeout == 0 ? Long.MAX_VALUE

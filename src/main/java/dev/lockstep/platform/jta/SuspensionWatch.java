@@ -42,6 +42,12 @@ public final class SuspensionWatch implements ServerHook.Listener {
         wasSuspended = true;
     }
 
+    /** Records a second transaction that no hook reports, for example on another thread. Returns whether it must not begin. */
+    public boolean refusesUnreported() {
+        suspended();
+        return !isExempt() && refusesNew.getAsBoolean();
+    }
+
     /** Must be called by the transaction's thread before it begins another transaction of its own. */
     public void close() {
         try {

@@ -1,5 +1,7 @@
 package dev.lockstep.consumer.job;
 
+import dev.lockstep.step.Push;
+import dev.lockstep.step.Step;
 import dev.lockstep.worker.spi.DeadLettered;
 import dev.lockstep.worker.spi.HandlerResult;
 import java.io.IOException;
@@ -82,6 +84,9 @@ public record Job(String run, int number, JobContext context) {
             case "increment" -> JobRow.increment(context.entities().orElseThrow(), argument);
             case "property" -> JobRow.setProperty(context.entities().orElseThrow());
             case "newTransaction" -> context.inNewTransaction(statement(argument));
+            case "pushOutside" -> context.queues().commit(new Step().push(Push.to(run, number)));
+            case "consume" -> context.queues()
+                .commit(new Step().ack(context.queues().pop(run, "", 60, Duration.ofSeconds(5)).orElseThrow().ack()));
             case "callbacks" -> context.synchronize(() -> note("beforeCommit", ""), () -> note("afterCommit", ""),
                 () -> note("afterRollback", ""));
             case "failBeforeCommit" -> context.synchronize(Job::failInCallback, () -> { }, () -> { });

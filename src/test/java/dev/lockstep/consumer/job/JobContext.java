@@ -1,5 +1,6 @@
 package dev.lockstep.consumer.job;
 
+import dev.lockstep.queues.Queues;
 import jakarta.persistence.EntityManager;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -33,4 +34,7 @@ public interface JobContext {
     default void synchronize(Runnable beforeCommit, Runnable afterCommit, Runnable afterRollback) {
         throw new UnsupportedOperationException("this consumer has no transaction callbacks");
     }
+
+    /** For pops and pushes outside the job's transaction. */
+    Queues queues() throws Exception;
 }

@@ -2,6 +2,7 @@ package dev.lockstep.consumer.server;
 
 import dev.lockstep.consumer.job.Job;
 import dev.lockstep.consumer.job.JobContext;
+import dev.lockstep.queues.Queues;
 import dev.lockstep.worker.spi.HandlerResult;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -102,6 +103,11 @@ public class ServerJobs {
         @Override
         public void withConnection(SqlWork work) throws SQLException {
             jobs.connections.run(work);
+        }
+
+        @Override
+        public Queues queues() throws NamingException {
+            return InitialContext.doLookup(Queues.JNDI_NAME);
         }
 
         @Override
