@@ -48,9 +48,14 @@ public final class PrefetchPolicy {
 
     /** Also records the time that one thread took for them, so that slow messages that end together are not mistaken for a high rate. */
     public void recordCompleted(int messages, long took) {
-        long each = Math.max(1, took / messages);
-        timePerMessage = timePerMessage == 0 ? each : (3 * timePerMessage + each) / 4;
+        recordDuration(took / messages);
         recordCompleted(messages);
+    }
+
+    /** Records the time that one thread took for one message. */
+    public void recordDuration(long took) {
+        long each = Math.max(1, took);
+        timePerMessage = timePerMessage == 0 ? each : (3 * timePerMessage + each) / 4;
     }
 
     /** Whether the buffer is at most half full, so that it is time to fetch. */

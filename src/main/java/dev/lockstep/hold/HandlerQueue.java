@@ -66,7 +66,7 @@ public final class HandlerQueue {
             SubscriptionMode mode = fromStart == null ? SubscriptionMode.of(settings.text(Setting.DEFAULT_SUBSCRIPTION_MODE))
                 : fromStart ? SubscriptionMode.ALL : SubscriptionMode.NEW;
             return new HandlerQueue(this, PopTarget.queue(queue), new PopRequest(batch, 1, true, 0, group, false, leaseSeconds,
-                new Subscription(mode, null), false, where, PopRequest.Autopilot.OFF, 0));
+                new Subscription(mode, null), false, where, PopRequest.Autopilot.OFF, batch));
         }
     }
 
@@ -87,6 +87,7 @@ public final class HandlerQueue {
     private final PopTarget target;
     private final PopRequest request;
     private volatile boolean hasLimits;
+    private volatile boolean isWorkQueue;
     private volatile boolean allowsPrefetch;
     /** Until when the filter of the group need not be compared again, by {@link System#nanoTime()}. */
     private volatile long admittedUntil = System.nanoTime();
@@ -141,18 +142,23 @@ public final class HandlerQueue {
         return hasLimits;
     }
 
-    /** Whether this is a work queue where a prefetched message counts toward no limit. Each lease updates this. */
+    /** Whether the last lease was of a work queue. */
+    public boolean isWorkQueue() {
+        return isWorkQueue;
+    }
+
+    /** Whether a prefetched message counts toward no limit. Each lease updates this. */
     public boolean allowsPrefetch() {
         return allowsPrefetch;
     }
 
     /** Leases messages of any partition, as a client's pop does. */
-    public List<HeldMessage> pop() {
+    public List<HeldMessage> pop(int most) {
         if (request.where() != null) {
             // a pop with a filter creates no queue
             open();
         }
-        return lease(() -> node.pops.attempt(Caller.ANONYMOUS, target, request)).messages();
+        return lease(() -> node.pops.attempt(Caller.ANONYMOUS, target, request.withBatch(most))).messages();
     }
 
     /** Leases messages of a partition that the caller has, in a transaction of its own. */
@@ -176,7 +182,8 @@ public final class HandlerQueue {
             Delivery delivery = pop.get();
             for (Candidate candidate : delivery.decision().candidates()) {
                 hasLimits = candidate.limits() != null;
-                allowsPrefetch = candidate.sharing() != null && !candidate.rule().countsDeliveries();
+                isWorkQueue = candidate.sharing() != null;
+                allowsPrefetch = !candidate.rule().countsDeliveries();
             }
             return Found.of(new LeasedBatch(request, delivery).messages(), delivery.decision());
         } finally {

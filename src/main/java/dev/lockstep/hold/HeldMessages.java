@@ -82,7 +82,7 @@ public class HeldMessages {
             return Optional.of(Found.nothing(Recheck.NOW));
         }
         ClaimDecision decision = skipped.candidates().decide(request);
-        if (decision.claims().stream().anyMatch(claim -> claim.attempt() > 1 || claim.candidate().cap() != null)) {
+        if (decision.claims().stream().anyMatch(claim -> claim.candidate().cap() != null)) {
             decision = skipped.candidates().decide(request.withBatch(1));
         }
         Instant claimingSince = skipped.candidates().now().minusNanos(System.nanoTime() - startedAt);

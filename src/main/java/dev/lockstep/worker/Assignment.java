@@ -33,6 +33,7 @@ final class Assignment {
     private final List<HeldMessage> messages;
     private final Supplier<Optional<HeldMessage>> more;
     private final BiConsumer<List<HeldMessage>, Ending> onEnd;
+    private final long since = System.nanoTime();
     private int begun;
 
     /** {@code more} is asked when the messages are used up. {@code onEnd} gets all messages, including those. */
@@ -54,6 +55,11 @@ final class Assignment {
             more.get().ifPresent(messages::add);
         }
         return begun < messages.size();
+    }
+
+    /** Whether the next message has waited so long behind the others that it must be given back. */
+    boolean isStale() {
+        return begun > 0 && begun < messages.size() && System.nanoTime() - since > PrefetchBuffer.MAX_WAIT.toNanos();
     }
 
     HeldMessage next() {

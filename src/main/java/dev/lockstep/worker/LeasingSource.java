@@ -76,7 +76,7 @@ final class LeasingSource implements MessageSource {
     }
 
     private boolean prefetches() {
-        return worker.plan().leasesAhead() && queue.allowsPrefetch();
+        return worker.plan().leasesAhead() && queue.isWorkQueue() && queue.allowsPrefetch();
     }
 
     private boolean mustAwaitRelease() {
@@ -105,7 +105,7 @@ final class LeasingSource implements MessageSource {
     }
 
     private Optional<Assignment> pop() {
-        List<HeldMessage> leased = queue.pop();
+        List<HeldMessage> leased = queue.pop(queue.allowsPrefetch() ? Math.min(worker.plan().batch(), buffer.batchSize()) : 1);
         // an event wakes only one slot for a partition, but a work queue may have messages for many
         worker.wake(leased.stream().anyMatch(held -> held.lease() != null && held.lease().sharesMore()) ? 2 : 0);
         return assignWhole(leased);
@@ -164,6 +164,13 @@ final class LeasingSource implements MessageSource {
         } else {
             buffer.repeatAlone(ending.undone());
             worker.wake(ending.undone().size() - 1);
+        }
+    }
+
+    /** Records how long a slot in regular mode took for a message. This sizes the batches that {@code maxInFlight} allows. */
+    void recordDuration(Duration took) {
+        if (worker.plan().batch() > 1) {
+            buffer.recordDuration(took);
         }
     }
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 /** The messages that a handler has leased on this node: those that are running, and those that wait for a slot. */
 @NullMarked
 final class PrefetchBuffer {
-    private static final Duration MAX_WAIT = Duration.ofMillis(250);
+    static final Duration MAX_WAIT = Duration.ofMillis(250);
 
     /** A message that needs a transaction of its own never becomes stale, because its next consumer would share one again. */
     record Waiting(HeldMessage message, long since, boolean isAlone) {
@@ -93,6 +93,15 @@ final class PrefetchBuffer {
     synchronized void done(List<HeldMessage> taken) {
         forget(taken);
         policy.recordCompleted(taken.size());
+    }
+
+    synchronized void recordDuration(Duration ofMessage) {
+        policy.recordDuration(ofMessage.toNanos());
+    }
+
+    /** How many messages a slot should lease for itself. */
+    synchronized int batchSize() {
+        return policy.messagesPerTimeSlice();
     }
 
     synchronized boolean hasStale() {

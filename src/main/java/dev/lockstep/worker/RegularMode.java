@@ -27,7 +27,7 @@ public class RegularMode {
         boolean isHandedOver = false;
         try {
             boolean goesOn = true;
-            while (goesOn && taken.hasNext() && worker.isWorking()) {
+            while (goesOn && taken.hasNext() && worker.isWorking() && !taken.isStale()) {
                 HandlerCall call = worker.call(taken.next(), null);
                 Disposition disposition = worker.application().inRequest(call::run, call::dispositionOf);
                 isHandedOver = call.held().isShared() && !taken.hasNext() && source.buffered() > 0 && !worker.keepsOrder();
@@ -36,6 +36,7 @@ public class RegularMode {
                 } else {
                     worker.completer().awaitRoom();
                     goesOn = settle(worker, source, taken, new Handled(call, disposition));
+                    source.recordDuration(call.age());
                 }
             }
             if (goesOn && taken.hasNext()) {

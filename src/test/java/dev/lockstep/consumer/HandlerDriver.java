@@ -20,7 +20,8 @@ final class HandlerDriver extends DeployedDriver {
     public List<Variant> variants() {
         Variant plain = IN_TRANSACTION.with(Trait.RESULTS);
         Variant shared = plain.with(Trait.PREFETCH, Trait.SHARED);
-        return Variant.onBothQueues(Variant.of(Trait.RESULTS, Trait.PREFETCH), plain.with(Trait.JPA), plain.with(Trait.PREFETCH), shared,
+        Variant regular = Variant.of(Trait.RESULTS, Trait.PREFETCH);
+        return Variant.onBothQueues(regular, regular.with(Trait.MAX_IN_FLIGHT), plain.with(Trait.JPA), plain.with(Trait.PREFETCH), shared,
             shared.with(Trait.JPA));
     }
 

@@ -5,6 +5,8 @@ public enum Trait {
     /** It reads an ordered queue, and not a work queue. */
     ORDERED,
     PREFETCH,
+    /** A handler in regular mode whose {@code maxInFlight} is above its concurrency. */
+    MAX_IN_FLIGHT,
     /** Up to {@link Driver#MESSAGES_PER_TRANSACTION} messages share a transaction. */
     SHARED,
     /** Its jobs write through JPA, and not through JDBC. */

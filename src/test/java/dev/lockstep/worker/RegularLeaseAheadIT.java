@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.step.Push;
+import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -85,6 +88,36 @@ class RegularLeaseAheadIT {
     @Test
     void leasesNothingAheadWhereDeliveriesAreCounted() {
         assertEquals(1, mostLeased(filled("maxDeliveries", 3), 0));
+    }
+
+    @Test
+    void leasesBatchesUpToAHigherMaxInFlight() {
+        assertEquals(2, mostLeased(filled(), 2));
+    }
+
+    @Test
+    void leasesNoBatchesWhereDeliveriesAreCounted() {
+        assertEquals(1, mostLeased(filled("maxDeliveries", 3), 10));
+    }
+
+    @Test
+    void aPauseStopsTheBatchBehindASlowJob() {
+        TestQueue queue = filled();
+        AtomicInteger callsAtPause = new AtomicInteger();
+        AtomicReference<String> pause = new AtomicReference<>();
+        HandlerRegistration handler = start(queue, 10, (message, context) -> {
+            if (leased(queue) > 1 && callsAtPause.compareAndSet(0, calls.size())) {
+                pause.set(Http.ofTestServer().post("/api/v1/pauses", Map.of("queue", queue.name())).json().get("id").asText());
+                database.execute("select pg_sleep(0.3)");
+            }
+            return HandlerResult.completed();
+        });
+        try (handler) {
+            await().until(() -> pause.get() != null && leased(queue) == 0);
+            assertEquals(callsAtPause.get(), calls.size());
+        } finally {
+            Http.ofTestServer().delete("/api/v1/pauses/" + pause.get());
+        }
     }
 
     @Test

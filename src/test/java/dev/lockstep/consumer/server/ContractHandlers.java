@@ -53,6 +53,18 @@ public class ContractHandlers extends HandlerDeployment {
     }
 
     @ApplicationScoped
+    @QueueHandler(queue = "handler-regular-batch-work", mode = Mode.REGULAR, maxInFlight = 10, startOnDeployment = false,
+        retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
+    public static class RegularBatchWork extends Base {
+    }
+
+    @ApplicationScoped
+    @QueueHandler(queue = "handler-regular-batch-ordered", mode = Mode.REGULAR, maxInFlight = 10, startOnDeployment = false,
+        retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
+    public static class RegularBatchOrdered extends Base {
+    }
+
+    @ApplicationScoped
     @QueueHandler(queue = "handler-jdbc-work", startOnDeployment = false,
         retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
     public static class JdbcWork extends Base {
