@@ -3,6 +3,7 @@ package dev.lockstep.internal;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,6 +20,8 @@ public final class PrefetchPolicy {
     /** How long a thread keeps adding messages to a shared transaction, or stays with one ordered partition. */
     public static final Duration TIME_SLICE = Duration.ofMillis(100);
     private static final long WINDOW = Duration.ofMillis(50).toNanos();
+    /** The time to hand a message to an idle thread. Without it, a backlog that is about to expire would be released over and over. */
+    private static final long HANDOVER_MILLIS = 20;
 
     private final Duration maxWait;
     private final LongSupplier clock;
@@ -81,6 +84,15 @@ public final class PrefetchPolicy {
     /** Whether a message has waited so long for a thread that it must be released for other consumers. */
     public boolean isStale(long fetchedAt) {
         return now() - fetchedAt > maxWait.toNanos();
+    }
+
+    /**
+     * Whether a message has expired while it waited for a thread. It must be released, and the next pop makes it a dead letter.
+     *
+     * @param ttlMillis what was left of its time to live when it was fetched; 0 if it has none
+     */
+    public static boolean hasExpired(long waited, long ttlMillis) {
+        return ttlMillis > 0 && waited > TimeUnit.MILLISECONDS.toNanos(Math.max(ttlMillis, HANDOVER_MILLIS));
     }
 
     private int target(int threads) {

@@ -2,6 +2,7 @@ package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.internal.PrefetchPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -15,15 +16,18 @@ final class Lease {
     private final String id;
     private final int size;
     private final boolean isOrdered;
+    private final long ttlMillis;
     private final long length;
     private final long poppedAt = System.nanoTime();
     private volatile long renewedAt = poppedAt;
 
-    Lease(ConsumerContext context, String id, int size, boolean isOrdered) {
+    /** @param ttlMillis until the first of its messages expires; 0 if none does */
+    Lease(ConsumerContext context, String id, int size, boolean isOrdered, long ttlMillis) {
         this.context = context;
         this.id = id;
         this.size = size;
         this.isOrdered = isOrdered;
+        this.ttlMillis = ttlMillis;
         this.length = TimeUnit.SECONDS.toNanos(context.subscription().leaseSeconds());
     }
 
@@ -38,7 +42,11 @@ final class Lease {
     }
 
     boolean isStale() {
-        return context.prefetch().isStale(poppedAt);
+        return context.prefetch().isStale(poppedAt) || hasExpiredMessage();
+    }
+
+    boolean hasExpiredMessage() {
+        return PrefetchPolicy.hasExpired(System.nanoTime() - poppedAt, ttlMillis);
     }
 
     /** When it expires unless it is renewed. The server cannot renew it for a message that a transaction has acked. */

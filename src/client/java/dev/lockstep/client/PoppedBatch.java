@@ -36,7 +36,8 @@ record PoppedBatch(Lease lease, List<Leased> messages, @Nullable Prefetch prefet
         JsonNode mark = response.path("prefetch");
         Prefetch prefetch = mark.isMissingNode() ? null
             : new Prefetch(mark.path("ordered").asBoolean(), mark.path("allowed").asBoolean(), mark.path("backlog").asLong());
-        Lease lease = new Lease(context, all.get(0).path("leaseId").asText(), all.size(), prefetch != null && prefetch.ordered());
+        Lease lease = new Lease(context, all.get(0).path("leaseId").asText(), all.size(), prefetch != null && prefetch.ordered(),
+            mark.path("ttlMs").asLong());
         return Optional.of(new PoppedBatch(lease, StepJson.stream(all).map(one -> Leased.of(one, lease)).toList(), prefetch));
     }
 

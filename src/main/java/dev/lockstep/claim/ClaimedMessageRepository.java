@@ -20,20 +20,24 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class ClaimedMessageRepository {
+    /** 0 for a message that never expires, and for one that its group gets although it has expired. */
+    private static final String TTL = "greatest(0, ceil(1000 * extract(epoch from expires_at - statement_timestamp()))::bigint) as ttl";
+
     private static final String OF_RANGES = """
         select m.*
         from unnest(?, ?, ?) as a (partition_id, first, last)
         cross join lateral (
             select partition_id, message_offset, message_id, transaction_id, payload, created_at, encrypted, trace_id, producer_sub,
-                trace_context, headers
+                trace_context, headers, %s
             from lockstep.message where partition_id = a.partition_id and message_offset between a.first and a.last
-            order by message_offset offset 0) m""";
+            order by message_offset offset 0) m""".formatted(TTL);
 
     private static final String OF_OFFSETS = """
         select m.partition_id, m.message_offset, m.message_id, m.transaction_id, m.payload, m.created_at, m.encrypted, m.trace_id,
-            m.producer_sub, m.trace_context, m.headers
+            m.producer_sub, m.trace_context, m.headers, %s
         from unnest(?) as a (message_offset)
-        cross join lateral (select * from lockstep.message where partition_id = ? and message_offset = a.message_offset offset 0) m""";
+        cross join lateral (select * from lockstep.message where partition_id = ? and message_offset = a.message_offset offset 0) m"""
+        .formatted(TTL);
 
     @Inject
     private PayloadCipher cipher;
@@ -42,23 +46,23 @@ public class ClaimedMessageRepository {
     Rows<MessageRow> read(Pipeline pipeline, Claims claims) {
         return pipeline.query(OF_RANGES, row -> {
             long partitionId = row.getLong("partition_id");
-            return message(row, (id, payload) -> cipher.decryptJson(payload, claims.place(partitionId, id)));
+            return message(row, row.getLong("ttl"), (id, payload) -> cipher.decryptJson(payload, claims.place(partitionId, id)));
         }, claims.batches());
     }
 
     /** Adds the statement that reads single messages. */
     public Rows<MessageRow> read(Pipeline pipeline, Candidate partition, List<Long> offsets) {
-        return offsets.isEmpty() ? Rows.none() : pipeline.query(OF_OFFSETS, row -> message(row, (id, payload) ->
+        return offsets.isEmpty() ? Rows.none() : pipeline.query(OF_OFFSETS, row -> message(row, row.getLong("ttl"), (id, payload) ->
                 cipher.decryptJson(payload, new PayloadCipher.Place(partition.tenant(), partition.queue(), partition.partition(), id))),
             SqlArray.bigints(offsets), partition.partitionId());
     }
 
     /** @param decrypt for the payload of an encrypted message, by its id */
-    public static MessageRow message(ResultSet row, BiFunction<UUID, String, String> decrypt) throws SQLException {
+    public static MessageRow message(ResultSet row, long ttlMillis, BiFunction<UUID, String, String> decrypt) throws SQLException {
         UUID id = Columns.uuid(row, "message_id");
         String stored = row.getString("payload");
         return new MessageRow(row.getLong("partition_id"), row.getLong("message_offset"), id, row.getString("transaction_id"),
             row.getBoolean("encrypted") ? decrypt.apply(id, stored) : stored, Columns.instant(row, "created_at"),
-            AttributesRepository.read(row));
+            AttributesRepository.read(row), ttlMillis);
     }
 }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public final class Claims {
     /** A message of a claimed batch, as it is stored. */
     public record MessageRow(long partitionId, long offset, UUID id, String transactionId, String payload, Instant createdAt,
-                      MessageAttributes attributes) {
+                      MessageAttributes attributes, long ttlMillis) {
         public PoppedMessage popped(String queue, String partition, int attempt, int failures, String leaseId, String group) {
             return popped(queue, partition, attempt, failures, leaseId, group, -1);
         }
@@ -32,7 +32,7 @@ public final class Claims {
             return new PoppedMessage(id, transactionId, attributes.traceId(), payload, attributes.producerSub(), createdAt,
                 Long.toString(partitionId), partition, queue, leaseId, group, attempt, offset,
                 trace == null ? null : trace.traceparent(), trace == null ? null : trace.tracestate(), attributes.headers(), previous,
-                failures);
+                failures, ttlMillis);
         }
     }
 

@@ -20,6 +20,7 @@ import java.util.UUID;
  * @param headers JSON text; absent without any
  * @param failures how many earlier deliveries count toward the retryLimit
  * @param previous the offset of the message that has to be settled before it, or -1
+ * @param ttlMillis how long it may wait in a consumer before it expires; 0 for no limit
  */
 public record PoppedMessage(UUID id, String transactionId, UUID traceId, @JsonRawValue String data, String producerSub,
                             @JsonSerialize(using = WireTime.Micros.class) Instant createdAt,
@@ -28,7 +29,7 @@ public record PoppedMessage(UUID id, String transactionId, UUID traceId, @JsonRa
                             @JsonInclude(JsonInclude.Include.NON_NULL) String traceparent,
                             @JsonInclude(JsonInclude.Include.NON_NULL) String tracestate,
                             @JsonInclude(JsonInclude.Include.NON_NULL) @JsonRawValue String headers,
-                            @JsonIgnore long previous, @JsonIgnore int failures) {
+                            @JsonIgnore long previous, @JsonIgnore int failures, @JsonIgnore long ttlMillis) {
     /** Absent at the first delivery. */
     @JsonProperty
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -78,7 +78,8 @@ public class FastClaimRepository extends PipelineRepository {
         Pipeline pipeline = new Pipeline();
         Rows<HeldMessage> held = pipeline.call(TAKE_NEXT, row -> {
             String partition = row.getString("partition");
-            MessageRow message = ClaimedMessageRepository.message(row,
+            // the message does not wait, so its time to live is not needed
+            MessageRow message = ClaimedMessageRepository.message(row, 0,
                 (id, payload) -> cipher.decryptJson(payload, new PayloadCipher.Place(tenant, queue, partition, id)));
             long offset = message.offset();
             HeldMessage.Taken taken = new HeldMessage.Taken(message.popped(queue, partition, 1, 0, lease.text(), cursor.group()), cursor,

@@ -28,13 +28,15 @@ public record PopResponse(boolean success, String queue, @Nullable String partit
      *
      * @param allowed whether messages may wait in the consumer
      * @param backlog of the first ordered partition, with the popped messages
+     * @param ttlMs until the first of the messages expires; absent if none does
      */
-    public record Prefetch(boolean ordered, boolean allowed, long backlog) {
+    public record Prefetch(boolean ordered, boolean allowed, long backlog, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long ttlMs) {
         static Prefetch of(Delivery delivery) {
             Claim first = delivery.claims().get(0);
             boolean ordered = delivery.decision().shared() == null;
             return new Prefetch(ordered, !first.candidate().rule().countsDeliveries(),
-                ordered ? first.candidate().nextOffset() - first.start() : 0);
+                ordered ? first.candidate().nextOffset() - first.start() : 0,
+                delivery.messages().stream().map(PoppedMessage::ttlMillis).filter(ttl -> ttl > 0).min(Long::compare).orElse(null));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.lockstep.worker;
 
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.hold.Recheck;
+import dev.lockstep.internal.PrefetchPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +60,9 @@ final class Assignment {
 
     /** Whether the next message has waited so long behind the others that it must be given back. */
     boolean isStale() {
-        return begun > 0 && begun < messages.size() && System.nanoTime() - since > PrefetchBuffer.MAX_WAIT.toNanos();
+        long waited = System.nanoTime() - since;
+        return begun > 0 && begun < messages.size()
+            && (waited > PrefetchBuffer.MAX_WAIT.toNanos() || PrefetchPolicy.hasExpired(waited, messages.get(begun).message().ttlMillis()));
     }
 
     HeldMessage next() {

@@ -156,7 +156,7 @@ final class HandlerTransaction {
 
     private boolean hasRoom() {
         return calls.size() < worker.plan().batch() && !last().output().endsTransaction() && worker.isWorking()
-            && calls.get(0).age().compareTo(PrefetchPolicy.TIME_SLICE) < 0;
+            && calls.get(0).age().compareTo(PrefetchPolicy.TIME_SLICE) < 0 && !taken.isStale();
     }
 
     private Disposition commit(Disposition returned, int stepsOfCall) {

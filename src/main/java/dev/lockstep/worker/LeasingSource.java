@@ -12,6 +12,7 @@ import dev.lockstep.queues.Picker;
 import dev.lockstep.worker.Assignment.Ending;
 import dev.lockstep.worker.spi.HandlerRegistration.Selecting;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -137,7 +138,7 @@ final class LeasingSource implements MessageSource {
 
     /** Takes the next buffered message. A shared transaction takes further ones as it needs them, so other slots get their share. */
     Optional<Assignment> takeBuffered() {
-        PrefetchBuffer.Waiting first = worker.isWorking() ? buffer.take().orElse(null) : null;
+        PrefetchBuffer.Waiting first = worker.isWorking() ? takeUnexpired() : null;
         if (first == null) {
             return Optional.empty();
         }
@@ -147,6 +148,18 @@ final class LeasingSource implements MessageSource {
         DatabaseSession session = begin(first.message(), services.messages()::guard);
         return Optional.of(new Assignment(List.of(first.message().in(session)),
             () -> first.isAlone() ? Optional.empty() : buffer.takeToShare().map(next -> next.message().in(session)), this::end));
+    }
+
+    private PrefetchBuffer.@Nullable Waiting takeUnexpired() {
+        List<HeldMessage> expired = new ArrayList<>();
+        Optional<PrefetchBuffer.Waiting> next = buffer.take();
+        for (; next.isPresent() && next.get().hasExpired(); next = buffer.take()) {
+            expired.add(next.get().message());
+        }
+        if (!expired.isEmpty()) {
+            release(expired, Duration.ZERO);
+        }
+        return next.orElse(null);
     }
 
     private <T> T begin(HeldMessage leased, Supplier<T> statements) {

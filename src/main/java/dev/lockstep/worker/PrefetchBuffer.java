@@ -26,6 +26,9 @@ final class PrefetchBuffer {
 
     /** A message that needs a transaction of its own never becomes stale, because its next consumer would share one again. */
     record Waiting(HeldMessage message, long since, boolean isAlone) {
+        boolean hasExpired() {
+            return !isAlone && PrefetchPolicy.hasExpired(System.nanoTime() - since, message.message().ttlMillis());
+        }
     }
 
     /** A lease is renewed while it has messages. They are keyed by offset. */
@@ -84,9 +87,10 @@ final class PrefetchBuffer {
         return Optional.ofNullable(waiting.poll());
     }
 
-    /** The next message, unless it needs a transaction of its own. */
+    /** The next message, unless it has expired or needs a transaction of its own. */
     synchronized Optional<Waiting> takeToShare() {
-        return waiting.isEmpty() || waiting.getFirst().isAlone() || waiting.getFirst().message().message().deliveryAttempt() > 1
+        Waiting next = waiting.peek();
+        return next == null || next.isAlone() || next.hasExpired() || next.message().message().deliveryAttempt() > 1
             ? Optional.empty() : take();
     }
 

@@ -102,7 +102,7 @@ class ClaimsTest {
 
     private static MessageRow row(long partitionId, long offset) {
         return new MessageRow(partitionId, offset, new UUID(partitionId, offset), partitionId + ":" + offset, "1", NOW,
-            MessageAttributes.NONE);
+            MessageAttributes.NONE, 0);
     }
 
     private static List<String> names(Delivery delivery) {

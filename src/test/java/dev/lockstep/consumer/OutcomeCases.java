@@ -3,6 +3,7 @@ package dev.lockstep.consumer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,19 @@ public interface OutcomeCases extends Cases {
             run.assertDead(Map.of(1, "no such customer", 4, "", 5, run.driver.errorOfNullResult(), 6, "a delay is"));
             assertEquals(List.of("2@2", "4@2", "5@2"), run.calls().stream().filter(call -> !call.endsWith("@1")).sorted().toList());
             assertTrue(run.has(Trait.SHARED) || run.calls().size() == 11, () -> run.calls().toString());
+        });
+    }
+
+    /**
+     * The first jobs make the consumer prefetch, and the slow one ends before those messages become stale. This leaves out variants that
+     * pop during a job, because a slow response can deliver any message late.
+     */
+    @Test
+    default void aMessageThatExpiresBehindASlowJobIsNotHandled() {
+        variants().where(variant -> variant.has(Trait.ORDERED) || variant.has(Trait.FIFO) || !variant.has(Trait.PREFETCH)).each(run -> {
+            run.startWarm().pushExpiring(3, Duration.ofMillis(200), "ok", "ok", "work:220", "ok", "ok");
+            run.assertCommitted("0@1", "1@1", "2@1", "4@1");
+            run.assertDead(Map.of(3, "expired before it was delivered"));
         });
     }
 }

@@ -126,6 +126,14 @@ public final class Run implements AutoCloseable {
         return push(IntStream.range(0, count).mapToObj(i -> message(pushed++, script.apply(i))));
     }
 
+    /** Pushes the jobs, and gives the one at this index a time to live. */
+    Run pushExpiring(int index, Duration ttl, String... scripts) {
+        return push(IntStream.range(0, scripts.length).mapToObj(i -> {
+            Push message = message(pushed++, scripts[i]);
+            return i == index ? message.ttl(ttl) : message;
+        }));
+    }
+
     private Run push(Stream<Push> messages) {
         Step step = new Step();
         messages.forEach(step::push);

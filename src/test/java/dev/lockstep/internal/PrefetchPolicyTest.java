@@ -72,4 +72,17 @@ class PrefetchPolicyTest {
         now++;
         assertTrue(policy.isStale(fetchedAt));
     }
+
+    @Test
+    void aMessageExpiresAfterItsTimeToLive() {
+        assertFalse(PrefetchPolicy.hasExpired(100 * MILLI, 100));
+        assertTrue(PrefetchPolicy.hasExpired(100 * MILLI + 1, 100));
+        assertFalse(PrefetchPolicy.hasExpired(Long.MAX_VALUE, 0));
+    }
+
+    @Test
+    void aMessageDoesNotExpireOnItsWayToAnIdleThread() {
+        assertFalse(PrefetchPolicy.hasExpired(20 * MILLI, 1));
+        assertTrue(PrefetchPolicy.hasExpired(20 * MILLI + 1, 1));
+    }
 }
