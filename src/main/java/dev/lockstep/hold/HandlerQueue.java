@@ -173,8 +173,8 @@ public final class HandlerQueue {
     }
 
     /** See {@link HeldRepository#firstRetry}. */
-    Optional<HeldRepository.PendingRetry> firstRetry(long offset, boolean orAnyFailed) {
-        return node.transactions.call(() -> node.held.firstRetry(Caller.DEFAULT_TENANT, name(), request.group(), offset, orAnyFailed));
+    Optional<HeldRepository.PendingRetry> firstRetry(@Nullable HeldMessage own, boolean orAnyFailed) {
+        return node.transactions.call(() -> node.held.firstRetry(Caller.DEFAULT_TENANT, name(), request.group(), own, orAnyFailed));
     }
 
     private Found lease(Supplier<Delivery> pop) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 
 /** Guards the transactions of handlers and their database sessions, and renews their leases. */
@@ -58,7 +59,7 @@ public class HeldRepository extends PipelineRepository {
         from lockstep.open_message
         where partition_id = (select id from lockstep.partition
                               where queue_id = (select id from lockstep.queue where tenant = ? and name = ?) and name = 'Default')
-          and consumer_group = ? and lease_id is null and (message_offset = ? or ? and failures > 0)
+          and consumer_group = ? and (lease_id is null or lease_id = ?::uuid) and (message_offset = ? or ? and failures > 0)
         order by message_offset limit 1""";
 
     private static final RowReader<String> SETTINGS = row -> row.getString("session");
@@ -107,10 +108,13 @@ public class HeldRepository extends PipelineRepository {
     record PendingRetry(long offset, long millisLeft) {
     }
 
-    /** Finds the unleased message with this offset, or optionally the oldest failed one, in the shared partition of a queue. */
-    Optional<PendingRetry> firstRetry(UUID tenant, String queue, String group, long offset, boolean orAnyFailed) {
+    /**
+     * Finds the given message, or optionally the oldest failed one, in the shared partition of a queue. It ignores messages that other
+     * consumers have leased.
+     */
+    Optional<PendingRetry> firstRetry(UUID tenant, String queue, String group, @Nullable HeldMessage own, boolean orAnyFailed) {
         return select(FIRST_RETRY, row -> new PendingRetry(row.getLong("message_offset"), row.getLong("millis")),
-            tenant, queue, group, offset, orAnyFailed).first();
+            tenant, queue, group, own == null ? null : own.token(), own == null ? -1 : own.message().offset(), orAnyFailed).first();
     }
 
     /** Begins the transaction of a handler whose messages only their lease holds. */

@@ -33,15 +33,15 @@ public final class RetryBarrier {
     /** Leases the blocking message if it is due, and otherwise says how long to wait. Empty if no message blocks. */
     public Optional<Found> poll(long partitionId) {
         HeldMessage own = redelivered;
-        long offset = own == null || own.partitionId() != partitionId ? -1 : own.message().offset();
-        boolean concernsPartition = own == null || own.partitionId() == partitionId || queue.isShared(partitionId);
-        return mayBlock && concernsPartition ? lease(queue.firstRetry(offset, true)) : Optional.empty();
+        HeldMessage ofPartition = own != null && own.partitionId() == partitionId ? own : null;
+        boolean concernsPartition = own == null || ofPartition != null || queue.isShared(partitionId);
+        return mayBlock && concernsPartition ? lease(queue.firstRetry(ofPartition, true)) : Optional.empty();
     }
 
     /** Like {@link #poll}, for a consumer with a selector: other failed messages may be for other consumers. */
     public Optional<Found> pollOwn() {
         HeldMessage own = redelivered;
-        return mayBlock && own != null ? lease(queue.firstRetry(own.message().offset(), false)) : Optional.empty();
+        return mayBlock && own != null ? lease(queue.firstRetry(own, false)) : Optional.empty();
     }
 
     private Optional<Found> lease(Optional<HeldRepository.PendingRetry> first) {

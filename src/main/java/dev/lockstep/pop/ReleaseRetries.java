@@ -15,7 +15,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Repeats the release of a lease that failed during an outage, until it succeeds or the lease has expired. */
+/**
+ * Repeats the release of a lease until it succeeds. It outlasts an outage of any length, because the release of an expired lease still
+ * undoes the delivery attempt. After other failures, it gives up once the lease has expired.
+ */
 @NullMarked
 @ApplicationScoped
 public class ReleaseRetries {
@@ -27,14 +30,15 @@ public class ReleaseRetries {
         /** Returns whether no further attempt is needed. */
         boolean attempt() {
             try {
-                if (System.nanoTime() - expiresAt < 0) {
-                    action.run();
-                }
+                action.run();
             } catch (RuntimeException | Error e) {
-                if (!DatabaseFailure.of(e).isOutage()) {
-                    FAILURES.add("it will be tried again", e);
+                if (DatabaseFailure.of(e).isOutage()) {
+                    return false;
                 }
-                return false;
+                if (System.nanoTime() - expiresAt < 0) {
+                    FAILURES.add("it will be tried again", e);
+                    return false;
+                }
             }
             afterwards.run();
             return true;

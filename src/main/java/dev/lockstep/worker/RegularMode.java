@@ -68,6 +68,7 @@ public class RegularMode {
         HandlerCall call = handled.call();
         Disposition disposition = handled.disposition();
         if (source.isLost(call.held())) {
+            source.awaitRedelivery(call.held());
             call.reportAbandoned(disposition, "the lease is lost");
             return false;
         }

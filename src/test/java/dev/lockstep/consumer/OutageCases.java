@@ -32,7 +32,8 @@ public interface OutageCases extends Cases {
         });
     }
 
-    private static void interruptDatabase(List<Run> runs) {
+    /** Opens the gates during an outage of six seconds. */
+    static void interruptDatabase(List<Run> runs) {
         TestDatabase database = runs.get(0).database;
         TestDatabase other = TestDatabase.at("jdbc:postgresql://localhost:" + database.port() + "/template1?password="
             + URLEncoder.encode(database.password(), StandardCharsets.UTF_8));

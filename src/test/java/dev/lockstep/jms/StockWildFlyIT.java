@@ -2,6 +2,7 @@ package dev.lockstep.jms;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import dev.lockstep.consumer.BeanCases;
 import dev.lockstep.consumer.BeanDriver;
 import dev.lockstep.consumer.ConsumerContract;
 import dev.lockstep.consumer.ContainerCases;
@@ -103,7 +104,7 @@ class StockWildFlyIT implements LeavingArtemis {
 
     /** The contract of all consumers, for message-driven beans. */
     @Nested
-    class Beans implements ConsumerContract, ContainerCases {
+    class Beans implements ConsumerContract, ContainerCases, BeanCases {
         private static BeanDriver driver;
 
         @BeforeAll
