@@ -1,6 +1,5 @@
 package dev.lockstep.internal;
 
-import dev.lockstep.step.StepFailedException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -35,8 +34,7 @@ public final class SharingGuard {
     public static void beforeSeparateCall() {
         SharingGuard guard = CURRENT.get();
         if (guard != null && !guard.isClosed && guard.refusesCall.getAsBoolean()) {
-            throw new StepFailedException("retry", "this call cannot join a shared transaction, so its messages run again one by one",
-                true, false, null);
+            throw new IllegalStateException("this call cannot join a shared transaction, so its messages run again one by one");
         }
     }
 

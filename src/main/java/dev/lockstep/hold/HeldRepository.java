@@ -109,12 +109,12 @@ public class HeldRepository extends PipelineRepository {
     }
 
     /**
-     * Finds the given message, or optionally the oldest failed one, in the shared partition of a queue. It ignores messages that other
-     * consumers have leased.
+     * Finds the message with this offset, or optionally the oldest failed one, in the shared partition of a queue. It ignores messages
+     * that other consumers have leased.
      */
-    Optional<PendingRetry> firstRetry(UUID tenant, String queue, String group, @Nullable HeldMessage own, boolean orAnyFailed) {
+    Optional<PendingRetry> firstRetry(UUID tenant, String queue, String group, long offset, @Nullable UUID ownLease, boolean orAnyFailed) {
         return select(FIRST_RETRY, row -> new PendingRetry(row.getLong("message_offset"), row.getLong("millis")),
-            tenant, queue, group, own == null ? null : own.token(), own == null ? -1 : own.message().offset(), orAnyFailed).first();
+            tenant, queue, group, ownLease, offset, orAnyFailed).first();
     }
 
     /** Begins the transaction of a handler whose messages only their lease holds. */

@@ -30,7 +30,8 @@ public record PopResponse(boolean success, String queue, @Nullable String partit
      * @param backlog of the first ordered partition, with the popped messages
      * @param ttlMs until the first of the messages expires; absent if none does
      */
-    public record Prefetch(boolean ordered, boolean allowed, long backlog, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long ttlMs) {
+    public record Prefetch(boolean ordered, boolean allowed, long backlog,
+                           @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long ttlMs) {
         static Prefetch of(Delivery delivery) {
             Claim first = delivery.claims().get(0);
             boolean ordered = delivery.decision().shared() == null;

@@ -9,7 +9,6 @@ import dev.lockstep.jms.broker.TaskGroup;
 import dev.lockstep.jms.broker.Transport;
 import dev.lockstep.jms.message.Failures;
 import dev.lockstep.jms.message.JmsMessage;
-import dev.lockstep.step.StepFailedException;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -94,7 +93,7 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
         // the pop runs on another thread
         try {
             SharingGuard.beforeSeparateCall();
-        } catch (StepFailedException e) {
+        } catch (RuntimeException e) {
             throw Failures.of(e);
         }
         long start = System.nanoTime();
