@@ -1,6 +1,5 @@
 package dev.lockstep.internal;
 
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -12,20 +11,20 @@ public final class SharingGuard {
     /** Not a resource of the transaction, because that may be suspended during the call. */
     private static final ThreadLocal<SharingGuard> CURRENT = new ThreadLocal<>();
 
-    private final BooleanSupplier refusesCall;
+    private final Runnable check;
     private volatile boolean isClosed;
 
-    private SharingGuard(BooleanSupplier refusesCall) {
-        this.refusesCall = refusesCall;
+    private SharingGuard(Runnable check) {
+        this.check = check;
     }
 
     /**
      * Guards the transaction of this thread until {@link #close}.
      *
-     * @param refusesCall in the first message it ends the sharing and returns false. In a later one it prevents the commit
+     * @param check ends the sharing in the first message. In a later one, it prevents the commit and throws
      */
-    public static SharingGuard open(BooleanSupplier refusesCall) {
-        SharingGuard guard = new SharingGuard(refusesCall);
+    public static SharingGuard open(Runnable check) {
+        SharingGuard guard = new SharingGuard(check);
         CURRENT.set(guard);
         return guard;
     }
@@ -33,8 +32,8 @@ public final class SharingGuard {
     /** Must precede each such call, on the application's thread. Throws if the message has to run again in a transaction of its own. */
     public static void beforeSeparateCall() {
         SharingGuard guard = CURRENT.get();
-        if (guard != null && !guard.isClosed && guard.refusesCall.getAsBoolean()) {
-            throw new IllegalStateException("this call cannot join a shared transaction, so its messages run again one by one");
+        if (guard != null && !guard.isClosed) {
+            guard.check.run();
         }
     }
 

@@ -3,7 +3,6 @@ package dev.lockstep.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.internal.SharingGuard;
 import dev.lockstep.queues.Head;
 import dev.lockstep.queues.Peek;
 import dev.lockstep.queues.Queues;
@@ -100,7 +99,6 @@ final class RemoteQueues implements Queues {
 
     @Override
     public List<Peek.Found> peek(Peek page) {
-        SharingGuard.beforeSeparateCall();
         JsonNode found = calls.post("/api/v1/pull/peek", body(page.queue()).put("partition", page.partition()).put("after", page.after())
             .put("deliverable", page.deliverable()));
         return StepJson.stream(found.required("messages")).map(message -> found(page, message)).toList();
@@ -108,7 +106,6 @@ final class RemoteQueues implements Queues {
 
     @Override
     public Optional<Leased> take(String queue, String partition, List<Long> offsets, int leaseSeconds) {
-        SharingGuard.beforeSeparateCall();
         JsonNode taken = calls.post("/api/v1/pull/take", body(queue).put("partition", partition).put("leaseSeconds", leaseSeconds)
             .putPOJO("offsets", offsets));
         return StepJson.stream(taken.required("messages")).findFirst().map(StepJson::received).map(RemoteQueues::leased);

@@ -1,6 +1,7 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.internal.SharingGuard;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -58,6 +59,7 @@ final class RepeatableCalls {
 
     /** Like {@link #send}, for a call whose repetition would get another answer. */
     JsonNode once(String method, String path, String body, Duration wait) {
+        SharingGuard.beforeSeparateCall();
         try {
             return read(calls.send(method, path, body, Map.of(), wait));
         } catch (IOException e) {

@@ -5,11 +5,14 @@ import dev.lockstep.hold.HeldRepository.DatabaseSession;
 import dev.lockstep.hold.SharedSessionRepository;
 import dev.lockstep.hold.StatementWatch;
 import dev.lockstep.hold.StoredCodeRepository;
+import dev.lockstep.internal.RunAlone;
 import dev.lockstep.internal.SharingGuard;
 import dev.lockstep.platform.database.ConnectionActivity;
 import dev.lockstep.platform.database.NewTransactionService;
+import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.jta.ServerTransactions;
 import dev.lockstep.platform.jta.SuspensionWatch;
+import dev.lockstep.step.StepFailedException;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.Transaction;
@@ -104,7 +107,14 @@ final class TransactionSharing {
             this.suspensions = new SuspensionWatch(jta, () -> giveUp("a second transaction"));
             this.statements = new StatementWatch(new ConnectionActivity(session.driver()));
             statements.beginMessage();
-            this.guard = SharingGuard.open(suspensions::refusesUnreported);
+            this.guard = SharingGuard.open(this::beforeSeparateCall);
+        }
+
+        /** The container would wrap a {@link RunAlone}, and log it as an error. */
+        private void beforeSeparateCall() {
+            if (suspensions.refusesUnreported()) {
+                throw new StepFailedException(ErrorCode.CONFLICT.wireName(), RunAlone.REASON, false, false, null);
+            }
         }
 
         StatementWatch statements() {

@@ -150,4 +150,12 @@ public interface SharedTransactionCases extends Cases {
             assertEquals(1, run.client.queues().popMany(run.id, "", 60, 10).size());
         });
     }
+
+    @Test
+    default void aPushOfAnEntityCallbackOutsideTheTransactionHappensOnce() {
+        sharedInOrder().with(Trait.JPA).each(run -> {
+            run.startSharing().push("pushInFlush", "ok", "pushInFlush", "ok").assertCommitted(firstAttempts(4));
+            assertEquals(2, run.client.queues().popMany(run.id, "", 60, 10).size());
+        });
+    }
 }

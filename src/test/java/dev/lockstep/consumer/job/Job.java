@@ -1,5 +1,6 @@
 package dev.lockstep.consumer.job;
 
+import dev.lockstep.queues.Queues;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.worker.spi.DeadLettered;
@@ -85,6 +86,10 @@ public record Job(String run, int number, JobContext context) {
             case "property" -> JobRow.setProperty(context.entities().orElseThrow());
             case "newTransaction" -> context.inNewTransaction(statement(argument));
             case "pushOutside" -> context.queues().commit(new Step().push(Push.to(run, number)));
+            case "pushInFlush" -> {
+                Queues queues = context.queues();
+                JobRow.inFlush(context.entities().orElseThrow(), () -> queues.commit(new Step().push(Push.to(run, number))));
+            }
             case "consume" -> context.queues()
                 .commit(new Step().ack(context.queues().pop(run, "", 60, Duration.ofSeconds(5)).orElseThrow().ack()));
             case "callbacks" -> context.synchronize(() -> note("beforeCommit", ""), () -> note("afterCommit", ""),

@@ -3,6 +3,7 @@ package dev.lockstep.consumer.job;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
+import jakarta.persistence.PostPersist;
 import jakarta.persistence.Table;
 import java.util.UUID;
 
@@ -20,6 +21,7 @@ public class JobRow {
     private String run;
     private int job;
     private int attempt;
+    private transient Runnable whenFlushed = () -> { };
 
     protected JobRow() {
     }
@@ -29,6 +31,18 @@ public class JobRow {
         this.run = run;
         this.job = job;
         this.attempt = attempt;
+    }
+
+    @PostPersist
+    void flushed() {
+        whenFlushed.run();
+    }
+
+    /** Runs the action in an entity callback of the next flush. */
+    static void inFlush(EntityManager entities, Runnable action) {
+        JobRow row = new JobRow("callback", 0, 0);
+        row.whenFlushed = action;
+        entities.persist(row);
     }
 
     /** Adds 1 to the {@code attempt} of the entity. */
