@@ -29,7 +29,7 @@ final class Assignment implements AutoCloseable {
 
     /** The next message of the run; null if there is none, or it is time to give the rest back. */
     @Nullable Leased next() {
-        boolean goesOn = !context.isClosing() && !(hasBegun ? lease.isStale() : lease.hasExpiredMessage());
+        boolean goesOn = !context.isClosing() && !(hasBegun && lease.isStale()) && !notBegun.isEmpty() && !notBegun.getFirst().hasExpired();
         hasBegun = true;
         return goesOn ? notBegun.poll() : null;
     }

@@ -2,7 +2,6 @@ package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.internal.PrefetchPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -16,18 +15,15 @@ final class Lease {
     private final String id;
     private final int size;
     private final boolean isOrdered;
-    private final long ttlMillis;
     private final long length;
     private final long poppedAt = System.nanoTime();
     private volatile long renewedAt = poppedAt;
 
-    /** @param ttlMillis until the first of its messages expires; 0 if none does */
-    Lease(ConsumerContext context, String id, int size, boolean isOrdered, long ttlMillis) {
+    Lease(ConsumerContext context, String id, int size, boolean isOrdered) {
         this.context = context;
         this.id = id;
         this.size = size;
         this.isOrdered = isOrdered;
-        this.ttlMillis = ttlMillis;
         this.length = TimeUnit.SECONDS.toNanos(context.subscription().leaseSeconds());
     }
 
@@ -41,12 +37,12 @@ final class Lease {
         return isOrdered;
     }
 
-    boolean isStale() {
-        return context.prefetch().isStale(poppedAt) || hasExpiredMessage();
+    long age() {
+        return System.nanoTime() - poppedAt;
     }
 
-    boolean hasExpiredMessage() {
-        return PrefetchPolicy.hasExpired(System.nanoTime() - poppedAt, ttlMillis);
+    boolean isStale() {
+        return context.prefetch().isStale(poppedAt);
     }
 
     /** When it expires unless it is renewed. The server cannot renew it for a message that a transaction has acked. */

@@ -1,6 +1,7 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.internal.PrefetchPolicy;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -10,13 +11,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param receipt null if the server is too old for an ack in SQL
  * @param failures how many of its earlier deliveries have failed
+ * @param ttlMillis what was left of its time to live at the pop; 0 if it has none
  */
 @NullMarked
-record Leased(ReceivedMessage received, @Nullable String receipt, int failures, Lease lease) {
-    static Leased of(JsonNode popped, Lease lease) {
+record Leased(ReceivedMessage received, @Nullable String receipt, int failures, long ttlMillis, Lease lease) {
+    static Leased of(JsonNode popped, long ttlMillis, Lease lease) {
         ReceivedMessage received = StepJson.received(popped);
         // a server before 1.2.0 does not tell failures from other deliveries
-        return new Leased(received, popped.path("receipt").textValue(), popped.path("failedAttempts").asInt(received.attempt() - 1), lease);
+        return new Leased(received, popped.path("receipt").textValue(), popped.path("failedAttempts").asInt(received.attempt() - 1),
+            ttlMillis, lease);
+    }
+
+    boolean hasExpired() {
+        return PrefetchPolicy.hasExpired(lease.age(), ttlMillis);
     }
 
     UUID id() {

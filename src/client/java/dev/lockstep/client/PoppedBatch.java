@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -36,9 +37,10 @@ record PoppedBatch(Lease lease, List<Leased> messages, @Nullable Prefetch prefet
         JsonNode mark = response.path("prefetch");
         Prefetch prefetch = mark.isMissingNode() ? null
             : new Prefetch(mark.path("ordered").asBoolean(), mark.path("allowed").asBoolean(), mark.path("backlog").asLong());
-        Lease lease = new Lease(context, all.get(0).path("leaseId").asText(), all.size(), prefetch != null && prefetch.ordered(),
-            mark.path("ttlMs").asLong());
-        return Optional.of(new PoppedBatch(lease, StepJson.stream(all).map(one -> Leased.of(one, lease)).toList(), prefetch));
+        Lease lease = new Lease(context, all.get(0).path("leaseId").asText(), all.size(), prefetch != null && prefetch.ordered());
+        List<Leased> messages =
+            IntStream.range(0, all.size()).mapToObj(i -> Leased.of(all.get(i), mark.path("ttlMs").path(i).asLong(), lease)).toList();
+        return Optional.of(new PoppedBatch(lease, messages, prefetch));
     }
 
     /**

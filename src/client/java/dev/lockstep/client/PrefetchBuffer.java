@@ -104,7 +104,7 @@ final class PrefetchBuffer {
         return locked(() -> {
             List<Leased> run = runs.peek();
             boolean fits = run != null && run.size() == 1 && !run.get(0).lease().isOrdered() && run.get(0).received().attempt() == 1
-                && !inWork.contains(run.get(0).id()) && !run.get(0).lease().hasExpiredMessage();
+                && !inWork.contains(run.get(0).id()) && !run.get(0).hasExpired();
             return fits ? taken(runs.remove()).get(0) : null;
         });
     }

@@ -21,7 +21,9 @@ import org.jspecify.annotations.NullMarked;
 @ApplicationScoped
 public class ClaimedMessageRepository {
     /** 0 for a message that never expires, and for one that its group gets although it has expired. */
-    private static final String TTL = "greatest(0, ceil(1000 * extract(epoch from expires_at - statement_timestamp()))::bigint) as ttl";
+    private static final String TTL = """
+        case when expires_at > now() then greatest(1, ceil(1000 * extract(epoch from expires_at - statement_timestamp()))::bigint)
+            else 0 end as ttl""";
 
     private static final String OF_RANGES = """
         select m.*

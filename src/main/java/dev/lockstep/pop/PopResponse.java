@@ -28,16 +28,16 @@ public record PopResponse(boolean success, String queue, @Nullable String partit
      *
      * @param allowed whether messages may wait in the consumer
      * @param backlog of the first ordered partition, with the popped messages
-     * @param ttlMs until the first of the messages expires; absent if none does
+     * @param ttlMs how long each message may wait before it expires, or 0 for no limit; absent if all have 0
      */
     public record Prefetch(boolean ordered, boolean allowed, long backlog,
-                           @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long ttlMs) {
+                           @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Long> ttlMs) {
         static Prefetch of(Delivery delivery) {
             Claim first = delivery.claims().get(0);
             boolean ordered = delivery.decision().shared() == null;
+            List<Long> ttls = delivery.messages().stream().map(PoppedMessage::ttlMillis).toList();
             return new Prefetch(ordered, !first.candidate().rule().countsDeliveries(),
-                ordered ? first.candidate().nextOffset() - first.start() : 0,
-                delivery.messages().stream().map(PoppedMessage::ttlMillis).filter(ttl -> ttl > 0).min(Long::compare).orElse(null));
+                ordered ? first.candidate().nextOffset() - first.start() : 0, ttls.stream().anyMatch(ttl -> ttl > 0) ? ttls : null);
         }
     }
 
