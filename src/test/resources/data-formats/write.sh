@@ -48,6 +48,9 @@ fi
 if [ "$FORMAT" -ge 5 ]; then
   source "$(dirname "$0")/write-format-5.sh"
 fi
+if [ "$FORMAT" -ge 6 ]; then
+  source "$(dirname "$0")/write-format-6.sh"
+fi
 post system/kv-timers '{"timersFire":false}'
 if [ "$FORMAT" -ge 5 ]; then
   purge_a_bundle >&2

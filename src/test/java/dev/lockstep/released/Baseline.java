@@ -19,11 +19,15 @@ public record Baseline(String name) {
 
     /** Fails if something released is not offered. Writes the offer to {@code target/released}, as the baseline of the next release. */
     public void assertKeptBy(Collection<String> offer) throws IOException {
+        assertKeptBy(offer, "Released and gone. Deprecate instead of removing");
+    }
+
+    void assertKeptBy(Collection<String> offer, String advice) throws IOException {
         Set<String> offered = new TreeSet<>(offer);
         Files.write(Files.createDirectories(Path.of("target/released")).resolve(name), offered);
         List<String> released = lines();
         assertFalse(released.isEmpty(), name + " is empty");
         List<String> gone = released.stream().filter(line -> !offered.contains(line)).toList();
-        assertTrue(gone.isEmpty(), () -> "Released and gone. Deprecate instead of removing: " + String.join("\n", gone));
+        assertTrue(gone.isEmpty(), () -> advice + ": " + String.join("\n", gone));
     }
 }

@@ -11,6 +11,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,12 @@ class ReleasedJavaTest {
             .flatMap(type -> members(type).filter(ReleasedJavaTest::mustBeImplemented).map(member -> line(type, signature(member))))
             .filter(line -> !released.contains(line)).toList();
         assertEquals(List.of(), demanded, "Applications implement these types, so a new method needs a default");
+    }
+
+    @Test
+    void addsNothingToARecordAnEnumOrASealedType() throws IOException {
+        new Baseline("java-shapes.txt").assertKeptBy(TYPES.stream().flatMap(type -> shape(type).map(fact -> line(type, fact))).toList(),
+            "Record patterns and switches rely on these lists, so they can neither grow nor shrink");
     }
 
     @Test
@@ -82,6 +89,17 @@ class ReleasedJavaTest {
         supertypes(type).filter(other -> other != Object.class && isVisible(other)).forEach(other -> facts.add("is a " + other.getName()));
         members(type).map(ReleasedJavaTest::signature).forEach(facts::add);
         return facts.stream().map(fact -> line(type, fact));
+    }
+
+    private static Stream<String> shape(Class<?> type) {
+        if (type.isRecord()) {
+            return Stream.of("has the components " + Stream.of(type.getRecordComponents()).map(RecordComponent::getName).toList());
+        }
+        if (type.isEnum()) {
+            return Stream.of("has the constants " + Stream.of(type.getEnumConstants()).map(one -> ((Enum<?>) one).name()).toList());
+        }
+        return Stream.ofNullable(type.getPermittedSubclasses())
+            .map(subtypes -> "permits " + Stream.of(subtypes).map(Class::getName).sorted().toList());
     }
 
     private static String typeParameters(Class<?> type) {

@@ -46,7 +46,7 @@ class EarlierFormatsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {3, 4, 5})
+    @ValueSource(ints = {3, 4, 5, 6})
     void keepsEveryValueOfEveryRowOfLaterFormats(int format) {
         Map<String, String> before = load(format);
 

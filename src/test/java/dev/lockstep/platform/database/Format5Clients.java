@@ -32,10 +32,10 @@ record Format5Clients(Broker broker, TestDatabase database) {
 
     private void bundlesStillWait() {
         awaitOutcomes("at-once ", "discarded purged");
-        assertEquals("2 open, 1 settled, 0 dead", progress("import?queue=rows"));
-        assertEquals("0 open, 0 settled, 1 dead", progress("repair?queue=rows"));
-        assertEquals("1 open, 0 settled, 0 dead", progress("overnight?queue=rows"));
-        assertEquals("1 open, 0 settled, 0 dead", progress("book?queue=pages&consumerGroup=printer"));
+        assertEquals("2 open, 1 settled, 0 dead", progress(broker, "import?queue=rows"));
+        assertEquals("0 open, 0 settled, 1 dead", progress(broker, "repair?queue=rows"));
+        assertEquals("1 open, 0 settled, 0 dead", progress(broker, "overnight?queue=rows"));
+        assertEquals("1 open, 0 settled, 0 dead", progress(broker, "book?queue=pages&consumerGroup=printer"));
     }
 
     private void bundlesEndWithTheirLastMembers() {
@@ -57,7 +57,7 @@ record Format5Clients(Broker broker, TestDatabase database) {
             .toList()));
     }
 
-    private String progress(String query) {
+    static String progress(Broker broker, String query) {
         JsonNode members = broker.http().get("/api/v1/bundles/" + query).json();
         return members.get("open") + " open, " + members.get("settled") + " settled, " + members.get("dead") + " dead";
     }

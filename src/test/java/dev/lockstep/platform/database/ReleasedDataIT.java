@@ -97,6 +97,14 @@ class ReleasedDataIT {
         laterClientsGoOn(5);
     }
 
+    @Test
+    void opensFormat6() throws JMSException {
+        ReleasedData.load(6, database);
+        server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();
+
+        laterClientsGoOn(6);
+    }
+
     private void laterClientsGoOn(int format) throws JMSException {
         StoredKeys.assertAllAreCounted(http, database);
         clientsGoOn();
@@ -107,6 +115,9 @@ class ReleasedDataIT {
         }
         if (format >= 5) {
             new Format5Clients(broker, database).goOn();
+        }
+        if (format >= 6) {
+            new Format6Clients(broker, database).goOn();
         }
 
         assertFalse(attention(Map.of()).containsKey("older_nodes"));
