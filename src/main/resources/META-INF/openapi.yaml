@@ -3152,7 +3152,7 @@ components:
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Health'}
-          example: {status: healthy, engine: lockstep, version: 1.2.0, commit: 4bdeb47, dataFormat: 6}
+          example: {status: healthy, engine: lockstep, version: 1.3.0, commit: 4bdeb47, dataFormat: 7}
     Unhealthy:
       description: Its database does not answer
       content: {application/json: {schema: {$ref: '#/components/schemas/Health'}}}

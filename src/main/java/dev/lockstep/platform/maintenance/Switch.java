@@ -26,7 +26,9 @@ public enum Switch {
     /** The same for data format 4. */
     FORMAT_4_NODES(false, null),
     /** The same for data format 5. */
-    FORMAT_5_NODES(false, null);
+    FORMAT_5_NODES(false, null),
+    /** The same for data format 6. */
+    FORMAT_6_NODES(false, null);
 
     private final boolean isOnByDefault;
     private final ErrorCode whenOff;

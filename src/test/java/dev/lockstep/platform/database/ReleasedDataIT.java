@@ -134,7 +134,7 @@ class ReleasedDataIT {
     }
 
     private void clientsGoOn() {
-        assertEquals(6, http.get("/health").json().get("dataFormat").asInt());
+        assertEquals(7, http.get("/health").json().get("dataFormat").asInt());
         timersAndBufferedPushesArriveDecrypted();
         theGroupKeepsPositionsLeasesAndRetries();
         keysKeepTheirVersions();
