@@ -20,14 +20,12 @@ import java.net.http.HttpClient;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ThreadFactory;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +49,10 @@ public final class LockstepClient implements RemoteLockstep {
     private final RepeatableCalls repeatable;
     /** Only the methods with SQL may touch {@link SqlFunctions}: the others work on a runtime without the module {@code java.sql}. */
     private final String schema;
-    private final @Nullable ThreadFactory handlerThreads;
+    private final Consumers consumers;
+    private final RemoteKeys keys;
+    private final RemoteSchedules schedules;
+    private final RemoteMessages messages;
 
     /** Collects the settings of a client. */
     public static final class Builder {
@@ -119,7 +120,7 @@ public final class LockstepClient implements RemoteLockstep {
 
         /** @throws IllegalStateException if it has both an HTTP client and a connect timeout */
         public LockstepClient build() {
-            return new LockstepClient(calls(), schema, null);
+            return new LockstepClient(calls(), schema, new Consumers(null));
         }
 
         private Calls calls() {
@@ -154,14 +155,17 @@ public final class LockstepClient implements RemoteLockstep {
      * @param token asked before each call, so it may return a new token at any time; null for none
      */
     public LockstepClient(URI server, Supplier<String> token) {
-        this(builder(server).token(token).calls(), STANDARD_SCHEMA, null);
+        this(builder(server).token(token).calls(), STANDARD_SCHEMA, new Consumers(null));
     }
 
-    private LockstepClient(Calls calls, String schema, @Nullable ThreadFactory handlerThreads) {
-        this.handlerThreads = handlerThreads;
+    private LockstepClient(Calls calls, String schema, Consumers consumers) {
+        this.consumers = consumers;
         this.calls = calls;
         this.schema = schema;
         this.repeatable = new RepeatableCalls(calls);
+        this.keys = new RemoteKeys(repeatable);
+        this.schedules = new RemoteSchedules(repeatable);
+        this.messages = new RemoteMessages(repeatable);
     }
 
     /**
@@ -174,7 +178,7 @@ public final class LockstepClient implements RemoteLockstep {
         if (patience.isNegative()) {
             throw new IllegalArgumentException("the patience is zero or more, not " + patience);
         }
-        return new LockstepClient(calls.with(patience), schema, handlerThreads);
+        return new LockstepClient(calls.with(patience), schema, consumers);
     }
 
     /**
@@ -182,7 +186,7 @@ public final class LockstepClient implements RemoteLockstep {
      * lease renewals stay on platform threads, which keep the JVM running.
      */
     public LockstepClient handlerThreads(ThreadFactory factory) {
-        return new LockstepClient(calls, schema, Objects.requireNonNull(factory));
+        return new LockstepClient(calls, schema, new Consumers(Objects.requireNonNull(factory)));
     }
 
     /**
@@ -228,32 +232,17 @@ public final class LockstepClient implements RemoteLockstep {
      */
     @Override
     public Consumer consume(Subscription subscription, StepHandler handler) {
-        Objects.requireNonNull(handler);
-        if (subscription.messagesPerTransaction() > 1) {
-            throw new IllegalArgumentException("a step has one message: messagesPerTransaction needs a DataSource or a Transactor");
-        }
-        // each step takes the next message
-        ConsumerContext context = new ConsumerContext(calls, subscription.leaseAhead(false));
-        return new Consumer(context, handlerThreads, false, assignment -> StepHandling.run(context, assignment, handler));
+        return consumers.ofSteps(calls, subscription, handler);
     }
 
     @Override
     public Consuming consume(Subscription subscription, Transactor transactions, TransactionalHandler handler) {
-        Objects.requireNonNull(handler);
-        return consume(subscription, transactions, (one, transaction) -> handler.onMessage(one.get(0), transaction), false);
+        return consumers.ofMessages(calls, schema, subscription, transactions, handler);
     }
 
     @Override
     public Consuming consumeLists(Subscription subscription, Transactor transactions, TransactionalListHandler handler) {
-        return consume(subscription, transactions, Objects.requireNonNull(handler), true);
-    }
-
-    private Consuming consume(Subscription subscription, Transactor transactions, TransactionalListHandler handler, boolean takesLists) {
-        SqlFunctions sql = new SqlFunctions(schema);
-        sql.requireIn(transactions);
-        ConsumerContext context = new ConsumerContext(calls, subscription);
-        return new Consumer(context, handlerThreads, takesLists,
-            new TransactionalHandling(new AckingTransaction.Plan(context, sql, transactions, handler, takesLists)));
+        return consumers.ofLists(calls, schema, subscription, transactions, handler);
     }
 
     @Override
@@ -291,7 +280,7 @@ public final class LockstepClient implements RemoteLockstep {
      * @throws CallFailedException if all are unhealthy or away
      */
     public String checkHealth() {
-        return askFirstToAnswer(server -> server.get("/health").path("version").asText());
+        return repeatable.askFirstToAnswer(server -> server.get("/health").path("version").asText());
     }
 
     /**
@@ -302,7 +291,7 @@ public final class LockstepClient implements RemoteLockstep {
      * @throws CallFailedException with the code {@code where_mismatch} if the group has another filter than the subscription names
      */
     public boolean registerGroup(Subscription subscription) {
-        return askFirstToAnswer(server -> {
+        return repeatable.askFirstToAnswer(server -> {
             boolean isFiltered = server.get(subscription.emptyPopPath()).path("filtered").asBoolean();
             if (!isFiltered && !subscription.fromStart() && subscription.where().isBlank() && !subscription.group().isEmpty()) {
                 server.post("/api/v1/pull/open",
@@ -310,19 +299,6 @@ public final class LockstepClient implements RemoteLockstep {
             }
             return isFiltered;
         });
-    }
-
-    private <T> T askFirstToAnswer(Function<RepeatableCalls, T> question) {
-        CallFailedException failure = null;
-        for (Calls server : calls.toEach(Duration.ofSeconds(3))) {
-            try {
-                return question.apply(new RepeatableCalls(server));
-            } catch (CallFailedException e) {
-                // a rejection says more than a node that is down
-                failure = failure != null && failure.status() == 400 ? failure : e;
-            }
-        }
-        throw failure;
     }
 
     @Override
@@ -346,23 +322,17 @@ public final class LockstepClient implements RemoteLockstep {
 
     /** A new client for the same server that sends another token. */
     public LockstepClient token(Supplier<String> token) {
-        return new LockstepClient(calls.with(Objects.requireNonNull(token)), schema, handlerThreads);
+        return new LockstepClient(calls.with(Objects.requireNonNull(token)), schema, consumers);
     }
 
     @Override
     public Optional<KeyResult.Entry> key(String namespace, String key) {
-        return read(KeyOperation.get(namespace, key), NODES.objectNode().put("key", key)).found().stream().findFirst();
+        return keys.key(namespace, key);
     }
 
     @Override
     public KeyResult.Read keys(KeyOperation.GetPrefix page) {
-        return read(page, NODES.objectNode().put("prefix", page.prefix()).put("after", page.after()).put("limit", page.limit())
-            .put("keysOnly", page.keysOnly()));
-    }
-
-    private KeyResult.Read read(KeyOperation operation, ObjectNode fields) {
-        JsonNode body = NODES.arrayNode().add(fields.put("op", operation.type().wireName()).put("ns", operation.namespace()));
-        return (KeyResult.Read) StepJson.key(operation, repeatable.post("/api/v1/kv", body).required("results").required(0));
+        return keys.keys(page);
     }
 
     @Override
@@ -379,28 +349,22 @@ public final class LockstepClient implements RemoteLockstep {
 
     @Override
     public ScheduleState schedule(String name, Recurrence when, Push message) {
-        return ScheduleState.of(repeatable.send("PUT", schedulePath(name), when.body(message).toString(), Duration.ZERO));
+        return schedules.save(name, when, message);
     }
 
     @Override
     public List<ScheduleState> schedules() {
-        List<ScheduleState> all = new ArrayList<>();
-        for (String after = ""; after != null;) {
-            JsonNode page = repeatable.get("/api/v1/schedules?after=" + Calls.encoded(after));
-            page.required("schedules").forEach(row -> all.add(ScheduleState.of(row)));
-            after = page.path("next").textValue();
-        }
-        return all;
+        return schedules.all();
     }
 
     @Override
     public ScheduleState pauseSchedule(String name, boolean paused) {
-        return ScheduleState.of(repeatable.send("POST", schedulePath(name) + (paused ? "/pause" : "/resume"), "", Duration.ZERO));
+        return schedules.pause(name, paused);
     }
 
     @Override
     public void deleteSchedule(String name) {
-        repeatable.find("DELETE", schedulePath(name));
+        schedules.delete(name);
     }
 
     /**
@@ -410,72 +374,41 @@ public final class LockstepClient implements RemoteLockstep {
      * @return false if there is no such schedule
      */
     public boolean leaseSchedule(String name, UUID instance, Duration duration) {
-        ObjectNode body = NODES.objectNode().put("instance", instance.toString()).put("seconds", duration.toSeconds());
-        return askFirstToAnswer(server -> succeedsUnless("not_found", () -> server.post(schedulePath(name) + "/lease", body)));
+        return schedules.lease(name, instance, duration);
     }
 
     /** Deletes a schedule unless an instance has {@linkplain #leaseSchedule leased} it. Returns whether the schedule is gone. */
     public boolean deleteScheduleUnlessLeased(String name) {
-        return succeedsUnless("conflict", () -> repeatable.find("DELETE", schedulePath(name) + "?unlessLeased=true"));
-    }
-
-    private static boolean succeedsUnless(String code, Runnable call) {
-        try {
-            call.run();
-            return true;
-        } catch (CallFailedException e) {
-            if (!e.code().equals(code)) {
-                throw e;
-            }
-            return false;
-        }
-    }
-
-    private static String schedulePath(String name) {
-        return "/api/v1/schedules/" + Calls.encoded(name);
+        return schedules.deleteUnlessLeased(name);
     }
 
     @Override
     public List<FailedMessage> deadLetters(String queue, int limit, int offset) {
-        JsonNode page = repeatable.get("/api/v1/dlq?queue=" + Calls.encoded(queue) + "&limit=" + limit + "&offset=" + offset);
-        return StepJson.stream(page.required("messages")).map(FailedMessage::of).toList();
+        return messages.deadLetters(queue, limit, offset);
     }
 
     @Override
     public void replay(UUID deadLetter) {
-        change("replay", deadLetter, NODES.objectNode().put("onlyFailedGroup", true));
+        messages.replay(deadLetter);
     }
 
     @Override
     public void deleteDeadLetter(UUID deadLetter) {
-        change("delete", deadLetter, NODES.objectNode());
+        messages.deleteDeadLetter(deadLetter);
     }
 
     @Override
     public DelayedMessages delayed(String queue, int limit, String after) {
-        return DelayedMessages.of(
-            repeatable.get(delayedPath(queue) + "?limit=" + limit + (after == null ? "" : "&after=" + Calls.encoded(after))));
+        return messages.delayed(queue, limit, after);
     }
 
     @Override
     public boolean runDelayed(String queue, UUID messageId) {
-        return repeatable.once("POST", delayedPath(queue) + "/" + messageId + "/run", "", Duration.ZERO).required("found").asBoolean();
+        return messages.runDelayed(queue, messageId);
     }
 
     @Override
     public boolean cancelDelayed(String queue, UUID messageId) {
-        return repeatable.once("DELETE", delayedPath(queue) + "/" + messageId, "", Duration.ZERO).required("found").asBoolean();
-    }
-
-    private static String delayedPath(String queue) {
-        return "/api/v1/resources/queues/" + Calls.encoded(queue) + "/delayed";
-    }
-
-    private void change(String action, UUID deadLetter, ObjectNode body) {
-        body.putArray("ids").add(deadLetter.toString());
-        JsonNode failure = repeatable.post("/api/v1/dlq/" + action, body).at("/failures/0/error");
-        if (failure.isTextual()) {
-            throw new CallFailedException(200, "conflict", failure.textValue(), null);
-        }
+        return messages.cancelDelayed(queue, messageId);
     }
 }

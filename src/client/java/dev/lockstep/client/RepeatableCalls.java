@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /** Calls that do no harm if they arrive twice. They are repeated while the server is away or overloaded. */
@@ -68,6 +70,20 @@ final class RepeatableCalls {
             Thread.currentThread().interrupt();
             throw new CallFailedException(0, "interrupted", "the thread was interrupted", e);
         }
+    }
+
+    /** Asks each server once, for 3 seconds, until one answers. */
+    <T> T askFirstToAnswer(Function<RepeatableCalls, T> question) {
+        CallFailedException failure = null;
+        for (Calls server : calls.toEach(Duration.ofSeconds(3))) {
+            try {
+                return question.apply(new RepeatableCalls(server));
+            } catch (CallFailedException e) {
+                // a rejection says more than a node that is down
+                failure = failure != null && failure.status() == 400 ? failure : e;
+            }
+        }
+        throw Objects.requireNonNull(failure);
     }
 
     private static JsonNode read(HttpResponse<String> response) {

@@ -1,0 +1,61 @@
+package dev.lockstep.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.lockstep.step.Push;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** The calls of a {@link LockstepClient} about schedules. */
+@NullMarked
+record RemoteSchedules(RepeatableCalls calls) {
+    ScheduleState save(String name, Recurrence when, Push message) {
+        return ScheduleState.of(calls.send("PUT", path(name), when.body(message).toString(), Duration.ZERO));
+    }
+
+    List<ScheduleState> all() {
+        List<ScheduleState> all = new ArrayList<>();
+        for (String after = ""; after != null;) {
+            JsonNode page = calls.get("/api/v1/schedules?after=" + Calls.encoded(after));
+            page.required("schedules").forEach(row -> all.add(ScheduleState.of(row)));
+            after = page.path("next").textValue();
+        }
+        return all;
+    }
+
+    ScheduleState pause(String name, boolean paused) {
+        return ScheduleState.of(calls.send("POST", path(name) + (paused ? "/pause" : "/resume"), "", Duration.ZERO));
+    }
+
+    void delete(String name) {
+        calls.find("DELETE", path(name));
+    }
+
+    boolean lease(String name, UUID instance, Duration duration) {
+        JsonNode body = JsonNodeFactory.instance.objectNode().put("instance", instance.toString()).put("seconds", duration.toSeconds());
+        return calls.askFirstToAnswer(server -> succeedsUnless("not_found", () -> server.post(path(name) + "/lease", body)));
+    }
+
+    boolean deleteUnlessLeased(String name) {
+        return succeedsUnless("conflict", () -> calls.find("DELETE", path(name) + "?unlessLeased=true"));
+    }
+
+    private static boolean succeedsUnless(String code, Runnable call) {
+        try {
+            call.run();
+            return true;
+        } catch (CallFailedException e) {
+            if (!e.code().equals(code)) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private static String path(String name) {
+        return "/api/v1/schedules/" + Calls.encoded(name);
+    }
+}
