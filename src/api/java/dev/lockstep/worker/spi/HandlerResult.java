@@ -7,7 +7,7 @@ import java.util.Objects;
  * What happens to a message after its handler has returned. Create it with the static methods: the constructor checks nothing, and a
  * result that they would refuse counts as a failure and makes the message a dead letter.
  *
- * @param delay of {@link Kind#RETRY}, otherwise null
+ * @param delay of a retry or a {@link #snooze}, otherwise null
  * @param reason why the message is a dead letter or was abandoned, otherwise null
  */
 public record HandlerResult(Kind kind, Duration delay, String reason) {
@@ -48,6 +48,22 @@ public record HandlerResult(Kind kind, Duration delay, String reason) {
     /** Everything is rolled back, and the attempt does not count. */
     public static HandlerResult abandon(String reason) {
         return new HandlerResult(Kind.ABANDON, null, Objects.requireNonNull(reason, "reason"));
+    }
+
+    /**
+     * Everything is rolled back, as for {@link #abandon}, and the message is delivered again after the delay. This is no failure, so it
+     * uses none of the queue's retries. The result's kind is {@link Kind#ABANDON}.
+     *
+     * @param delay 0 to {@value #MAX_DELAY_MILLIS} ms, rounded up to milliseconds
+     * @throws IllegalArgumentException if the delay is negative or longer
+     */
+    public static HandlerResult snooze(Duration delay) {
+        return new HandlerResult(Kind.ABANDON, requireDelay(delay), "snoozed");
+    }
+
+    /** Whether this is a result of {@link #snooze}. */
+    public boolean isSnooze() {
+        return kind == Kind.ABANDON && delay != null;
     }
 
     /** @throws IllegalArgumentException if the delay is null, negative or longer than {@value #MAX_DELAY_MILLIS} ms */
