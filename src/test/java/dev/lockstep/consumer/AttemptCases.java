@@ -13,9 +13,9 @@ public interface AttemptCases extends Cases {
     @Test
     default void eachMessageHasItsOwnAttemptsAndIsCommittedOnce() {
         variants().each(run -> {
-            run.concurrency(3).partitions(4).startSharing().push(40, job -> job % 20 >= 17 ? "throw | ok" : "ok");
+            run.concurrency(3).partitions(4).startWithLists().push(40, job -> job % 20 >= 17 ? "throw | ok" : "ok");
             run.assertCommitted(IntStream.range(0, 40).mapToObj(job -> job + (job % 20 >= 17 ? "@2" : "@1")).toArray(String[]::new));
-            assertTrue(run.largestTransaction() <= run.variant.messagesPerTransaction());
+            assertTrue(run.largestTransaction() <= run.variant.largestList());
             if (run.has(Trait.ORDERED)) {
                 run.committedJobs().stream().collect(Collectors.groupingBy(job -> job % 4)).values()
                     .forEach(partition -> assertEquals(partition.stream().sorted().toList(), partition));

@@ -28,7 +28,7 @@ public interface BackoffCases extends Cases {
     @Test
     @FullTier(Cost.VOLUME)
     default void deliveriesWithoutAFailureDoNotLengthenTheDelay() {
-        variants().where(variant -> !variant.has(Trait.SHARED)).each(run -> {
+        variants().where(variant -> !variant.has(Trait.LISTS)).each(run -> {
             run.push("throwOnce");
             for (int i = 0; i < 20; i++) {
                 // what the client sends for an abandon, without its pause

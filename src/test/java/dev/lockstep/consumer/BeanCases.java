@@ -11,19 +11,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 public interface BeanCases extends Cases {
     /** The first use of a destination ends a shared transaction, so jobs 0 and 1 use it beforehand. */
     private static Run startWithDestination(Run run, String receive) throws Exception {
-        return run.startSharing().push("ok:send").awaitSettled().push(receive).awaitSettled();
+        return run.startWithLists().push("ok:send").awaitSettled().push(receive).awaitSettled();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ok:receive", "ok:browse"})
     default void aBeanFindsWhatAnEarlierMessageHasSent(String script) {
-        variants().with(Trait.SHARED).each(run ->
+        variants().with(Trait.LISTS).each(run ->
             startWithDestination(run, "ok:receive").push("ok:send", script).assertCommitted("0@1", "1@1", "2@1", "3@1"));
     }
 
     @Test
     default void anAutoAcknowledgedMessageSurvivesTheFailureOfAnotherJob() {
-        variants().with(Trait.SHARED).each(run -> {
+        variants().with(Trait.LISTS).each(run -> {
             startWithDestination(run, "ok:receiveLocally").push("ok:send").awaitSettled();
             run.push("ok:receiveLocally", "throw | ok").assertCommitted("0@1", "1@1", "2@1", "3@1", "4@2");
         });

@@ -47,7 +47,7 @@ public final class BeanDriver extends DeployedDriver implements AutoCloseable {
     @Override
     public List<Variant> variants() {
         Variant plain = IN_TRANSACTION.with(Trait.FIFO);
-        Variant shared = plain.with(Trait.PREFETCH, Trait.SHARED);
+        Variant shared = plain.with(Trait.PREFETCH, Trait.LISTS);
         return List.of(Variant.of(Trait.FIFO, Trait.PREFETCH), plain.with(Trait.JPA), plain.with(Trait.PREFETCH), shared.with(Trait.JPA),
             plain.with(Trait.PREFETCH, Trait.ORDERED), shared.with(Trait.ORDERED));
     }

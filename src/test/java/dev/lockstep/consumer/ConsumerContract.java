@@ -1,13 +1,13 @@
 package dev.lockstep.consumer;
 
-/** What every consumer promises, with or without prefetching and shared transactions. A test class supplies the {@link Driver}s. */
+/** What every consumer promises, with or without prefetching and lists. A test class supplies the {@link Driver}s. */
 public interface ConsumerContract extends
     AttemptCases,
     BackoffCases,
     CallbackCases,
+    ListCases,
     OrderCases,
     OutageCases,
     OutcomeCases,
-    SharedTransactionCases,
     StopCases {
 }

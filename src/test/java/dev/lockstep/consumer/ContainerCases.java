@@ -17,25 +17,25 @@ public interface ContainerCases extends Cases {
 
     @Test
     default void eachMessageHasItsOwnTransactionScope() {
-        variants().with(Trait.SHARED).each(run -> {
-            run.startSharing().push("ok", "ok:transactionScope", "ok:transactionScope").assertCommitted("0@1", "1@1", "2@1");
+        variants().with(Trait.LISTS).each(run -> {
+            run.startWithLists().push("ok", "ok:transactionScope", "ok:transactionScope").assertCommitted("0@1", "1@1", "2@1");
             assertEquals(3, run.calls().size());
         });
     }
 
     @Test
     default void aStatefulBeanSeesATransactionForEachMessage() {
-        variants().with(Trait.SHARED, Trait.ORDERED).where(variant -> !variant.has(Trait.JPA)).each(run -> {
-            run.startSharing().push("ok", "ok:stateful", "ok:stateful").assertCommitted("0@1", "1@1", "2@1");
+        variants().with(Trait.LISTS, Trait.ORDERED).where(variant -> !variant.has(Trait.JPA)).each(run -> {
+            run.startWithLists().push("ok", "ok:stateful", "ok:stateful").assertCommitted("0@1", "1@1", "2@1");
             assertEquals(3, run.calls().size());
         });
     }
 
     @Test
     default void aSecondTransactionCommitsOnce() {
-        variants().with(Trait.SHARED).each(run -> {
+        variants().with(Trait.LISTS).each(run -> {
             String increment = increment(run);
-            run.startSharing().push("sql:" + increment, "newTransaction:" + increment + "; newTransaction:" + increment)
+            run.startWithLists().push("sql:" + increment, "newTransaction:" + increment + "; newTransaction:" + increment)
                 .assertCommitted("0@1", "1@1");
             assertEquals(3, run.database.number("select attempt from public.consumer_row where run = ?", "counter-" + run.id));
         });
@@ -44,7 +44,7 @@ public interface ContainerCases extends Cases {
     @Test
     @FullTier(Cost.WAITS)
     default void aConnectionWithAutocommitGetsTheLockOfAnEarlierMessage() {
-        variants().with(Trait.SHARED).together(Run::startSharing, run -> {
+        variants().with(Trait.LISTS).together(Run::startWithLists, run -> {
             String increment = increment(run);
             run.push("sql:" + increment, "ok:autocommit; newTransaction:" + increment + "; clock").assertCommitted("0@1", "1@1");
             assertEquals(run.calls().stream().filter("1@1"::equals).count(), run.notes("clock").size(), "calls that got the lock");
@@ -53,10 +53,10 @@ public interface ContainerCases extends Cases {
 
     @Test
     default void aRoleEndsWithItsMessage() {
-        variants().with(Trait.SHARED).where(variant -> !variant.has(Trait.JPA)).each(run -> {
+        variants().with(Trait.LISTS).where(variant -> !variant.has(Trait.JPA)).each(run -> {
             String role = '"' + run.id + '"';
             run.database.execute("create role " + role + " superuser");
-            run.startSharing().push("sql:set local role " + role, "sql:select 1 / (current_user = session_user)::int");
+            run.startWithLists().push("sql:set local role " + role, "sql:select 1 / (current_user = session_user)::int");
             run.assertCommitted("0@1", "1@1");
             assertEquals(1, Collections.frequency(run.calls(), "1@1"));
         });

@@ -38,7 +38,7 @@ abstract class DeployedDriver implements Driver {
 
     String name(Variant variant) {
         String access = variant.has(Trait.JPA) ? "-jpa" : "-jdbc";
-        return prefix + (variant.has(Trait.SHARED) ? "-shared" : "") + (variant.has(Trait.TRANSACTIONAL) ? access : "-regular")
+        return prefix + (variant.has(Trait.LISTS) ? "-shared" : "") + (variant.has(Trait.TRANSACTIONAL) ? access : "-regular")
             + (variant.has(Trait.MAX_IN_FLIGHT) ? "-batch" : "") + (variant.has(Trait.ORDERED) ? "-ordered" : "-work");
     }
 

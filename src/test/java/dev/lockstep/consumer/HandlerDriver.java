@@ -19,7 +19,7 @@ final class HandlerDriver extends DeployedDriver {
     @Override
     public List<Variant> variants() {
         Variant plain = IN_TRANSACTION.with(Trait.RESULTS);
-        Variant shared = plain.with(Trait.PREFETCH, Trait.SHARED);
+        Variant shared = plain.with(Trait.PREFETCH, Trait.LISTS);
         Variant regular = Variant.of(Trait.RESULTS, Trait.PREFETCH);
         return Variant.onBothQueues(regular, regular.with(Trait.MAX_IN_FLIGHT), plain.with(Trait.JPA), plain.with(Trait.PREFETCH), shared,
             shared.with(Trait.JPA));

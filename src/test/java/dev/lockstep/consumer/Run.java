@@ -87,25 +87,24 @@ public final class Run implements AutoCloseable {
         return this;
     }
 
-    /** Starts, and feeds the consumer so that it begins to prefetch and to share transactions. An overloaded machine may prevent both. */
+    /** Starts, and feeds the consumer so that it begins to prefetch and to get lists. An overloaded machine may prevent both. */
     Run startWarm() throws Exception {
         start();
-        int rounds = has(Trait.SHARED) ? 3 : has(Trait.PREFETCH) ? 1 : 0;
+        int rounds = has(Trait.LISTS) ? 3 : has(Trait.PREFETCH) ? 1 : 0;
         while (rounds > 0 && !feed()) {
             rounds--;
         }
         return this;
     }
 
-    /** For a case that means nothing unless transactions are shared, if the variant does that. */
-    Run startSharing() throws Exception {
+    /** For a case that means nothing unless lists have several messages, if the variant takes lists. */
+    Run startWithLists() throws Exception {
         start();
-        boolean usesEclipseLink = has(Trait.JPA) && "payara".equals(System.getProperty("test.server"));
-        await("a shared transaction").until(() -> !has(Trait.SHARED) || usesEclipseLink || feed());
+        await("a list of several messages").until(() -> !has(Trait.LISTS) || feed());
         return this;
     }
 
-    /** Returns whether messages have shared a transaction. */
+    /** Returns whether several messages were committed together. */
     private boolean feed() {
         return push(IntStream.range(0, 6).mapToObj(i -> message(FILLER, "ok"))).awaitSettled().largestTransaction() > 1;
     }

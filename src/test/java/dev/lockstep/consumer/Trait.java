@@ -7,8 +7,14 @@ public enum Trait {
     PREFETCH,
     /** A handler in regular mode whose {@code maxInFlight} is above its concurrency. */
     MAX_IN_FLIGHT,
-    /** Up to {@link Driver#MESSAGES_PER_TRANSACTION} messages share a transaction. */
-    SHARED,
+    /** Its method takes a list of up to {@link Driver#MESSAGES_PER_TRANSACTION} messages, and runs their jobs in turn. */
+    LISTS,
+    /** It sets {@code messagesPerTransaction}, but its method takes one message. */
+    UNUSED_LIST_OPTION,
+    /** Its calls time out after a second. Only cases that ask for this trait get such a variant. */
+    TIMEOUT,
+    /** A job can ask whether it should stop. */
+    STOP_SIGNAL,
     /** Its jobs write through JPA, and not through JDBC. */
     JPA,
     /** A job runs in the transaction of its ack. */

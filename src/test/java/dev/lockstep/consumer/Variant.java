@@ -28,6 +28,11 @@ public record Variant(Set<Trait> traits) {
     }
 
     public int messagesPerTransaction() {
-        return has(Trait.SHARED) ? Driver.MESSAGES_PER_TRANSACTION : 1;
+        return has(Trait.UNUSED_LIST_OPTION) ? Driver.MESSAGES_PER_TRANSACTION : largestList();
+    }
+
+    /** The most messages that may be committed together. */
+    public int largestList() {
+        return has(Trait.LISTS) ? Driver.MESSAGES_PER_TRANSACTION : 1;
     }
 }

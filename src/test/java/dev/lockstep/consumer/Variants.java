@@ -31,10 +31,14 @@ public final class Variants {
         }
     }
 
+    private final List<Choice> all;
     private final List<Choice> choices;
+    private final boolean withTimeouts;
 
-    private Variants(Stream<Choice> choices) {
-        this.choices = choices.toList();
+    private Variants(Stream<Choice> all, boolean withTimeouts) {
+        this.all = all.toList();
+        this.choices = this.all.stream().filter(choice -> withTimeouts || !choice.variant().has(Trait.TIMEOUT)).toList();
+        this.withTimeouts = withTimeouts;
     }
 
     /** The variants of these drivers. {@code -Dconsumers=Spring.*JPA} chooses among them by their names. */
@@ -42,16 +46,17 @@ public final class Variants {
         Stream.of(drivers).forEach(driver -> driver.database().execute(JobRow.TABLE));
         Pattern chosen = Pattern.compile(System.getProperty("consumers", ""));
         return new Variants(Stream.of(drivers).flatMap(driver -> driver.variants().stream().map(variant -> new Choice(driver, variant)))
-            .filter(choice -> chosen.matcher(choice.toString()).find()));
+            .filter(choice -> chosen.matcher(choice.toString()).find()), false);
     }
 
     /** Those that have all of these traits. */
     Variants with(Trait... traits) {
-        return where(variant -> variant.traits().containsAll(List.of(traits)));
+        return new Variants(all.stream().filter(choice -> choice.variant().traits().containsAll(List.of(traits))),
+            withTimeouts || List.of(traits).contains(Trait.TIMEOUT));
     }
 
     Variants where(Predicate<Variant> condition) {
-        return new Variants(choices.stream().filter(choice -> condition.test(choice.variant())));
+        return new Variants(all.stream().filter(choice -> condition.test(choice.variant())), withTimeouts);
     }
 
     /** Runs the case on each variant, a few at a time. */
