@@ -177,6 +177,11 @@ public sealed interface HeldMessage {
         return taken().token();
     }
 
+    /** Such a message gets a list of its own: it is likely to fail again, and would undo the others. */
+    default boolean isRedelivered() {
+        return message().deliveryAttempt() > 1;
+    }
+
     /** Whether there were messages behind it when it was claimed. */
     default boolean more() {
         return taken().behind() > 0;

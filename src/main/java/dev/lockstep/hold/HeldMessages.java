@@ -65,7 +65,7 @@ public class HeldMessages {
      * Claims the partition's next messages until the transaction ends, and sets a savepoint after the claim. If it finds none, it may have
      * created or moved the cursor instead, which the caller commits: a failure of the handler must not undo that.
      *
-     * @param most how many, unless the first has failed before or the queue counts crashes
+     * @param most how many, unless the queue counts crashes
      * @return empty if they must be leased first. No other transaction sees this claim, so limits would not count it; and a crash of the
      *     server undoes it, so {@code maxDeliveries} would not count that
      */

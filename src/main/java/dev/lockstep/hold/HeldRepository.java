@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
@@ -26,7 +27,7 @@ import org.postgresql.PGConnection;
 @ApplicationScoped
 public class HeldRepository extends PipelineRepository {
     /** {@code reset all} also undoes the isolation level that the pool has set, and Lockstep's statements need that level. */
-    static final List<String> RESET_SESSION =
+    private static final List<String> RESET_SESSION =
         List.of("reset role", "reset all", "set default_transaction_isolation = 'read committed'", "discard temp");
 
     /** Set after the claim. Without it PostgreSQL would free the cursor's lock as soon as a statement of the handler fails. */
@@ -36,8 +37,7 @@ public class HeldRepository extends PipelineRepository {
     static final String SESSION = """
         concat_ws('|', current_user, current_setting('search_path'), current_setting('TimeZone'), current_setting('DateStyle'),
             current_setting('IntervalStyle'), current_setting('statement_timeout'), current_setting('lock_timeout'),
-            current_setting('default_transaction_read_only'), current_setting('work_mem'), pg_my_temp_schema()) as session,
-        pg_backend_pid() as pid""";
+            current_setting('default_transaction_read_only'), current_setting('work_mem'), pg_my_temp_schema()) as session""";
 
     /** Makes a COMMIT fail that the handler sends itself. After its own ROLLBACK there is nothing to close. */
     static final String GUARD = "declare lockstep_guard cursor with hold for select lockstep.refuse_commit()";
@@ -54,6 +54,9 @@ public class HeldRepository extends PipelineRepository {
               offset 0) r
         where r.is_live is not null""";
 
+    private static final String STILL_LEASED = """
+        select message_offset from lockstep.open_message where uuid_hash(lease_id) = uuid_hash(?::uuid) and lease_id = ?""";
+
     private static final String FIRST_RETRY = """
         select message_offset, ceil(1000 * extract(epoch from due_at - statement_timestamp()))::bigint as millis
         from lockstep.open_message
@@ -69,19 +72,10 @@ public class HeldRepository extends PipelineRepository {
      *
      * @param settings at the beginning of the transaction
      */
-    public record DatabaseSession(String settings, String applicationName, int pid, PGConnection driver) {
+    public record DatabaseSession(String settings, String applicationName, PGConnection driver) {
         static DatabaseSession of(ResultSet row) throws SQLException {
             PGConnection driver = row.getStatement().getConnection().unwrap(PGConnection.class);
-            return new DatabaseSession(row.getString("session"), driver.getParameterStatus("application_name"), row.getInt("pid"), driver);
-        }
-
-        /** Whether it may have had temporary tables when the transaction began. */
-        public boolean hasTemporarySchema() {
-            return !settings.endsWith("|0");
-        }
-
-        boolean beganAs(String role) {
-            return settings.startsWith(role + "|");
+            return new DatabaseSession(row.getString("session"), driver.getParameterStatus("application_name"), driver);
         }
 
         /**
@@ -99,9 +93,6 @@ public class HeldRepository extends PipelineRepository {
                 System.getLogger(HeldRepository.class.getName()).log(System.Logger.Level.DEBUG, "the connection was closed already", e);
             }
         }
-    }
-
-    private record Renewal(UUID token, boolean isLive) {
     }
 
     /** A message of a work queue that waits for its next delivery. It is due unless the time left is positive. */
@@ -151,26 +142,31 @@ public class HeldRepository extends PipelineRepository {
         pipeline.query(ARCHIVE, row -> null, cursor.partitionId(), offset, cursor.group());
     }
 
-    /** Whether each lease was live, and is renewed. A lease whose cursor is locked is missing. */
-    Map<UUID, Boolean> renew(List<RunningLease> leases) {
-        Map<UUID, Boolean> live = renewCursors(leases.stream().filter(lease -> !lease.isOfOpenMessages()).toList());
+    /** Renews the leases that are live. A lease whose cursor is locked is missing in the result. */
+    Map<UUID, Renewal> renew(List<RunningLease> leases) {
+        Map<UUID, Renewal> renewals = renewCursors(leases.stream().filter(lease -> !lease.isOfOpenMessages()).toList());
         // the lease of a cursor has gone to its messages if the queue has become a work queue
-        leases.stream().filter(lease -> lease.isOfOpenMessages() || !live.getOrDefault(lease.token(), true)).forEach(lease -> {
-            Rows<Instant> end = runAlone(pipeline ->
-                OpenMessageWriteRepository.extend(pipeline, null, new LeaseId(lease.token(), List.of(lease.partitionId())),
-                lease.seconds()));
-            live.put(lease.token(), end.count() > 0);
-        });
-        return live;
+        leases.stream().filter(lease -> lease.isOfOpenMessages() || renewals.get(lease.token()) instanceof Renewal.Lost)
+            .forEach(lease -> renewals.put(lease.token(), renewOpenMessages(lease)));
+        return renewals;
     }
 
-    private Map<UUID, Boolean> renewCursors(List<RunningLease> leases) {
-        Rows<Renewal> renewals = select(RENEW, row -> new Renewal(Columns.uuid(row, "lease_id"), row.getBoolean("is_live")),
+    private Renewal renewOpenMessages(RunningLease lease) {
+        Pipeline pipeline = new Pipeline();
+        Rows<Instant> end =
+            OpenMessageWriteRepository.extend(pipeline, null, new LeaseId(lease.token(), List.of(lease.partitionId())), lease.seconds());
+        Rows<Long> offsets = pipeline.query(STILL_LEASED, row -> row.getLong("message_offset"), lease.token(), lease.token());
+        run(pipeline);
+        return end.count() == 0 ? new Renewal.Lost() : new Renewal.OfMessages(Set.copyOf(offsets.list()));
+    }
+
+    private Map<UUID, Renewal> renewCursors(List<RunningLease> leases) {
+        Map<UUID, Renewal> renewals = new HashMap<>();
+        select(RENEW, row -> Map.entry(Columns.uuid(row, "lease_id"), row.getBoolean("is_live")),
             SqlArray.bigints(leases, RunningLease::partitionId), SqlArray.texts(leases, RunningLease::group),
-            SqlArray.uuids(leases, RunningLease::token), SqlArray.bigints(leases, RunningLease::seconds));
-        Map<UUID, Boolean> live = new HashMap<>();
-        renewals.list().forEach(renewal -> live.put(renewal.token(), renewal.isLive()));
-        return live;
+            SqlArray.uuids(leases, RunningLease::token), SqlArray.bigints(leases, RunningLease::seconds))
+            .list().forEach(live -> renewals.put(live.getKey(), live.getValue() ? new Renewal.Whole() : new Renewal.Lost()));
+        return renewals;
     }
 
     /** Resets the session's settings and drops its temporary tables, so that the next user of the connection does not meet them. */

@@ -26,18 +26,19 @@ public class LeaseRenewals {
     public static final class RenewedLease {
         private final RunningLease lease;
         private volatile long renewedAt = System.nanoTime();
-        private volatile boolean lost;
+        private volatile Renewal latest = new Renewal.Whole();
 
         RenewedLease(RunningLease lease) {
             this.lease = lease;
         }
 
-        public boolean isLost() {
-            return lost || System.nanoTime() - renewedAt >= lengthNanos();
+        /** Whether another consumer may have this message of the lease. */
+        public boolean hasLost(long offset) {
+            return !latest.covers(offset) || System.nanoTime() - renewedAt >= lengthNanos();
         }
 
         boolean isDue(long now) {
-            return !lost && now - renewedAt >= lengthNanos() / RENEWALS_PER_LEASE;
+            return !(latest instanceof Renewal.Lost) && now - renewedAt >= lengthNanos() / RENEWALS_PER_LEASE;
         }
 
         private long lengthNanos() {
@@ -56,9 +57,7 @@ public class LeaseRenewals {
         return lease;
     }
 
-    /** From now on the lease counts as lost. */
     public void end(RenewedLease lease) {
-        lease.lost = true;
         running.remove(lease.lease.token());
     }
 
@@ -77,8 +76,8 @@ public class LeaseRenewals {
             long now = System.nanoTime();
             List<RenewedLease> due = running.values().stream().filter(lease -> lease.isDue(now)).toList();
             if (!due.isEmpty()) {
-                Map<UUID, Boolean> live = leases.renew(due.stream().map(lease -> lease.lease).toList());
-                due.forEach(lease -> renewed(lease, live.get(lease.lease.token()), now));
+                Map<UUID, Renewal> found = leases.renew(due.stream().map(lease -> lease.lease).toList());
+                due.forEach(lease -> renewed(lease, found.get(lease.lease.token()), now));
             }
         } catch (RuntimeException | Error e) {
             FAILURES.add("they will be tried again", e);
@@ -88,11 +87,10 @@ public class LeaseRenewals {
     }
 
     /** Without an answer the cursor was locked, and the renewal has to be repeated. */
-    private static void renewed(RenewedLease lease, @Nullable Boolean live, long at) {
-        if (Boolean.TRUE.equals(live)) {
+    private static void renewed(RenewedLease lease, @Nullable Renewal found, long at) {
+        if (found != null) {
+            lease.latest = found;
             lease.renewedAt = at;
-        } else if (Boolean.FALSE.equals(live)) {
-            lease.lost = true;
         }
     }
 }

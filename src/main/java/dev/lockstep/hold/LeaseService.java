@@ -19,8 +19,8 @@ public class LeaseService {
     @Inject
     private AfterCommit afterCommit;
 
-    /** Renews leases; whether each was live. A lease whose cursor is locked is missing. */
-    public Map<UUID, Boolean> renew(List<RunningLease> leases) {
+    /** Renews leases. A lease whose cursor is locked is missing in the result. */
+    public Map<UUID, Renewal> renew(List<RunningLease> leases) {
         return held.renew(leases);
     }
 

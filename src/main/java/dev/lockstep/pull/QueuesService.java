@@ -3,7 +3,6 @@ package dev.lockstep.pull;
 import dev.lockstep.claim.PoppedMessage;
 import dev.lockstep.group.GroupService;
 import dev.lockstep.group.GroupTraitsRepository;
-import dev.lockstep.internal.SharingGuard;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.cell.Cell;
@@ -92,13 +91,11 @@ public class QueuesService implements Queues {
 
     @Override
     public Optional<Leased> pop(String queue, String group, int leaseSeconds, Duration wait) {
-        SharingGuard.beforeSeparateCall();
         return call(queue, group, () -> pulls.pop(Caller.ANONYMOUS, queue, group, leaseSeconds, wait).map(QueuesService::leased));
     }
 
     @Override
     public List<Leased> popMany(String queue, String group, int leaseSeconds, int most) {
-        SharingGuard.beforeSeparateCall();
         return call(queue, group, () -> pulls.pop(Caller.ANONYMOUS, queue, group, most, leaseSeconds).stream().map(QueuesService::leased)
             .toList());
     }
@@ -120,13 +117,11 @@ public class QueuesService implements Queues {
 
     @Override
     public List<Peek.Found> peek(Peek page) {
-        SharingGuard.beforeSeparateCall();
         return call(page.queue(), page.partition(), () -> pulls.peek(Caller.ANONYMOUS, page));
     }
 
     @Override
     public Optional<Leased> take(String queue, String partition, List<Long> offsets, int leaseSeconds) {
-        SharingGuard.beforeSeparateCall();
         return call(queue, partition, () -> pulls.take(Caller.ANONYMOUS, queue, partition, offsets, leaseSeconds))
             .map(lease -> leased(lease.messages().get(0).message()));
     }

@@ -1,6 +1,5 @@
 package dev.lockstep.transaction;
 
-import dev.lockstep.internal.SharingGuard;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.contention.LockWaits;
 import dev.lockstep.platform.database.Planner;
@@ -77,12 +76,7 @@ public class LockstepService implements Lockstep {
     private StepCall checked(Caller caller, Step step) {
         rules.requireValid(step);
         rules.requireNotPaused(step);
-        StepCall call = StepCall.of(caller, step, null);
-        if (transaction.getTransactionStatus() == Status.STATUS_ACTIVE
-                && transaction.getResource(PushObserver.class) instanceof PushObserver observer) {
-            call.messages().forEach(message -> observer.beforePush(message.queue()));
-        }
-        return call;
+        return StepCall.of(caller, step, null);
     }
 
     /** A step that joined a transaction is not repeated after a deadlock, because the caller's own work was undone too. */
@@ -99,7 +93,6 @@ public class LockstepService implements Lockstep {
     }
 
     private StepResult commit(StepCall call) {
-        SharingGuard.beforeSeparateCall();
         try {
             return lockWaits.inCallersThread(() -> batches.commit(call)).result();
         } finally {

@@ -68,11 +68,6 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
         return handler == null ? List.of() : handler.held();
     }
 
-    /** The step of several calls of a handler, whose messages continue a trace each. */
-    public StepCall withMessages(List<NewMessage> traced) {
-        return new StepCall(caller, step, acks, traced, pop, key, handler, isAtCommit, rights);
-    }
-
     StepCall with(CallRights restricted) {
         return new StepCall(caller, step, acks, messages, pop, key, handler, isAtCommit, restricted);
     }

@@ -77,18 +77,14 @@ public class StepsAtCommit {
         }
     }
 
-    /** The number of steps that wait for the commit. */
-    public int count() {
-        return waiting().size();
-    }
-
     /**
-     * Puts a handler's step behind the steps of its call, and before those of the flush. All take their locks together.
+     * Puts a handler's step behind the steps of its call, and before those of the flush. All take their locks together. It must be
+     * called when the handler has returned.
      *
-     * @param ofCall the {@link #count} when the handler returned
      * @return applies them, and must run before the commit. It throws a {@link StepRefusedException} only for the handler's step
      */
-    public Runnable including(StepCall ofHandler, int ofCall) {
+    public Runnable including(StepCall ofHandler) {
+        int ofCall = waiting().size();
         transaction.putResource(WITH_HANDLER, true);
         return () -> {
             List<StepCall> all = take();

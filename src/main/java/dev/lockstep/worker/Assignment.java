@@ -4,57 +4,53 @@ import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.hold.Recheck;
 import dev.lockstep.internal.PrefetchPolicy;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
-/** The messages that one slot has taken, in the order in which it handles them. */
+/** The messages that one slot has taken. In transactional mode one call gets them all, and in regular mode each has a call. */
 @NullMarked
 final class Assignment {
-    /**
-     * How an assignment ended.
-     *
-     * @param undone the messages of a shared transaction that was rolled back. They run again one by one, so that only the one that
-     *     fails loses an attempt
-     */
-    record Ending(Recheck recheck, List<HeldMessage> undone) {
-        static Ending of(Recheck recheck) {
-            return new Ending(recheck, List.of());
-        }
+    /** How an assignment ended. */
+    sealed interface Ending {
+        /** When the partition is polled again. */
+        Recheck recheck();
 
         static Ending after(Duration delay) {
-            return of(Recheck.after(delay));
+            return new Done(Recheck.after(delay));
+        }
+    }
+
+    /** The messages are settled or released. */
+    record Done(Recheck recheck) implements Ending {
+    }
+
+    /** A list was rolled back. Its messages run again one by one, so that only the one that fails loses an attempt. */
+    record Split() implements Ending {
+        @Override
+        public Recheck recheck() {
+            return Recheck.NOW;
         }
     }
 
     private final List<HeldMessage> messages;
-    private final Supplier<Optional<HeldMessage>> more;
-    private final BiConsumer<List<HeldMessage>, Ending> onEnd;
+    private final Consumer<Ending> onEnd;
     private final long since = System.nanoTime();
     private int begun;
 
-    /** {@code more} is asked when the messages are used up. {@code onEnd} gets all messages, including those. */
-    Assignment(List<HeldMessage> messages, Supplier<Optional<HeldMessage>> more, BiConsumer<List<HeldMessage>, Ending> onEnd) {
-        this.messages = new ArrayList<>(messages);
-        this.more = more;
+    private Assignment(List<HeldMessage> messages, Consumer<Ending> onEnd) {
+        this.messages = messages;
         this.onEnd = onEnd;
     }
 
-    /** An assignment of exactly these messages; empty if there are none. */
+    /** Empty if there are no messages. */
     static Optional<Assignment> of(List<HeldMessage> messages, Consumer<Ending> onEnd) {
-        return messages.isEmpty() ? Optional.empty()
-            : Optional.of(new Assignment(messages, Optional::empty, (all, ending) -> onEnd.accept(ending)));
+        return messages.isEmpty() ? Optional.empty() : Optional.of(new Assignment(messages, onEnd));
     }
 
     /** Whether there is another message. If so, the caller has to handle it or give it back. */
     boolean hasNext() {
-        if (begun == messages.size()) {
-            more.get().ifPresent(messages::add);
-        }
         return begun < messages.size();
     }
 
@@ -75,6 +71,6 @@ final class Assignment {
 
     /** Tells the source that the slot is done. Must be called exactly once. */
     void end(Ending ending) {
-        onEnd.accept(messages, ending);
+        onEnd.accept(ending);
     }
 }

@@ -1,6 +1,5 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.hold.StatementWatch;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.step.Expiry;
 import dev.lockstep.step.Json;
@@ -17,16 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** What a handler gets for one call. */
 @NullMarked
 final class CallContext implements HandlerContext {
-    private static final Pattern ROLLBACK = Pattern.compile("(?i)\\s*(rollback|abort)");
-
     private final Message message;
     private final int attempt;
     private final Signals signals;
@@ -35,7 +30,6 @@ final class CallContext implements HandlerContext {
     private final ContextSteps steps;
     private final HandlerSqlRepository statements;
     private volatile boolean closed;
-    private @Nullable StatementWatch watch;
     private Optional<Disposition> refusal = Optional.empty();
 
     CallContext(Message message, int attempt, Signals signals, HandlerOutput output, Caller caller,
@@ -57,10 +51,6 @@ final class CallContext implements HandlerContext {
      * @param hasTransaction whether the current thread has the handler's transaction; null in regular mode
      */
     record Signals(BooleanSupplier stopRequested, BooleanSupplier leaseLost, @Nullable BooleanSupplier hasTransaction) {
-    }
-
-    void reportStatementsTo(@Nullable StatementWatch newWatch) {
-        watch = newWatch;
     }
 
     void close() {
@@ -159,26 +149,13 @@ final class CallContext implements HandlerContext {
     @Override
     public int execute(String sql, @Nullable Object... parameters) {
         requireTransaction();
-        return run(sql, () -> statements.execute(sql, parameters));
+        return statements.execute(sql, parameters);
     }
 
     @Override
     public List<Map<String, Object>> query(String sql, @Nullable Object... parameters) {
         requireTransaction();
-        return run(sql, () -> statements.query(sql, parameters));
-    }
-
-    /** A statement that fails or rolls back may end the database's transaction, and with it the guard against a handler's own commit. */
-    private <T> T run(String sql, Supplier<T> statement) {
-        if (ROLLBACK.matcher(sql).lookingAt()) {
-            output.endTransaction();
-        }
-        try {
-            return watch == null ? statement.get() : watch.run(sql, statement);
-        } catch (RuntimeException e) {
-            output.endTransaction();
-            throw e;
-        }
+        return statements.query(sql, parameters);
     }
 
     private void requireTransaction() {

@@ -1,97 +1,105 @@
 package dev.lockstep.worker;
 
+import dev.lockstep.internal.CallState;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The timeout of one transaction of a handler. Either the handler's thread meets it and settles the messages, or it expires and another
- * thread does. Never both.
+ * Takes the messages away from a call that outlasts its timeout, or the grace period of a stop. Either the call's thread finishes and
+ * settles them, or another thread abandons the call and settles them. {@link CallState} decides which.
  */
 @NullMarked
 final class Deadline implements Synchronization {
-    private record Running(int seconds, long since, Runnable askToStop, Runnable endWork, Consumer<Throwable> settle) {
+    /**
+     * What the other thread does.
+     *
+     * @param ofTimeout judges the timeout, an exception with the stack of the call's thread
+     * @param endWork ends the transaction in the database before the interrupt; left out if the JTA transaction has ended
+     */
+    record Takeover(Function<Throwable, Disposition> ofTimeout, Consumer<Disposition> endWork, Consumer<Disposition> settle) {
     }
 
-    private final Thread thread = Thread.currentThread();
+    private final CallState call;
+    private final Duration timeout;
+    private final Optional<Duration> rollbackDelay;
+    private final Takeover takeover;
     private final CompletableFuture<Integer> ended = new CompletableFuture<>();
-    private volatile @Nullable Running running;
-    private boolean expired;
+    private volatile boolean hasReturned;
 
     /**
-     * Starts the clock. At the expiry, the actions run in this order.
+     * For a call in a transaction, with which it must be registered.
      *
-     * @param askToStop comes first, so that the handler can tell why its statement fails or its thread is interrupted
-     * @param endWork ends the transaction in the database; left out if the JTA transaction has ended
-     * @param settle gets an exception with the stack of the handler's thread
+     * @param timeout zero for none
+     * @param rollbackDelay how long after the timeout the server has rolled back by itself; empty if it may wait for the thread
      */
-    void start(int seconds, Runnable askToStop, Runnable endWork, Consumer<Throwable> settle) {
-        running = new Running(seconds, System.nanoTime(), askToStop, endWork, settle);
+    Deadline(CallState call, Duration timeout, Optional<Duration> rollbackDelay, Takeover takeover) {
+        this.call = call;
+        this.timeout = timeout;
+        this.rollbackDelay = rollbackDelay;
+        this.takeover = takeover;
+    }
+
+    static Deadline withoutTransaction(CallState call, Duration timeout, Function<Throwable, Disposition> ofTimeout,
+                                       Consumer<Disposition> settle) {
+        Deadline deadline = new Deadline(call, timeout, Optional.empty(), new Takeover(ofTimeout, any -> { }, settle));
+        deadline.afterCompletion(Status.STATUS_NO_TRANSACTION);
+        return deadline;
     }
 
     /** Whether it is time to call {@link #expire}. It never waits. */
-    boolean isDue(long nanoTime) {
-        Running now = running;
-        return now != null && nanoTime - now.since() >= TimeUnit.SECONDS.toNanos(now.seconds());
-    }
-
-    /** Stops the clock, on the handler's thread. False if that is too late; the interrupt is then cleared. */
-    synchronized boolean meet() {
-        running = null;
-        if (expired) {
-            Thread.interrupted();
-        }
-        return !expired;
-    }
-
-    /** Runs short code that must not overlap with the expiry, and returns its result. After the expiry, returns false instead. */
-    synchronized boolean unlessExpired(BooleanSupplier code) {
-        return !expired && code.getAsBoolean();
+    boolean isDue() {
+        return !timeout.isZero() && call.isRunning() && call.age().compareTo(timeout) >= 0;
     }
 
     /**
-     * Takes the messages from the handler's thread, unless that has met the deadline.
+     * Takes the messages away because of the timeout, unless the call has finished.
      *
      * @param afterwards runs when they are settled and the JTA transaction has ended, so that it has no place in the pool any more
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // the action throws nothing
     void expire(Runnable afterwards) {
-        Running late = null;
+        String length = timeout.toMillisPart() == 0 ? timeout.toSeconds() + " s" : timeout.toMillis() + " ms";
+        Disposition timedOut = takeover.ofTimeout().apply(call.withStack(new TimeoutException("the handler timed out after " + length)));
         try {
-            Throwable timeout;
-            synchronized (this) {
-                late = running;
-                if (late == null) {
-                    return;
-                }
-                running = null;
-                expired = true;
-                timeout = new TimeoutException("the handler timed out after " + late.seconds() + " s");
-                timeout.setStackTrace(thread.getStackTrace());
-                late.askToStop().run();
-                if (!ended.isDone()) {
-                    late.endWork().run();
-                }
-                thread.interrupt();
-            }
-            late.settle().accept(timeout);
+            takeOver(timedOut, afterwards);
         } finally {
-            if (late != null) {
-                ended.thenRun(afterwards);
-            }
+            // while a thread hangs in the flush, WildFly rolls back without telling anybody
+            rollbackDelay.filter(any -> call.isAbandoned()).ifPresent(this::assumeEndWithin);
         }
     }
 
-    /** After the expiry, waits for the end of the transaction, and takes it for ended after that time. */
-    void assumeEndWithin(Duration limit) {
+    /** Like {@link #expire}, at a stop. The attempt does not count. */
+    void cutOff(Runnable afterwards) {
+        takeOver(Disposition.abandoned("stopped"), afterwards);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the action throws nothing
+    private void takeOver(Disposition disposition, Runnable afterwards) {
+        CompletableFuture<Boolean> settled = new CompletableFuture<>();
+        try {
+            boolean isAbandoned = call.abandon(() -> {
+                settled.runAfterBoth(ended, afterwards);
+                if (!ended.isDone()) {
+                    takeover.endWork().accept(disposition);
+                }
+            });
+            if (isAbandoned) {
+                takeover.settle().accept(disposition);
+            }
+        } finally {
+            settled.complete(true);
+        }
+    }
+
+    private void assumeEndWithin(Duration limit) {
         try {
             ended.get(limit.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException e) {
@@ -101,14 +109,31 @@ final class Deadline implements Synchronization {
         }
     }
 
+    /** Whether the call's thread has lost its messages, and with them its slot. */
+    boolean isTakenOver() {
+        return call.isAbandoned();
+    }
+
+    /** Records that the thread of an abandoned call has returned from the application's code. */
+    void markReturned() {
+        hasReturned = true;
+    }
+
+    /** Whether the call was abandoned and still runs. */
+    boolean isOverdue() {
+        return call.isAbandoned() && !hasReturned;
+    }
+
     @Override
     public void beforeCompletion() {
         // the clock runs on during the flush
     }
 
-    /** Waits for an expiry that is closing the connection, so that the pool gives it to nobody else before. */
+    /** Waits for a takeover that is closing the connection, so that the pool gives it to nobody else before. */
     @Override
-    public synchronized void afterCompletion(int status) {
-        ended.complete(status);
+    public void afterCompletion(int status) {
+        if (!call.unlessAbandoned(() -> ended.complete(status))) {
+            ended.complete(status);
+        }
     }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * What happens to a message after its handler has returned or thrown.
  *
- * @param delayMillis the delay of a retry
+ * @param delayMillis the delay of a retry or a snooze
  * @param reason what a dead letter records, or null
  * @param failed whether the handler failed; otherwise it decided this itself
  * @param failure what was thrown, or null
@@ -35,7 +35,7 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
     private static final int MAX_FRAMES = 10;
 
     /** {@code SKIP} undoes the work and completes the message. */
-    enum Action { COMPLETE, ARCHIVE, SKIP, RETRY, DEAD_LETTER, ABANDON }
+    enum Action { COMPLETE, ARCHIVE, SKIP, RETRY, SNOOZE, DEAD_LETTER, ABANDON }
 
     /** Undoes everything, without counting the attempt. */
     static Disposition abandoned(String reason) {
@@ -63,13 +63,13 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
             case COMPLETED -> new Disposition(Action.COMPLETE, 0, null, false, null);
             case ARCHIVED -> new Disposition(Action.ARCHIVE, 0, null, false, null);
             case DEAD_LETTER -> new Disposition(Action.DEAD_LETTER, 0, result.reason() == null ? "no reason given" : cut(result.reason()), false, null);
-            case ABANDON -> abandoned(result.reason());
-            case RETRY -> retry(result.delay());
+            case ABANDON -> result.isSnooze() ? delayed(Action.SNOOZE, result.delay(), result.reason()) : abandoned(result.reason());
+            case RETRY -> delayed(Action.RETRY, result.delay(), "the handler asked for another attempt");
         };
     }
 
     /** Checks the delay again, because the constructor of a result does not. */
-    private static Disposition retry(Duration delay) {
+    private static Disposition delayed(Action action, Duration delay, String reason) {
         try {
             HandlerResult.requireDelay(delay);
         } catch (IllegalArgumentException invalid) {
@@ -77,7 +77,7 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
         }
         long millis = delay.toMillis();
         boolean roundUp = Duration.ofMillis(millis).compareTo(delay) < 0;
-        return new Disposition(Action.RETRY, roundUp ? millis + 1 : millis, "the handler asked for another attempt", false, null);
+        return new Disposition(action, roundUp ? millis + 1 : millis, reason, false, null);
     }
 
     /** For what a handler threw. If it was asked to stop, it has not failed. */
@@ -147,6 +147,7 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
             case COMPLETE, ARCHIVE, SKIP -> held.ack();
             case DEAD_LETTER -> held.ack().deadLetter(reason);
             case RETRY -> held.ack().failed(reason).delay(Duration.ofMillis(delayMillis));
+            case SNOOZE -> held.ack().retry().delay(Duration.ofMillis(delayMillis));
             case ABANDON -> throw new IllegalStateException("an abandoned message is released, not settled");
         };
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.worker;
 
+import dev.lockstep.internal.CallState;
 import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.WorkerEvent.Kind;
 import java.time.Duration;
@@ -7,14 +8,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** What one handler does on this node, and has done since it was deployed. */
 public final class HandlerActivity {
     /** Running messages that a report names, the longest running first. */
     private static final int MAX_MESSAGES = 10;
+    /** A call that runs this long gets a warning. */
+    static final Duration LONG_CALL = Duration.ofMinutes(5);
 
     /** A message at the handler, or one that has failed there. @param millisAgo when the handler was called, or when it failed */
     public record Seen(long millisAgo, String partitionId, String partition, String transactionId, int attempt, String error) {
@@ -40,20 +45,33 @@ public final class HandlerActivity {
     private record Failure(Running call, String error) {
     }
 
-    private final Map<Thread, Running> running = new ConcurrentHashMap<>();
+    private final Map<CallState, Running> running = new ConcurrentHashMap<>();
+    private final Set<CallState> reported = ConcurrentHashMap.newKeySet();
     private final LongAdder handled = new LongAdder();
     private final LongAdder failed = new LongAdder();
     private volatile Failure lastFailure;
 
-    /** Runs the handler's call of a message. */
-    <T> T during(Message message, int attempt, Supplier<T> call) {
-        Running entry = new Running(message, attempt, System.nanoTime());
-        running.put(Thread.currentThread(), entry);
+    /** Runs the handler's call of a message, or of a list that begins with it. */
+    <T> T during(Message message, int attempt, CallState state, Supplier<T> call) {
+        running.put(state, new Running(message, attempt, System.nanoTime()));
         try {
             return call.get();
         } finally {
-            running.remove(Thread.currentThread());
+            running.remove(state);
         }
+    }
+
+    /** Passes on a warning and the thread's stack for each call that has run for {@link #LONG_CALL}, once for each. */
+    void warnOfLongCalls(long nanoTime, BiConsumer<String, Throwable> warning) {
+        reported.retainAll(running.keySet());
+        running.forEach((state, call) -> {
+            if (nanoTime - call.since() >= LONG_CALL.toNanos() && reported.add(state)) {
+                Message message = call.message();
+                warning.accept("queue %s, partition %s, message %s, attempt %d: the call has not returned for %d minutes".formatted(
+                    message.queue(), message.partition(), message.transactionId(), call.attempt(), LONG_CALL.toMinutes()),
+                    state.withStack(new Throwable("the stack of its thread")));
+            }
+        });
     }
 
     /** @param detail why the message was not completed */

@@ -2,7 +2,8 @@ package dev.lockstep.worker;
 
 import dev.lockstep.claim.PoppedMessage;
 import dev.lockstep.hold.HeldMessage;
-import dev.lockstep.hold.StatementWatch;
+import dev.lockstep.internal.CallState;
+import dev.lockstep.internal.ListAdapter;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.security.Caller;
@@ -10,14 +11,15 @@ import dev.lockstep.platform.trace.TraceContext;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.worker.CallContext.Signals;
 import dev.lockstep.worker.spi.DeployedHandler;
+import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.WorkerEvent;
 import dev.lockstep.worker.spi.WorkerEvent.Kind;
-import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** One call of a handler: its message, its context, its output and the events about it. No exception of the handler leaves it. */
+/** One call of a handler: its messages, its context, its output and the events about them. No exception of the handler leaves it. */
 final class HandlerCall {
     private static final System.Logger LOG = System.getLogger(HandlerCall.class.getName());
     /** More lines in a second than this are left out of the log, so that a handler that fails for every message does not fill the disk. */
@@ -32,41 +34,59 @@ final class HandlerCall {
     private final DeployedHandler handler;
     private final ApplicationCode application;
     private final HandlerPlan plan;
-    private final HeldMessage held;
-    private final Caller caller;
+    private final List<HeldMessage> held;
+    private final CallState state;
     private final Services services;
     private final Signals signals;
     private final HandlerActivity activity;
     private final UndeploymentDetector departure;
-    private final Message message;
+    private final List<Message> messages;
     private final HandlerOutput output;
-    private final long startedAt = System.nanoTime();
-    private volatile boolean timedOut;
 
-    HandlerCall(DeployedHandler handler, ApplicationCode application, HandlerPlan plan, HeldMessage held, Caller caller, Services services,
-                Signals signals, HandlerActivity activity, UndeploymentDetector departure) {
+    HandlerCall(DeployedHandler handler, ApplicationCode application, HandlerPlan plan, List<HeldMessage> held, CallState state,
+                Services services, Signals signals, HandlerActivity activity, UndeploymentDetector departure) {
         this.handler = handler;
         this.application = application;
         this.plan = plan;
         this.held = held;
-        this.caller = caller;
+        this.state = state;
         this.services = services;
         this.signals = signals;
         this.activity = activity;
         this.departure = departure;
-        PoppedMessage popped = held.message();
-        this.message = new Message(popped.id(), popped.transactionId(), popped.traceId(), popped.queue(), popped.partition(),
-            held.partitionId(), popped.offset(), popped.data(), popped.producerSub(), popped.createdAt(),
-            popped.traceparent(), MessageHeaders.ofText(popped.headers()));
-        this.output = new HandlerOutput(popped.traceparent() == null ? null : new TraceContext(popped.traceparent(), popped.tracestate()));
+        this.messages = held.stream().map(HandlerCall::messageOf).toList();
+        PoppedMessage first = held().message();
+        this.output = new HandlerOutput(first.traceparent() == null ? null : new TraceContext(first.traceparent(), first.tracestate()));
     }
 
+    private static Message messageOf(HeldMessage held) {
+        PoppedMessage popped = held.message();
+        return new Message(popped.id(), popped.transactionId(), popped.traceId(), popped.queue(), popped.partition(),
+            held.partitionId(), popped.offset(), popped.data(), popped.producerSub(), popped.createdAt(),
+            popped.traceparent(), MessageHeaders.ofText(popped.headers()));
+    }
+
+    /** The first message, and unless the handler takes lists the only one. */
     HeldMessage held() {
+        return held.get(0);
+    }
+
+    List<HeldMessage> allHeld() {
         return held;
     }
 
+    /** Whether it has a list of more than one message, whose failure counts against none of them. */
+    boolean hasSeveral() {
+        return held.size() > 1;
+    }
+
+    CallState state() {
+        return state;
+    }
+
+    /** Handlers work for the default tenant. */
     Caller caller() {
-        return caller;
+        return Caller.ANONYMOUS;
     }
 
     HandlerOutput output() {
@@ -74,50 +94,46 @@ final class HandlerCall {
     }
 
     int attempt() {
-        return held.message().deliveryAttempt();
+        return held().message().deliveryAttempt();
     }
 
     /** The attempt that decides the back-off. Deliveries that ended without a failure do not count. */
     private int countedAttempt() {
-        return held.message().failures() + 1;
+        return held().message().failures() + 1;
     }
 
-    /** The time since the message was claimed. */
-    Duration age() {
-        return Duration.ofNanos(System.nanoTime() - startedAt);
+    boolean isLeaseLost() {
+        return signals.leaseLost().getAsBoolean();
     }
 
     /** Calls the handler. The thread must be in a request of its application. */
     Disposition run() {
-        return run(null);
+        return activity.during(messages.get(0), attempt(), state, this::call);
     }
 
-    /** The same, with a watch for the statements of its context. */
-    Disposition run(StatementWatch watch) {
-        return activity.during(message, attempt(), () -> call(watch));
-    }
-
-    private Disposition call(StatementWatch watch) {
+    private Disposition call() {
         fire(Kind.STARTED, null, null);
         AtomicReference<String> leak = new AtomicReference<>();
-        Disposition returned = application.call("the handler", () -> invoke(watch), leak::set);
+        Disposition returned = application.call("the handler", this::invoke, leak::set);
         boolean counts = returned.failed() || returned.action() == Disposition.Action.DEAD_LETTER;
         return leak.get() == null || counts ? returned : spoilt(leak.get());
     }
 
-    private Disposition invoke(StatementWatch watch) {
-        services.metrics().begin();
-        Signals own = new Signals(() -> timedOut || signals.stopRequested().getAsBoolean(), signals.leaseLost(), signals.hasTransaction());
-        CallContext context = new CallContext(message, attempt(), own, output, caller, services.steps(), services.sql());
-        context.reportStatementsTo(watch);
+    private Disposition invoke() {
+        services.metrics().begin(state);
+        Signals own = new Signals(() -> state.isStopRequested() || signals.stopRequested().getAsBoolean(), signals.leaseLost(),
+            signals.hasTransaction());
+        CallContext context = new CallContext(messages.get(0), attempt(), own, output, caller(), services.steps(), services.sql());
         try {
-            Disposition returned = Disposition.of(handler.handler().onMessage(message, context), plan.retry(), countedAttempt());
+            HandlerResult result = handler.handler() instanceof ListAdapter adapter ? adapter.lists().onMessages(messages, context)
+                : handler.handler().onMessage(messages.get(0), context);
+            Disposition returned = Disposition.of(result, plan.retry(), countedAttempt());
             return returned.keepsWork() ? context.refusal().orElse(returned) : returned;
         } catch (Throwable thrown) {
             return context.refusal().orElseGet(() -> dispositionOf(thrown));
         } finally {
             context.close();
-            services.metrics().end();
+            services.metrics().end(state);
         }
     }
 
@@ -130,10 +146,6 @@ final class HandlerCall {
     Disposition dispositionOfStep(RuntimeException thrown) {
         return (thrown instanceof StepRefusedException refused ? Disposition.ofRefusal(refused, output.step()) : Disposition.ofDatabase(thrown))
             .orElseGet(() -> dispositionOf(thrown));
-    }
-
-    void askToStop() {
-        timedOut = true;
     }
 
     /** For a handler that is still running at its timeout. */
@@ -151,7 +163,7 @@ final class HandlerCall {
     }
 
     Disposition dispositionOf(Throwable thrown) {
-        boolean stopping = isStopping() || signals.leaseLost().getAsBoolean();
+        boolean stopping = isStopping() || isLeaseLost();
         return plan.isTransactional() ? Disposition.ofTransaction(thrown, plan.retry(), application.classifier(), countedAttempt(), stopping)
             : Disposition.of(thrown, plan.retry(), application.classifier(), countedAttempt(), stopping);
     }
@@ -165,7 +177,15 @@ final class HandlerCall {
         }
     }
 
-    /** Reports what happened to the message. */
+    /** Reports that a list was rolled back, and that its messages come again one by one. */
+    void reportSplit(Disposition disposition) {
+        fire(Kind.ABANDONED, "its list was rolled back: " + disposition.reason(), null);
+        if (disposition.failed()) {
+            log(System.Logger.Level.INFO, "a list of " + held.size() + " failed, and is handled one by one: " + disposition.reason(), null);
+        }
+    }
+
+    /** Reports what happened to the messages. */
     void report(Disposition disposition, Kind kind) {
         reportFailure(disposition);
         fire(kind, disposition.reason(), disposition.failure());
@@ -183,9 +203,11 @@ final class HandlerCall {
     }
 
     private void fire(Kind kind, String detail, Throwable failure) {
-        services.metrics().count(handler.type(), kind);
-        activity.count(kind, message, attempt(), detail);
-        application.fire(new WorkerEvent(kind, handler.type(), message.queue(), plan.group(), message, attempt(), detail, failure));
+        for (Message message : messages) {
+            services.metrics().count(handler.type(), kind);
+            activity.count(kind, message, attempt(), detail);
+            application.fire(new WorkerEvent(kind, handler.type(), message.queue(), plan.group(), message, attempt(), detail, failure));
+        }
     }
 
     private void log(System.Logger.Level level, String what, Throwable failure) {
@@ -194,6 +216,7 @@ final class HandlerCall {
             LINES.set(0);
         }
         if (LINES.incrementAndGet() <= MAX_LINES_PER_SECOND) {
+            Message message = messages.get(0);
             LOG.log(level, LogText.of("Handler %s, queue %s, partition %s, message %s, attempt %d: %s".formatted(plan.name(),
                 message.queue(), message.partition(), message.transactionId(), attempt(), what)), failure);
         }

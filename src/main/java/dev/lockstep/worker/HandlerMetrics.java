@@ -1,5 +1,6 @@
 package dev.lockstep.worker;
 
+import dev.lockstep.internal.CallState;
 import dev.lockstep.platform.metrics.Metrics;
 import dev.lockstep.worker.spi.WorkerEvent;
 import io.micrometer.core.instrument.Counter;
@@ -10,8 +11,8 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Counts the events of messages at handlers. */
 @ApplicationScoped
@@ -20,7 +21,7 @@ public class HandlerMetrics {
 
     @Inject
     private Metrics metrics;
-    private final AtomicInteger running = new AtomicInteger();
+    private final Set<CallState> running = ConcurrentHashMap.newKeySet();
     /** By the name of the class, so that no deployment is kept. Finding a counter by its labels costs more than counting. */
     private final Map<String, Map<WorkerEvent.Kind, Counter>> counters = new ConcurrentHashMap<>();
 
@@ -30,7 +31,9 @@ public class HandlerMetrics {
 
     @PostConstruct
     void register() {
-        metrics.gauge("lockstep.worker.running", "Handlers that work on a message", running::get);
+        metrics.gauge("lockstep.worker.running", "Handlers that work on a message", running::size);
+        metrics.gauge("lockstep.worker.oldest.running.seconds", "The age of the oldest running call of a handler",
+            () -> running.stream().mapToLong(call -> call.age().toMillis()).max().orElse(0) / 1000.0);
         for (WorkerEvent.Kind kind : WorkerEvent.Kind.values()) {
             counter(NO_HANDLER, kind);
         }
@@ -46,11 +49,11 @@ public class HandlerMetrics {
             "event", kind.name().toLowerCase(Locale.ROOT));
     }
 
-    void begin() {
-        running.incrementAndGet();
+    void begin(CallState call) {
+        running.add(call);
     }
 
-    void end() {
-        running.decrementAndGet();
+    void end(CallState call) {
+        running.remove(call);
     }
 }

@@ -14,7 +14,6 @@ import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.step.Timer;
 import dev.lockstep.timer.TimerParser;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +33,6 @@ public final class HandlerOutput {
     private final List<Write> writes = new ArrayList<>();
     private final List<KeyOperation> keys = new ArrayList<>();
     private final List<Position> positions = new ArrayList<>();
-    private boolean isLast;
 
     /** @param trace the trace that the messages continue, or null */
     HandlerOutput(TraceContext trace) {
@@ -87,43 +85,6 @@ public final class HandlerOutput {
 
     TraceContext trace() {
         return trace;
-    }
-
-    synchronized List<Push> pushes() {
-        return List.copyOf(pushes);
-    }
-
-    /** Whether it has parts whose effect the next call of the handler must see, and whose preconditions it must not change. */
-    synchronized boolean endsTransaction() {
-        return isLast || !keys.isEmpty() || !positions.isEmpty() || !timers.isEmpty();
-    }
-
-    /** Lets no further message share the transaction. */
-    synchronized void endTransaction() {
-        isLast = true;
-    }
-
-    /**
-     * One step that does what the steps of several calls would do one after the other.
-     *
-     * @throws IllegalStateException if two of them push one transactionId: only its queue's window can tell whether that is a duplicate
-     */
-    static Step together(List<HandlerOutput> outputs) {
-        HandlerOutput all = new HandlerOutput(null);
-        Map<List<String>, HandlerOutput> pushedBy = new HashMap<>();
-        for (HandlerOutput one : outputs) {
-            for (Push push : one.pushes()) {
-                if (push.transactionId() != null
-                    && pushedBy.computeIfAbsent(List.of(push.queue(), push.partition(), push.transactionId()), id -> one) != one) {
-                    throw new IllegalStateException("two messages of a transaction push the same transactionId");
-                }
-                all.pushes.add(push);
-            }
-            all.timers.putAll(one.timers);
-            all.keys.addAll(one.keys);
-            all.positions.addAll(one.positions);
-        }
-        return all.step();
     }
 
     /** What was applied at once. */

@@ -19,21 +19,27 @@ import dev.lockstep.worker.spi.Retry;
 import dev.lockstep.worker.spi.Scheduled;
 import dev.lockstep.worker.spi.Subscribe;
 import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The checked options of a handler.
  *
  * @param name the class of the handler
  * @param fromStart where the group starts if it is new: at the first message or at its registration; null for the server's default
- * @param batch the most messages in a lease, or in transactional mode in a transaction
+ * @param batch the most messages in a lease, or in transactional mode in a list
  * @param leasesAhead whether a busy handler may lease messages of a work queue before it has a slot for them
  * @param leaseSeconds 0 for the queue's leaseTime
- * @param timeoutSeconds the transaction timeout, 0 for the server's default
+ * @param timeout of a call; zero for the server's transaction timeout, and in regular mode for none
  * @param where the stored form of the filter, or null
  */
 record HandlerPlan(String name, String queue, String group, Boolean fromStart, Mode mode, int concurrency, int batch, boolean leasesAhead,
-                   long leaseSeconds, int timeoutSeconds, RetryRule retry, boolean startsOnDeployment, String where) {
+                   long leaseSeconds, Duration timeout, RetryRule retry, boolean startsOnDeployment, String where) {
     static final int MAX_CONCURRENCY = 1000;
     private static final int SPARE_CONNECTIONS = 2;
     static final int MAX_IN_FLIGHT = 100_000;
@@ -41,11 +47,14 @@ record HandlerPlan(String name, String queue, String group, Boolean fromStart, M
     static final long MAX_LEASE_SECONDS = 86_400;
     /** Less than the time after which the database ends an idle transaction. */
     static final int MAX_TIMEOUT_SECONDS = 110;
+    private static final Pattern WITH_UNIT = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)");
+    private static final Map<String, ChronoUnit> UNITS =
+        Map.of("ms", ChronoUnit.MILLIS, "s", ChronoUnit.SECONDS, "m", ChronoUnit.MINUTES, "h", ChronoUnit.HOURS, "d", ChronoUnit.DAYS);
 
     /** @throws IllegalArgumentException if an option is out of range; the message names the handler */
-    static HandlerPlan of(Class<?> type, QueueHandler options) {
+    static HandlerPlan of(Class<?> type, QueueHandler options, boolean takesLists) {
         try {
-            return checked(type, options);
+            return checked(type, options, takesLists);
         } catch (IllegalArgumentException | Refusal e) {
             throw new IllegalArgumentException("the handler " + type.getName() + " cannot be registered: " + e.getMessage(), e);
         }
@@ -73,7 +82,7 @@ record HandlerPlan(String name, String queue, String group, Boolean fromStart, M
         return options.group().isEmpty() ? Ack.QUEUE_MODE : options.group();
     }
 
-    private static HandlerPlan checked(Class<?> type, QueueHandler options) {
+    private static HandlerPlan checked(Class<?> type, QueueHandler options, boolean takesLists) {
         String group = group(options);
         require(!options.queue().isEmpty() && options.queue().indexOf('\0') < 0, "queue", "a name");
         require(group.indexOf('\0') < 0, "group", "a name");
@@ -83,14 +92,40 @@ record HandlerPlan(String name, String queue, String group, Boolean fromStart, M
         int inFlight = options.maxInFlight() == 0 ? options.concurrency() : options.maxInFlight();
         require(isWithin(inFlight, options.concurrency(), MAX_IN_FLIGHT), "maxInFlight", "0, or from the concurrency to " + MAX_IN_FLIGHT);
         require(isWithin(options.leaseSeconds(), 0, MAX_LEASE_SECONDS), "leaseSeconds", "0 to " + MAX_LEASE_SECONDS);
-        require(isWithin(options.timeoutSeconds(), 0, MAX_TIMEOUT_SECONDS), "timeoutSeconds", "0 to " + MAX_TIMEOUT_SECONDS);
+        require(!takesLists || options.mode() == Mode.TRANSACTIONAL, "the mode of a ListHandler", "TRANSACTIONAL");
         Boolean fromStart = group.equals(Ack.QUEUE_MODE) ? Boolean.TRUE : fromStart(options.subscription());
         require(isWithin(options.messagesPerTransaction(), 1, options.mode() == Mode.TRANSACTIONAL ? MAX_PER_TRANSACTION : 1),
             "messagesPerTransaction", "1 to " + MAX_PER_TRANSACTION + ", and 1 in regular mode");
-        int batch = options.mode() == Mode.TRANSACTIONAL ? options.messagesPerTransaction() : inFlight / options.concurrency();
+        int perTransaction = takesLists ? options.messagesPerTransaction() : 1;
+        int batch = options.mode() == Mode.TRANSACTIONAL ? perTransaction : inFlight / options.concurrency();
         return new HandlerPlan(type.getName(), options.queue(), group, fromStart, options.mode(), options.concurrency(), batch,
-            options.mode() == Mode.TRANSACTIONAL || options.maxInFlight() == 0, options.leaseSeconds(), options.timeoutSeconds(),
+            options.mode() == Mode.TRANSACTIONAL || options.maxInFlight() == 0, options.leaseSeconds(), timeout(options),
             RetryRule.of(options.retry()), options.startOnDeployment(), WhereParser.declaredOrNull(options.where()));
+    }
+
+    private static Duration timeout(QueueHandler options) {
+        boolean isTransactional = options.mode() == Mode.TRANSACTIONAL;
+        require(isWithin(options.timeoutSeconds(), 0, MAX_TIMEOUT_SECONDS), "timeoutSeconds", "0 to " + MAX_TIMEOUT_SECONDS);
+        if (options.timeout().isBlank()) {
+            return Duration.ofSeconds(isTransactional ? options.timeoutSeconds() : 0);
+        }
+        require(options.timeoutSeconds() == 0, "only one of timeout and timeoutSeconds", "set");
+        Duration timeout = duration(options.timeout().strip());
+        long most = isTransactional ? MAX_TIMEOUT_SECONDS * 1000L : HandlerResult.MAX_DELAY_MILLIS;
+        boolean isInRange = timeout.compareTo(Duration.ofMillis(isTransactional ? 1000 : 1)) >= 0
+            && timeout.compareTo(Duration.ofMillis(most)) <= 0;
+        require(timeout.isZero() || isInRange, "timeout",
+            isTransactional ? "1s to " + MAX_TIMEOUT_SECONDS + "s in transactional mode" : "1ms to 285 years");
+        return timeout;
+    }
+
+    private static Duration duration(String text) {
+        Matcher simple = WITH_UNIT.matcher(text.equals("0") ? "0s" : text.toLowerCase(Locale.ROOT));
+        try {
+            return simple.matches() ? Duration.of(Long.parseLong(simple.group(1)), UNITS.get(simple.group(2))) : Duration.parse(text);
+        } catch (DateTimeParseException e) {
+            throw new IllegalArgumentException("invalid_input: timeout must be a time such as 30s, 10m or 2h, not " + text, e);
+        }
     }
 
     private static void requireConcurrency(int concurrency) {
@@ -100,7 +135,7 @@ record HandlerPlan(String name, String queue, String group, Boolean fromStart, M
     /** @throws IllegalArgumentException if the number is out of range */
     HandlerPlan withConcurrency(int other) {
         requireConcurrency(other);
-        return new HandlerPlan(name, queue, group, fromStart, mode, other, batch, leasesAhead, leaseSeconds, timeoutSeconds, retry,
+        return new HandlerPlan(name, queue, group, fromStart, mode, other, batch, leasesAhead, leaseSeconds, timeout, retry,
             startsOnDeployment, where);
     }
 
@@ -120,6 +155,11 @@ record HandlerPlan(String name, String queue, String group, Boolean fromStart, M
 
     boolean isTransactional() {
         return mode == Mode.TRANSACTIONAL;
+    }
+
+    /** The most messages that one call gets. */
+    int messagesPerCall() {
+        return isTransactional() ? batch : 1;
     }
 
     /**

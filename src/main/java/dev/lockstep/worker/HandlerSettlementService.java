@@ -1,12 +1,9 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.hold.HeldMessage;
-import dev.lockstep.message.NewMessage;
 import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.step.Ack;
-import dev.lockstep.step.KeyOperation;
-import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.step.StepResult;
@@ -23,7 +20,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -57,26 +53,9 @@ public class HandlerSettlementService implements ContextSteps {
         return steps.apply(StepCall.of(caller, step, null).with(HandlerPart.NOTHING));
     }
 
-    /** See {@link StepsAtCommit#count}. */
-    int stepsAtCommit() {
-        return atCommit.count();
-    }
-
-    /** Returns what completes the messages of the current transaction, with the steps of their calls as one. Only the last has more than pushes. */
-    Runnable completion(List<Handled> all, int stepsOfCall) {
-        HandlerCall last = all.get(all.size() - 1).call();
-        Step step = all.size() == 1 ? last.output().step() : HandlerOutput.together(all.stream().map(one -> one.call().output()).toList());
-        List<NewMessage> traced = new ArrayList<>();
-        List<HeldMessage> held = new ArrayList<>(all.size());
-        for (Handled one : all) {
-            HandlerOutput output = one.call().output();
-            for (Push push : output.pushes()) {
-                traced.add(NewMessage.of(push, last.caller().producerSub(), output.trace()));
-            }
-            held.add(one.call().held());
-        }
-        StepCall own = StepCall.of(last.caller(), step, null).withMessages(traced);
-        return atCommit.including(checked(own, all, held), stepsOfCall);
+    /** Returns what completes the messages of a call in the current transaction, together with its step. */
+    Runnable completion(HandlerCall call, Disposition disposition) {
+        return atCommit.including(checked(call, call.output().step(), disposition, call.allHeld()));
     }
 
     /** Applies only the keys of a call's step, in a transaction that the caller rolls back. Returns what their refusal means. */
@@ -113,27 +92,21 @@ public class HandlerSettlementService implements ContextSteps {
     private Kind settle(HandlerCall call, Disposition disposition, Function<StepCall, Outcome> apply) {
         Ack ack = disposition.ack(call.held());
         Step step = disposition.keepsWork() ? call.output().step() : new Step();
-        boolean retried = apply.apply(checked(StepCall.of(call.caller(), step.ack(ack), call.output().trace()),
-            List.of(new Handled(call, disposition)), List.of())).retried();
+        boolean retried = apply.apply(checked(call, step.ack(ack), disposition, List.of())).retried();
         if (ack.status() == Ack.Status.COMPLETED) {
             return Kind.SUCCEEDED;
+        }
+        if (ack.status() == Ack.Status.RETRY) {
+            return Kind.ABANDONED;
         }
         return retried ? Kind.RETRIED : Kind.DEAD_LETTERED;
     }
 
-    private StepCall checked(StepCall step, List<Handled> all, List<HeldMessage> held) {
-        rules.requireNotPaused(step.step());
-        List<HeldMessage> archived = new ArrayList<>();
-        List<KeyOperation.Write> writes = new ArrayList<>();
-        for (Handled one : all) {
-            if (one.disposition().action() == Disposition.Action.ARCHIVE) {
-                archived.add(one.call().held());
-            }
-            if (one.disposition().keepsWork()) {
-                writes.addAll(one.call().output().writes());
-            }
-        }
-        return step.with(new HandlerPart(held, held.isEmpty() ? all.get(0).call().held() : null, archived, writes,
-            all.get(0).disposition().detail()));
+    /** @param held the messages that are completed without an ack */
+    private StepCall checked(HandlerCall call, Step step, Disposition disposition, List<HeldMessage> held) {
+        rules.requireNotPaused(step);
+        return StepCall.of(call.caller(), step, call.output().trace()).with(new HandlerPart(held, held.isEmpty() ? call.held() : null,
+            disposition.action() == Disposition.Action.ARCHIVE ? call.allHeld() : List.of(),
+            disposition.keepsWork() ? call.output().writes() : List.of(), disposition.detail()));
     }
 }

@@ -12,14 +12,10 @@ import dev.lockstep.queues.Picker;
 import dev.lockstep.worker.Assignment.Ending;
 import dev.lockstep.worker.spi.HandlerRegistration.Selecting;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -34,27 +30,26 @@ final class LeasingSource implements MessageSource {
     private final Services services;
     private final PrefetchBuffer buffer;
     private final RetryBarrier barrier;
+    private final LeaseReleases releases;
     /** Null unless the handler has a selector. */
     private final @Nullable Picker picker;
-    /** Releases that have not committed yet. A new lease would overtake their messages. */
-    private final AtomicInteger releasing = new AtomicInteger();
 
-    LeasingSource(RunningHandler worker, HandlerQueue queue, @Nullable Selecting selecting, Services services) {
+    LeasingSource(RunningHandler worker, HandlerQueue queue, RetryBarrier barrier, LeaseReleases releases, @Nullable Selecting selecting,
+                  Services services) {
         this.worker = worker;
         this.queue = queue;
         this.services = services;
-        this.buffer = new PrefetchBuffer(services.renewals());
-        this.barrier = new RetryBarrier(queue);
+        this.buffer = worker.buffer();
+        this.barrier = barrier;
+        this.releases = releases;
         this.picker = selecting == null ? null
             : new Picker(worker.plan().queue(), page -> services.pulls().peek(Caller.ANONYMOUS, page), selecting.wanted());
     }
 
-    // -- leasing ---------------------------------------------------------------------------------------------
-
     /** Whether it is time for the next lease. A single slot gains nothing by leasing early, and would risk the order. */
     boolean needsMessages() {
         int slots = worker.plan().concurrency();
-        return slots == 1 ? buffer.size() == 0 : buffer.isLow(slots);
+        return slots == 1 || !prefetches() ? buffer.size() == 0 : buffer.isLow(slots);
     }
 
     @Override
@@ -63,8 +58,13 @@ final class LeasingSource implements MessageSource {
             return Poll.nothing(Recheck.after(PAUSE));
         }
         Found leased = (worker.keepsOrder() ? barrier.poll(partitionId) : Optional.<Found>empty())
-            .orElseGet(() -> queue.lease(partitionId, prefetches() && queue.isShared(partitionId) ? buffer.wanted(worker.plan()) : 1));
+            .orElseGet(() -> queue.lease(partitionId, queue.isShared(partitionId) ? wanted() : 1));
         return accept(leased, ending -> queue.release(partitionId, ending.recheck()));
+    }
+
+    /** How many messages of a work queue to lease. Without prefetching, those of one call. */
+    private int wanted() {
+        return prefetches() ? buffer.wanted(worker.plan()) : worker.plan().messagesPerCall();
     }
 
     /** Whether to use {@link #pollAnyPartition}: a selector searches by itself, and slots without prefetching pop concurrently. */
@@ -81,7 +81,7 @@ final class LeasingSource implements MessageSource {
     }
 
     private boolean mustAwaitRelease() {
-        return worker.plan().concurrency() == 1 && releasing.get() > 0;
+        return worker.plan().concurrency() == 1 && releases.arePending();
     }
 
     private Optional<Assignment> select(Picker selector) {
@@ -112,8 +112,6 @@ final class LeasingSource implements MessageSource {
         return assignWhole(leased);
     }
 
-    // -- assigning -------------------------------------------------------------------------------------------
-
     /** Buffers the messages of a work queue, and assigns those of an ordered partition to the calling slot. */
     private Poll accept(Found leased, Consumer<Ending> afterTransaction) {
         List<HeldMessage> messages = leased.messages();
@@ -124,7 +122,7 @@ final class LeasingSource implements MessageSource {
         if (!worker.plan().isTransactional()) {
             return new Poll(assignWhole(messages), leased.recheck());
         }
-        Found locked = begin(messages.get(0), () -> services.messages().lock(messages.get(0)));
+        Found locked = begin(messages, () -> services.messages().lock(messages.get(0)));
         if (locked.messages().isEmpty()) {
             services.transaction().rollBack();
         }
@@ -136,123 +134,44 @@ final class LeasingSource implements MessageSource {
         return Assignment.of(leased, ending -> end(leased, ending));
     }
 
-    /** Takes the next buffered message. A shared transaction takes further ones as it needs them, so other slots get their share. */
+    /** Takes the buffered messages for the next call. */
     Optional<Assignment> takeBuffered() {
-        PrefetchBuffer.Waiting first = worker.isWorking() ? takeUnexpired() : null;
-        if (first == null) {
+        if (!worker.isWorking()) {
             return Optional.empty();
         }
-        if (!worker.plan().isTransactional()) {
-            return Optional.of(new Assignment(List.of(first.message()), Optional::empty, this::end));
+        PrefetchBuffer.Taken taken = buffer.take(worker.plan().messagesPerCall());
+        if (!taken.expired().isEmpty()) {
+            releases.release(taken.expired(), Duration.ZERO);
         }
-        DatabaseSession session = begin(first.message(), services.messages()::guard);
-        return Optional.of(new Assignment(List.of(first.message().in(session)),
-            () -> first.isAlone() ? Optional.empty() : buffer.takeToShare().map(next -> next.message().in(session)), this::end));
+        List<HeldMessage> messages = taken.messages();
+        boolean needsTransaction = worker.plan().isTransactional() && !messages.isEmpty();
+        return Assignment.of(needsTransaction ? inNewTransaction(messages) : messages, ending -> end(messages, ending));
     }
 
-    private PrefetchBuffer.@Nullable Waiting takeUnexpired() {
-        List<HeldMessage> expired = new ArrayList<>();
-        Optional<PrefetchBuffer.Waiting> next = buffer.take();
-        for (; next.isPresent() && next.get().hasExpired(); next = buffer.take()) {
-            expired.add(next.get().message());
-        }
-        if (!expired.isEmpty()) {
-            release(expired, Duration.ZERO);
-        }
-        return next.orElse(null);
+    private List<HeldMessage> inNewTransaction(List<HeldMessage> leased) {
+        DatabaseSession session = begin(leased, services.messages()::guard);
+        return leased.stream().map(held -> held.in(session)).toList();
     }
 
-    private <T> T begin(HeldMessage leased, Supplier<T> statements) {
+    private <T> T begin(List<HeldMessage> leased, Supplier<T> statements) {
         try {
-            return services.transaction().beginWith(worker.plan().timeoutSeconds(), statements);
+            return services.transaction().beginWith(worker.plan().timeout(), statements);
         } catch (RuntimeException | Error e) {
-            redeliver(List.of(leased));
+            releases.redeliver(leased);
             throw e;
         }
     }
 
     private void end(List<HeldMessage> messages, Ending ending) {
-        if (ending.undone().isEmpty()) {
+        if (ending instanceof Assignment.Split) {
+            buffer.repeatAlone(messages);
+            worker.wake(messages.size() - 1);
+        } else {
             buffer.done(messages);
-        } else {
-            buffer.repeatAlone(ending.undone());
-            worker.wake(ending.undone().size() - 1);
         }
-    }
-
-    /** Records how long a slot in regular mode took for a message. This sizes the batches that {@code maxInFlight} allows. */
-    void recordDuration(Duration took) {
-        if (worker.plan().batch() > 1) {
-            buffer.recordDuration(took);
-        }
-    }
-
-    int buffered() {
-        return buffer.size();
-    }
-
-    /** Whether another consumer may have the message by now. */
-    boolean isLost(HeldMessage message) {
-        return buffer.isLost(message);
-    }
-
-    // -- releasing -------------------------------------------------------------------------------------------
-
-    /** Records that a message will be delivered again. A handler that keeps the order takes no later one before it. */
-    void awaitRedelivery(HeldMessage message) {
-        if (worker.keepsOrder() && message.isShared()) {
-            barrier.blockAt(message);
-            releaseBuffered();
-        }
-    }
-
-    /** Releases messages that could not be settled. They are delivered again after a pause, and the attempt does not count. */
-    void redeliver(List<HeldMessage> messages) {
-        release(messages, PAUSE);
-        awaitRedelivery(messages.get(0));
-    }
-
-    boolean hasStale() {
-        return buffer.hasStale();
-    }
-
-    /** Releases the buffered messages that have waited too long. */
-    void releaseStale() {
-        releaseRemoved(buffer::removeStale);
-    }
-
-    void releaseBuffered() {
-        releaseRemoved(buffer::removeAll);
-    }
-
-    /** Counts as a release before the messages leave the buffer, so that a slot that finds it empty waits for them. */
-    private void releaseRemoved(Supplier<List<HeldMessage>> removal) {
-        releasing.incrementAndGet();
-        try {
-            release(removal.get(), Duration.ZERO);
-        } finally {
-            releasing.decrementAndGet();
-        }
-    }
-
-    /** Releases those of the messages that have a lease. From now on, a handler's result for them has no effect. */
-    void release(List<HeldMessage> messages, Duration delay) {
-        buffer.forget(messages);
-        messages.stream().filter(held -> held.lease() != null).collect(Collectors.groupingBy(HeldMessage::token)).values().forEach(some -> {
-            HeldMessage.LeasedBatch batch = Objects.requireNonNull(some.get(0).lease());
-            releasing.incrementAndGet();
-            services.releases().run(() -> services.leases().release(batch, some, delay.toMillis()), batch.lease().seconds(),
-                releasing::decrementAndGet);
-        });
-    }
-
-    /** Gives up on calls that do not return at a stop. A transaction may still hold locks, so its lease is left to expire. */
-    void abandon() {
-        releaseBuffered();
-        if (worker.plan().isTransactional()) {
-            buffer.forget(buffer.all());
-        } else {
-            release(buffer.all(), Duration.ZERO);
+        // a call that was taken over has no slot that would do this
+        if (!worker.isWorking()) {
+            releases.releaseBuffered();
         }
     }
 }

@@ -49,7 +49,7 @@ final class MessageDispatcher {
             if (poll.assignment().isEmpty() || !worker.plan().isTransactional()) {
                 queue.release(partitionId, poll.recheck());
                 // each buffered message needs a slot, and so does a partition that has more; the caller is one of these slots
-                worker.wake(leasing.buffered() + (poll.recheck().equals(Recheck.NOW) ? 1 : 0) - 1);
+                worker.wake(worker.buffer().size() + (poll.recheck().equals(Recheck.NOW) ? 1 : 0) - 1);
             }
         }
     }

@@ -6,12 +6,12 @@ import dev.lockstep.hold.LeaseRenewals.RenewedLease;
 import dev.lockstep.internal.PrefetchPolicy;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -24,11 +24,19 @@ import org.jspecify.annotations.NullMarked;
 final class PrefetchBuffer {
     static final Duration MAX_WAIT = Duration.ofMillis(250);
 
-    /** A message that needs a transaction of its own never becomes stale, because its next consumer would share one again. */
-    record Waiting(HeldMessage message, long since, boolean isAlone) {
+    /** A message that needs a list of its own never becomes stale, because its next consumer would put it into a larger one again. */
+    private record Waiting(HeldMessage message, long since, boolean isAlone) {
         boolean hasExpired() {
             return !isAlone && PrefetchPolicy.hasExpired(System.nanoTime() - since, message.message().ttlMillis());
         }
+
+        boolean mayJoinOthers() {
+            return !isAlone && !message.isRedelivered();
+        }
+    }
+
+    /** The messages for one call, maybe none, and those that have expired while they waited. The caller must release the latter. */
+    record Taken(List<HeldMessage> messages, List<HeldMessage> expired) {
     }
 
     /** A lease is renewed while it has messages. They are keyed by offset. */
@@ -59,7 +67,7 @@ final class PrefetchBuffer {
         }
     }
 
-    /** Puts the messages of a shared transaction that was rolled back at the front, each for a transaction of its own. */
+    /** Puts the messages of a list that was rolled back at the front, each for a list of its own. */
     synchronized void repeatAlone(List<HeldMessage> undone) {
         for (int i = undone.size() - 1; i >= 0; i--) {
             waiting.addFirst(new Waiting(undone.get(i), 0, true));
@@ -82,16 +90,20 @@ final class PrefetchBuffer {
         return Math.max(1, Math.max(0, capacity - running) + policy.prefetchCount(waiting.size(), plan.concurrency()));
     }
 
-    /** The next message. It counts as running until it is {@link #done} or forgotten. */
-    synchronized Optional<Waiting> take() {
-        return Optional.ofNullable(waiting.poll());
-    }
-
-    /** The next message, unless it has expired or needs a transaction of its own. */
-    synchronized Optional<Waiting> takeToShare() {
-        Waiting next = waiting.peek();
-        return next == null || next.isAlone() || next.hasExpired() || next.message().message().deliveryAttempt() > 1
-            ? Optional.empty() : take();
+    /** Takes at most so many messages. They count as running until they are {@link #done} or forgotten. */
+    synchronized Taken take(int most) {
+        Taken taken = new Taken(new ArrayList<>(), new ArrayList<>());
+        boolean hasRoom = true;
+        while (hasRoom && !waiting.isEmpty() && (taken.messages().isEmpty() || waiting.getFirst().mayJoinOthers())) {
+            Waiting next = waiting.removeFirst();
+            if (next.hasExpired()) {
+                taken.expired().add(next.message());
+            } else {
+                taken.messages().add(next.message());
+                hasRoom = next.mayJoinOthers() && taken.messages().size() < most;
+            }
+        }
+        return taken;
     }
 
     synchronized void done(List<HeldMessage> taken) {
@@ -133,15 +145,12 @@ final class PrefetchBuffer {
         return removed;
     }
 
-    synchronized List<HeldMessage> all() {
-        return leases.values().stream().flatMap(leased -> leased.messages().values().stream()).toList();
-    }
-
     /** Whether another consumer may have a message that only its lease held. */
     synchronized boolean isLost(HeldMessage held) {
         Leased leased = leases.get(held.token());
+        long offset = held.message().offset();
         return held instanceof HeldMessage.Leased
-            && (leased == null || !leased.messages().containsKey(held.message().offset()) || leased.lease().isLost());
+            && (leased == null || !leased.messages().containsKey(offset) || leased.lease().hasLost(offset));
     }
 
     /** Stops renewing the lease for these messages. From now on they count as lost. */

@@ -1,16 +1,19 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.hold.Recheck;
+import dev.lockstep.internal.CallState;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.step.StepRefusedException;
-import dev.lockstep.worker.Assignment.Ending;
+import dev.lockstep.worker.Assignment.Done;
 import dev.lockstep.worker.Disposition.Action;
 import dev.lockstep.worker.spi.WorkerEvent.Kind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /** Regular mode: the handler runs outside any transaction, under a lease. The settlement is a step that checks the lease. */
@@ -22,65 +25,104 @@ public class RegularMode {
     @Inject
     private UncountedFailures uncounted;
 
-    /** Calls the handler and settles. On an ordered partition it stops at the first message that is not completed. */
-    void handle(RunningHandler worker, LeasingSource source, Assignment taken) {
+    /** The messages that a slot has leased. */
+    private record Lease(RunningHandler worker, LeaseReleases releases, Assignment taken) {
+        void redeliver() {
+            releases.redeliver(taken.messages());
+        }
+
+        void releaseRest() {
+            if (taken.hasNext()) {
+                releases.release(taken.messages(), Duration.ZERO);
+            }
+        }
+    }
+
+    /**
+     * Calls the handler and settles. On an ordered partition it stops at the first message that is not completed.
+     *
+     * @param watch gets the deadline of each call. If that takes a call over, it settles instead
+     */
+    void handle(RunningHandler worker, LeaseReleases releases, Assignment taken, Consumer<Deadline> watch) {
+        Lease lease = new Lease(worker, releases, taken);
         boolean isHandedOver = false;
         try {
             boolean goesOn = true;
             while (goesOn && taken.hasNext() && worker.isWorking() && !taken.isStale()) {
-                HandlerCall call = worker.call(taken.next(), null);
-                Disposition disposition = worker.application().inRequest(call::run, call::dispositionOf);
-                isHandedOver = call.held().isShared() && !taken.hasNext() && source.buffered() > 0 && !worker.keepsOrder();
+                CallState state = new CallState();
+                HandlerCall call = worker.call(List.of(taken.next()), state, null);
+                Disposition disposition;
+                try {
+                    watch.accept(Deadline.withoutTransaction(state, worker.plan().timeout(), call::timeOut,
+                        late -> settleAndEnd(lease, call, late)));
+                    disposition = worker.application().inRequest(call::run, call::dispositionOf);
+                } finally {
+                    isHandedOver = !state.finish();
+                }
                 if (isHandedOver) {
-                    worker.completer().submit(() -> settleAndEnd(worker, source, taken, new Handled(call, disposition)));
+                    return;
+                }
+                isHandedOver = call.held().isShared() && !taken.hasNext() && worker.buffer().size() > 0 && !worker.keepsOrder();
+                if (isHandedOver) {
+                    worker.completer().submit(() -> settleAndEnd(lease, call, disposition));
                 } else {
                     worker.completer().awaitRoom();
-                    goesOn = settle(worker, source, taken, new Handled(call, disposition));
-                    source.recordDuration(call.age());
+                    goesOn = settle(lease, call, disposition);
+                    recordDuration(worker, state.age());
                 }
             }
-            if (goesOn && taken.hasNext()) {
-                source.release(taken.messages(), Duration.ZERO);
+            if (goesOn) {
+                lease.releaseRest();
             }
         } catch (RuntimeException | Error e) {
-            source.redeliver(taken.messages());
+            if (!isHandedOver) {
+                lease.redeliver();
+            }
             throw e;
         } finally {
             if (!isHandedOver) {
-                taken.end(Ending.of(Recheck.ON_EVENT));
+                taken.end(new Done(Recheck.ON_EVENT));
             }
         }
     }
 
-    private void settleAndEnd(RunningHandler worker, LeasingSource source, Assignment taken, Handled last) {
+    /** This sizes the batches that {@code maxInFlight} allows. */
+    private static void recordDuration(RunningHandler worker, Duration took) {
+        if (worker.plan().batch() > 1) {
+            worker.buffer().recordDuration(took);
+        }
+    }
+
+    /** Finishes an assignment in another thread than that of its last call. */
+    private void settleAndEnd(Lease lease, HandlerCall call, Disposition disposition) {
         try {
-            settle(worker, source, taken, last);
+            if (settle(lease, call, disposition)) {
+                lease.releaseRest();
+            }
         } catch (RuntimeException | Error e) {
-            source.redeliver(taken.messages());
+            lease.redeliver();
             throw e;
         } finally {
-            taken.end(Ending.of(Recheck.ON_EVENT));
+            lease.taken().end(new Done(Recheck.ON_EVENT));
         }
     }
 
     /** Returns whether the rest of the lease can be handled. */
-    private boolean settle(RunningHandler worker, LeasingSource source, Assignment taken, Handled handled) {
-        HandlerCall call = handled.call();
-        Disposition disposition = handled.disposition();
-        if (source.isLost(call.held())) {
-            source.awaitRedelivery(call.held());
+    private boolean settle(Lease lease, HandlerCall call, Disposition disposition) {
+        if (call.isLeaseLost()) {
+            lease.releases().awaitRedelivery(call.held());
             call.reportAbandoned(disposition, "the lease is lost");
             return false;
         }
         if (disposition.action() == Action.ABANDON) {
-            source.redeliver(taken.messages());
+            lease.redeliver();
             call.reportAbandoned(disposition, disposition.reason());
             return false;
         }
         try {
-            Kind outcome = commit(handled, () -> worker.isWorking() && !source.isLost(call.held()));
+            Kind outcome = commit(call, disposition, () -> lease.worker().isWorking() && !call.isLeaseLost());
             if (outcome == Kind.RETRIED) {
-                source.awaitRedelivery(call.held());
+                lease.releases().awaitRedelivery(call.held());
             }
             uncounted.forget(call);
             call.report(disposition, outcome);
@@ -88,19 +130,19 @@ public class RegularMode {
         } catch (RuntimeException e) {
             boolean isLost = e instanceof StepRefusedException refused && refused.reason() == StepRefusedException.Reason.REJECTED_ACK;
             if (disposition.keepsWork() && !isLost) {
-                return settle(worker, source, taken, new Handled(call, uncounted.judge(call, call.dispositionOfStep(e))));
+                return settle(lease, call, uncounted.judge(call, call.dispositionOfStep(e)));
             }
-            source.redeliver(taken.messages());
+            lease.redeliver();
             call.reportAbandoned(disposition, isLost ? "the lease is lost" : Disposition.text(e));
             return false;
         }
     }
 
     /** Waits for the end of a pause or an outage, because the handler's work would be done again otherwise. */
-    private Kind commit(Handled handled, BooleanSupplier mayWait) {
+    private Kind commit(HandlerCall call, Disposition disposition, BooleanSupplier mayWait) {
         while (true) {
             try {
-                return settlements.settleAndCommit(handled.call(), handled.disposition());
+                return settlements.settleAndCommit(call, disposition);
             } catch (RuntimeException e) {
                 DatabaseFailure failure = DatabaseFailure.of(e);
                 boolean passes = Disposition.isPause(e) || failure == DatabaseFailure.POOL_EXHAUSTED

@@ -1,6 +1,8 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.hold.HeldMessage;
+import dev.lockstep.internal.CallState;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +16,7 @@ interface RunningHandler {
 
     Completer completer();
 
-    TransactionSharing sharing();
+    PrefetchBuffer buffer();
 
     /** Whether the next message may be taken. */
     boolean isWorking();
@@ -22,12 +24,9 @@ interface RunningHandler {
     /** Whether the messages of a work queue must be handled in order, even after a failure. */
     boolean keepsOrder();
 
-    /** Whether running handlers were abandoned, so that their results have no effect. */
-    boolean isAbandoned();
-
     /** Starts up to this number of idle slots. */
     void wake(int most);
 
     /** Prepares a call. {@code hasTransaction} says whether the current thread has the handler's transaction; null in regular mode. */
-    HandlerCall call(HeldMessage message, @Nullable BooleanSupplier hasTransaction);
+    HandlerCall call(List<HeldMessage> messages, CallState state, @Nullable BooleanSupplier hasTransaction);
 }

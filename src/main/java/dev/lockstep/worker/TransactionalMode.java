@@ -4,16 +4,18 @@ import dev.lockstep.append.Detours;
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.hold.HeldMessages;
 import dev.lockstep.hold.Recheck;
+import dev.lockstep.internal.CallState;
 import dev.lockstep.platform.database.BeforeCommit;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.NewTransactionService;
 import dev.lockstep.worker.Assignment.Ending;
 import dev.lockstep.worker.Disposition.Action;
+import dev.lockstep.worker.HandlerTransaction.Attempt;
 import dev.lockstep.worker.spi.WorkerEvent.Kind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
-import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -45,70 +47,69 @@ public class TransactionalMode {
     @Inject
     private BeforeCommit beforeCommit;
 
-    /** Calls the handler and settles. If the deadline expires, the thread that notices it settles instead. */
-    void handle(RunningHandler worker, LeasingSource source, Assignment taken, Deadline deadline) {
+    /**
+     * Calls the handler, ends the transaction that the source has begun, and settles.
+     *
+     * @param watch gets the deadline of the call. If that takes the call over, it settles instead
+     */
+    void handle(RunningHandler worker, LeaseReleases releases, Assignment taken, Consumer<Deadline> watch) {
+        CallState state = new CallState();
         Ending ending = Ending.after(MessageSource.PAUSE);
         try {
-            HandlerTransaction work = new HandlerTransaction(worker, taken, deadline,
+            Object key = transaction.key();
+            HandlerCall call = worker.call(taken.messages(), state, () -> transaction.isCurrent(key));
+            HandlerTransaction work = new HandlerTransaction(call, key,
                 new HandlerTransaction.Services(transaction, settlements, beforeCommit, detours, uncounted, this::reserve));
-            start(deadline, worker.plan(), work, timeout -> timeOut(source, taken, work, deadline, timeout));
-            Disposition disposition = work.run();
-            if (deadline.meet()) {
-                ending = disposition.keepsWork() ? reportCommit(worker, work) : undo(source, work, checkMarkers(work, disposition));
-            }
+            Deadline deadline = new Deadline(state, transaction.timeout(worker.plan().timeout()), transaction.rollbackDelay(),
+                new Deadline.Takeover(call::timeOut, work::disconnect, late -> undoAndEnd(releases, taken, call, late)));
+            transaction.register(deadline);
+            watch.accept(deadline);
+            Attempt attempt = work.run(worker.application());
+            ending = switch (attempt.outcome()) {
+                case COMMITTED -> reportCommit(worker, work, call, attempt.disposition());
+                case ROLLED_BACK -> undo(releases, call, attempt.disposition());
+                case FAILED_IN_FLUSH -> undo(releases, call, checkMarkers(call, attempt.disposition()));
+                case TAKEN_OVER -> ending;
+            };
         } catch (RuntimeException | Error e) {
-            if (deadline.meet()) {
+            if (state.finish()) {
                 transaction.rollBack();
-                source.redeliver(taken.messages());
+                releases.redeliver(taken.messages());
             }
             throw e;
         } finally {
-            boolean isInTime = deadline.meet();
+            boolean isOwn = state.finish();
             transaction.rollBack();
-            if (isInTime) {
+            if (isOwn) {
                 taken.end(ending);
             }
         }
     }
 
-    /** A rollback from another thread would wait for a running statement, and not every server has one. So the connection is closed. */
-    private void start(Deadline deadline, HandlerPlan plan, HandlerTransaction work, Consumer<Throwable> settle) {
-        int seconds = transaction.timeoutSeconds(plan.timeoutSeconds());
-        if (seconds > 0) {
-            transaction.register(deadline);
-            deadline.start(seconds, () -> work.last().askToStop(), () -> {
-                work.reserve();
-                work.session().disconnect();
-            }, settle);
-        }
-    }
-
-    private void timeOut(LeasingSource source, Assignment taken, HandlerTransaction work, Deadline deadline, Throwable timeout) {
+    /** Runs in the thread that has taken the call over. */
+    private void undoAndEnd(LeaseReleases releases, Assignment taken, HandlerCall call, Disposition disposition) {
         Ending ending = Ending.after(MessageSource.PAUSE);
         try {
-            ending = undo(source, work, work.last().timeOut(timeout));
+            ending = undo(releases, call, disposition);
         } finally {
             transaction.rollBack();
             taken.end(ending);
-            // while a thread hangs in the flush, WildFly rolls back without telling anybody
-            transaction.rollbackDelay().ifPresent(deadline::assumeEndWithin);
         }
     }
 
-    private Ending reportCommit(RunningHandler worker, HandlerTransaction work) {
-        Runnable reports = () -> work.completed().forEach(one -> report(one.call(), one.disposition(), Kind.SUCCEEDED));
-        work.appended().ifPresentOrElse(condition -> worker.completer().after(condition, reports), reports);
-        return afterSettling(work.last());
+    private Ending reportCommit(RunningHandler worker, HandlerTransaction work, HandlerCall call, Disposition disposition) {
+        Runnable report = () -> report(call, disposition, Kind.SUCCEEDED);
+        work.appended().ifPresentOrElse(condition -> worker.completer().after(condition, report), report);
+        return afterSettling(call);
     }
 
     /** After a failed flush, checks the step's markers: if the work was applied before, a unique key violation is no failure. */
-    private Disposition checkMarkers(HandlerTransaction work, Disposition failure) {
-        HandlerCall call = work.last();
-        if (!work.hasFailedInFlush() || !failure.failed() || work.calls().size() > 1 || call.output().step().keys().isEmpty()) {
+    private Disposition checkMarkers(HandlerCall call, Disposition failure) {
+        if (!failure.failed() || call.hasSeveral() || call.output().step().keys().isEmpty()) {
             return failure;
         }
         try {
-            transaction.begin(0);
+            transaction.begin(Duration.ZERO);
             return settlements.tryKeys(call).map(refused -> uncounted.judge(call, refused)).orElse(failure);
         } catch (RuntimeException e) {
             return Disposition.ofDatabase(e).map(lost -> uncounted.judge(call, lost)).orElse(failure);
@@ -117,33 +118,31 @@ public class TransactionalMode {
         }
     }
 
-    private Ending undo(LeasingSource source, HandlerTransaction work, Disposition disposition) {
-        if (work.calls().size() == 1) {
-            return settleUndone(source, work.last(), disposition);
+    /** Settles the messages of a call whose work is rolled back, at the same attempt. */
+    private Ending undo(LeaseReleases releases, HandlerCall call, Disposition disposition) {
+        if (call.hasSeveral()) {
+            call.reportSplit(disposition);
+            return new Assignment.Split();
         }
-        Disposition again = Disposition.abandoned("its shared transaction was undone: " + disposition.reason());
-        work.calls().forEach(call -> call.reportAbandoned(again, again.reason()));
-        return new Ending(Recheck.NOW, work.calls().stream().map(HandlerCall::held).toList());
-    }
-
-    /** Settles a message whose work is rolled back, at the same attempt. */
-    private Ending settleUndone(LeasingSource source, HandlerCall call, Disposition disposition) {
         if (disposition.action() == Action.ABANDON) {
-            return abandon(source, call, disposition, disposition.reason());
+            return abandon(releases, call, disposition, disposition.reason());
         }
         for (int tries = 1; ; tries++) {
             try {
-                transaction.begin(0);
-                Kind outcome = messages.takeBack(call.held()) ? settlements.settle(call, disposition) : null;
+                transaction.begin(Duration.ZERO);
+                Optional<Kind> outcome = messages.takeBack(call.held()) ? Optional.of(settlements.settle(call, disposition))
+                    : Optional.empty();
                 transaction.commit();
-                if (outcome == Kind.RETRIED) {
-                    source.awaitRedelivery(call.held());
+                if (outcome.isEmpty()) {
+                    return abandon(releases, call, disposition, "another worker has the message now");
                 }
-                return outcome == null ? abandon(source, call, disposition, "another worker has the message now")
-                    : report(call, disposition, outcome);
+                if (outcome.get() == Kind.RETRIED) {
+                    releases.awaitRedelivery(call.held());
+                }
+                return report(call, disposition, outcome.get());
             } catch (RuntimeException e) {
                 if (tries == MAX_TRIES || !DatabaseFailure.of(e).isOutage()) {
-                    return abandon(source, call, disposition, Disposition.text(e));
+                    return abandon(releases, call, disposition, Disposition.text(e));
                 }
             }
         }
@@ -161,9 +160,9 @@ public class TransactionalMode {
         }
     }
 
-    private Ending abandon(LeasingSource source, HandlerCall call, Disposition disposition, String why) {
+    private Ending abandon(LeaseReleases releases, HandlerCall call, Disposition disposition, String why) {
         transaction.rollBack();
-        source.redeliver(List.of(call.held()));
+        releases.redeliver(call.allHeld());
         call.reportAbandoned(disposition, why);
         return Ending.after(MessageSource.PAUSE);
     }
@@ -171,10 +170,11 @@ public class TransactionalMode {
     private Ending report(HandlerCall call, Disposition disposition, Kind outcome) {
         uncounted.forget(call);
         call.report(disposition, outcome);
-        return outcome == Kind.RETRIED ? Ending.after(Duration.ofMillis(disposition.delayMillis())) : afterSettling(call);
+        boolean comesAgain = outcome == Kind.RETRIED || outcome == Kind.ABANDONED;
+        return comesAgain ? Ending.after(Duration.ofMillis(disposition.delayMillis())) : afterSettling(call);
     }
 
     private static Ending afterSettling(HandlerCall call) {
-        return Ending.of(call.held().more() ? Recheck.NOW : Recheck.ON_EVENT);
+        return new Assignment.Done(call.allHeld().get(call.allHeld().size() - 1).more() ? Recheck.NOW : Recheck.ON_EVENT);
     }
 }

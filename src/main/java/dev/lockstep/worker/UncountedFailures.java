@@ -37,8 +37,8 @@ public class UncountedFailures {
             + disposition.reason(), disposition.failure());
     }
 
-    /** The message is settled. */
+    /** The messages of the call are settled. */
     void forget(HandlerCall call) {
-        counts.remove(MessageKey.of(call.held()));
+        call.allHeld().forEach(held -> counts.remove(MessageKey.of(held)));
     }
 }

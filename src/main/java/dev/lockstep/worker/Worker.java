@@ -2,17 +2,20 @@ package dev.lockstep.worker;
 
 import dev.lockstep.hold.HandlerQueue;
 import dev.lockstep.hold.HeldMessage;
+import dev.lockstep.hold.RetryBarrier;
+import dev.lockstep.internal.CallState;
 import dev.lockstep.internal.SequentialHandler;
 import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.health.DeploymentState;
-import dev.lockstep.platform.security.Caller;
 import dev.lockstep.worker.spi.DeployedHandler;
 import dev.lockstep.worker.spi.HandlerRegistration.Selecting;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Worker implements RunningHandler {
     /** The beans that all workers use. No message is taken while the server is {@code suspended}. */
     record Services(TransactionalMode transactional, RegularMode regular, MessageSource.Services sources, HandlerCall.Services calls,
-                    TransactionSharing.Services sharing, WorkerThreads threads, BooleanSupplier suspended) {
+                    WorkerThreads threads, BooleanSupplier suspended) {
     }
 
     private static final System.Logger LOG = System.getLogger(Worker.class.getName());
@@ -31,11 +34,11 @@ final class Worker implements RunningHandler {
     private final ApplicationCode application;
     private final HandlerQueue queue;
     private final Services services;
-    private final LeasingSource source;
+    private final PrefetchBuffer buffer;
+    private final LeaseReleases releases;
     private final MessageDispatcher dispatcher;
     private final boolean isSequential;
     private final Completer completer;
-    private final TransactionSharing sharing;
     /** The state of a slot without work. No event tells which messages a handler selects, so its slots do not wait for one. */
     private final State resting;
     private final List<Slot> slots = new CopyOnWriteArrayList<>();
@@ -57,9 +60,11 @@ final class Worker implements RunningHandler {
         this.resting = selecting == null ? State.WAITING : State.IDLE;
         this.undeployment = new UndeploymentDetector(() -> DeploymentState.isIncomplete(handler.type()), System::nanoTime);
         this.completer = new Completer(services.threads()::execute, () -> plan().concurrency(), e -> FAILURES.add(plan.name(), e));
-        this.sharing = new TransactionSharing(plan.name(), services.sharing());
-        this.source = new LeasingSource(this, queue, selecting, services.sources());
-        this.dispatcher = new MessageDispatcher(this, queue, source, services.sources());
+        this.buffer = new PrefetchBuffer(services.sources().renewals());
+        RetryBarrier barrier = new RetryBarrier(queue);
+        this.releases = new LeaseReleases(this, barrier, services.sources());
+        LeasingSource leasing = new LeasingSource(this, queue, barrier, releases, selecting, services.sources());
+        this.dispatcher = new MessageDispatcher(this, queue, leasing, services.sources());
         this.isSequential = (selecting == null ? handler.handler() : selecting.handler()) instanceof SequentialHandler;
         addSlots();
     }
@@ -98,8 +103,8 @@ final class Worker implements RunningHandler {
     }
 
     @Override
-    public TransactionSharing sharing() {
-        return sharing;
+    public PrefetchBuffer buffer() {
+        return buffer;
     }
 
     boolean isStarted() {
@@ -117,7 +122,6 @@ final class Worker implements RunningHandler {
     }
 
     void markStarted() {
-        sharing.resume();
         abandoned = false;
         started = true;
     }
@@ -138,10 +142,11 @@ final class Worker implements RunningHandler {
      */
     void resume() {
         slots.forEach(Slot::checkDeadline);
-        sharing.checkLocks(services.threads()::execute);
+        activity.warnOfLongCalls(System.nanoTime(),
+            (text, stack) -> LOG.log(System.Logger.Level.WARNING, LogText.of("Handler " + plan.name() + ", " + text), stack));
         undeployment.refresh();
-        if (source.hasStale()) {
-            services.threads().execute(source::releaseStale);
+        if (buffer.hasStale()) {
+            services.threads().execute(releases::releaseStale);
         }
         if (isWorking() && !queue.isClosed()) {
             start(State.IDLE, resting == State.IDLE ? 1 : slots.size());
@@ -166,29 +171,26 @@ final class Worker implements RunningHandler {
     }
 
     boolean isIdle() {
-        return slots.stream().noneMatch(slot -> slot.state.get() == State.RUNNING) && completer.isDone();
+        return slots.stream().noneMatch(Slot::isBusy) && completer.isDone();
     }
 
-    @Override
-    public boolean isAbandoned() {
-        return abandoned;
-    }
-
-    /** Gives up the leases of handlers that did not stop in time, and interrupts them. */
-    void abandonHandlers() {
+    /** Takes the messages away from calls that did not stop in time, and interrupts them. */
+    void abandonCalls() {
         abandoned = true;
-        source.abandon();
-        slots.forEach(Slot::interrupt);
+        releases.releaseBuffered();
+        slots.forEach(Slot::cutOff);
     }
 
     @Override
-    public HandlerCall call(HeldMessage message, @Nullable BooleanSupplier hasTransaction) {
-        if (hotPartition.note(message.message().partition(), message.waiting(), plan.concurrency(), System.nanoTime())) {
+    public HandlerCall call(List<HeldMessage> messages, CallState state, @Nullable BooleanSupplier hasTransaction) {
+        HeldMessage first = messages.get(0);
+        if (hotPartition.note(first.message().partition(), first.waiting(), plan.concurrency(), System.nanoTime())) {
             hotPartition.advice()
                 .ifPresent(text -> LOG.log(System.Logger.Level.WARNING, "Handler {0}: {1}", plan.name(), LogText.of(text)));
         }
-        return new HandlerCall(handler, application, plan, message, Caller.ANONYMOUS, services.calls(),
-            new CallContext.Signals(() -> !isWorking(), () -> source.isLost(message), hasTransaction), activity, undeployment);
+        return new HandlerCall(handler, application, plan, messages, state, services.calls(),
+            new CallContext.Signals(() -> !isWorking(), () -> messages.stream().anyMatch(buffer::isLost), hasTransaction), activity,
+            undeployment);
     }
 
     HandlerActivity.Report report() {
@@ -200,7 +202,7 @@ final class Worker implements RunningHandler {
     private final class Slot {
         private final int number;
         private final AtomicReference<State> state = new AtomicReference<>(State.IDLE);
-        private volatile @Nullable Thread thread;
+        /** Of the latest call. */
         private volatile @Nullable Deadline deadline;
         private volatile Runnable endWait = () -> { };
 
@@ -237,17 +239,28 @@ final class Worker implements RunningHandler {
             startFrom(State.IDLE);
         }
 
-        void interrupt() {
-            Thread running = thread;
-            if (state.get() == State.RUNNING && running != null) {
-                running.interrupt();
+        /** After a stop has interrupted its call, the slot is busy until that returns. */
+        boolean isBusy() {
+            Deadline latest = deadline;
+            return state.get() == State.RUNNING || (abandoned && latest != null && latest.isOverdue());
+        }
+
+        void cutOff() {
+            Deadline latest = deadline;
+            if (latest != null && state.get() == State.RUNNING) {
+                try {
+                    services.threads().execute(() -> latest.cutOff(this::giveUpThread));
+                } catch (RuntimeException noThread) {
+                    // a server that is stopping may create none
+                    latest.cutOff(this::giveUpThread);
+                }
             }
         }
 
         void checkDeadline() {
-            Deadline current = deadline;
-            if (current != null && current.isDue(System.nanoTime())) {
-                services.threads().execute(() -> current.expire(this::giveUpThread));
+            Deadline latest = deadline;
+            if (latest != null && latest.isDue()) {
+                services.threads().execute(() -> latest.expire(this::giveUpThread));
             }
         }
 
@@ -255,7 +268,6 @@ final class Worker implements RunningHandler {
         private void giveUpThread() {
             overdue.add();
             overdue.advice().ifPresent(text -> LOG.log(System.Logger.Level.ERROR, "Handler {0}: {1}", plan.name(), text));
-            thread = null;
             state.set(State.IDLE);
         }
 
@@ -264,45 +276,61 @@ final class Worker implements RunningHandler {
         }
 
         private void run() {
-            thread = Thread.currentThread();
+            Watch watch = new Watch();
             boolean waits = false;
-            Deadline own = null;
             try {
-                while ((own == null || own.meet()) && mayTake()) {
-                    own = new Deadline();
-                    deadline = own;
-                    Assignment taken = dispatcher.next().orElse(null);
-                    if (taken == null) {
+                while (watch.takenOver().isEmpty() && mayTake()) {
+                    Optional<Assignment> taken = dispatcher.next();
+                    if (taken.isEmpty()) {
                         break;
                     }
                     if (plan.isTransactional()) {
-                        services.transactional().handle(Worker.this, source, taken, own);
+                        services.transactional().handle(Worker.this, releases, taken.get(), watch);
                     } else {
-                        services.regular().handle(Worker.this, source, taken);
+                        services.regular().handle(Worker.this, releases, taken.get(), watch);
                     }
                 }
                 waits = resting == State.WAITING && mayTake();
             } catch (RuntimeException | Error e) {
                 FAILURES.add(plan.name(), e);
             } finally {
-                if (own == null || own.meet()) {
+                if (watch.takenOver().isEmpty()) {
                     rest(waits);
                 } else {
                     overdue.remove();
+                    watch.takenOver().ifPresent(Deadline::markReturned);
                 }
+            }
+        }
+
+        /** Follows the calls of one thread. After a takeover, the slot goes on with another thread. */
+        private final class Watch implements Consumer<Deadline> {
+            private Optional<Deadline> latest = Optional.empty();
+
+            @Override
+            public void accept(Deadline ofCall) {
+                latest = Optional.of(ofCall);
+                deadline = ofCall;
+                if (abandoned) {
+                    // the grace period of a stop has ended during the claim
+                    cutOff();
+                }
+            }
+
+            Optional<Deadline> takenOver() {
+                return latest.filter(Deadline::isTakenOver);
             }
         }
 
         /** Whatever fails here, the slot does not stay running, so that {@link #resume} can start it again. */
         private void rest(boolean waits) {
-            thread = null;
             HandlerQueue.Wait wait = null;
             try {
                 if (waits) {
                     wait = queue.waiting(() -> startFrom(State.WAITING));
                     endWait = wait.end();
                 } else if (!isWorking() || queue.isClosed()) {
-                    source.releaseBuffered();
+                    releases.releaseBuffered();
                 }
             } finally {
                 state.set(wait == null ? State.IDLE : State.WAITING);
@@ -323,7 +351,7 @@ final class Worker implements RunningHandler {
             // a stop or a wake-up that came before the wait began has missed this slot
             if (!started || !isWanted()) {
                 cancelWait();
-            } else if (source.buffered() > 0) {
+            } else if (buffer.size() > 0) {
                 wake();
             }
         }

@@ -4,14 +4,11 @@ import dev.lockstep.hold.HandlerQueue;
 import dev.lockstep.hold.HeldMessages;
 import dev.lockstep.hold.LeaseRenewals;
 import dev.lockstep.hold.LeaseService;
-import dev.lockstep.hold.SharedSessionRepository;
-import dev.lockstep.hold.StoredCodeRepository;
+import dev.lockstep.internal.ListAdapter;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
-import dev.lockstep.platform.database.NewTransactionService;
-import dev.lockstep.platform.jta.ServerTransactions;
 import dev.lockstep.platform.metrics.ConnectionPool;
 import dev.lockstep.pop.ReleaseRetries;
 import dev.lockstep.pull.Pulls;
@@ -88,15 +85,6 @@ public class WorkerRuntime extends HandlerHost {
     @Inject
     private Pulls pulls;
     @Inject
-    private ServerTransactions server;
-    @Inject
-    private SharedSessionRepository sessions;
-
-    @Inject
-    private StoredCodeRepository storedCode;
-    @Inject
-    private NewTransactionService otherTransaction;
-    @Inject
     private ConnectionPool connections;
     @Inject
     private Settings settings;
@@ -131,11 +119,9 @@ public class WorkerRuntime extends HandlerHost {
     private void deployInCell(HandlerDeployment deployment, List<DeployedHandler> handlers) {
         Worker.Services services = new Worker.Services(transactional, regular,
             new MessageSource.Services(messages, leases, renewals, releases, transaction, pulls),
-            new HandlerCall.Services(steps, sql, metrics),
-            new TransactionSharing.Services(server, sessions, storedCode, otherTransaction, transaction), threads,
-            Cell.bound(threads::isSuspended)::get);
+            new HandlerCall.Services(steps, sql, metrics), threads, Cell.bound(threads::isSuspended)::get);
         List<Worker> workers = handlers.stream().map(handler -> {
-            HandlerPlan plan = HandlerPlan.of(handler.type(), handler.options());
+            HandlerPlan plan = HandlerPlan.of(handler.type(), handler.options(), handler.handler() instanceof ListAdapter);
             return new Worker(handler, plan,
                 queues.of(plan.queue(), plan.group(), plan.fromStart(), plan.batch(), plan.leaseSeconds(), plan.where()),
                 services);
@@ -144,8 +130,17 @@ public class WorkerRuntime extends HandlerHost {
         List<Worker> starting = workers.stream().filter(worker -> worker.plan().startsOnDeployment()).toList();
         declared.declare(queuesOf(deployment));
         markStarted(starting, () -> deployed.put(deployment, workers));
+        handlers.forEach(WorkerRuntime::warnOfUnusedListOption);
         starting.forEach(this::open);
         scheduling.declare(nameOf(deployment), schedules);
+    }
+
+    private static void warnOfUnusedListOption(DeployedHandler handler) {
+        if (handler.options().messagesPerTransaction() > 1 && !(handler.handler() instanceof ListAdapter)) {
+            LOG.log(System.Logger.Level.WARNING, "messagesPerTransaction has no effect on {0}, which takes one message in each"
+                + " transaction. The option needs a @QueueHandler that implements ListHandler<T>:"
+                + " HandlerResult onMessages(List<T> messages, HandlerContext context)", handler.type().getName());
+        }
     }
 
     /** Marks all of the workers as started or none, so that handlers that start at the same time share the connection pool's limit. */
@@ -230,7 +225,7 @@ public class WorkerRuntime extends HandlerHost {
     private void stop(List<Worker> workers) {
         workers.forEach(Worker::requestStop);
         if (!areIdleWithin(workers, Duration.ofMillis(settings.number(Setting.WORKER_STOP_TIMEOUT_MS)))) {
-            workers.forEach(Worker::abandonHandlers);
+            workers.forEach(Worker::abandonCalls);
             if (!areIdleWithin(workers, INTERRUPT_TIMEOUT)) {
                 workers.stream().filter(worker -> !worker.isIdle()).forEach(worker -> LOG.log(System.Logger.Level.WARNING,
                     "the handler {0} does not return; its messages are delivered again", worker.plan().name()));

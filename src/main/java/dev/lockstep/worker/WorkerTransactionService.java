@@ -1,6 +1,5 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.transaction.PushObserver;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -54,10 +53,10 @@ public class WorkerTransactionService {
         }
     }
 
-    /** The timeout that applies if a handler has set this one, where 0 stands for the server's. Returns 0 if that is unknown. */
-    int timeoutSeconds(int ofHandler) {
+    /** The timeout that applies if a handler has set this one, where zero stands for the server's. Zero if that is unknown. */
+    Duration timeout(Duration ofHandler) {
         try {
-            return ofHandler > 0 || defaultTimeout == null ? ofHandler : (Integer) defaultTimeout.invoke(null);
+            return !ofHandler.isZero() || defaultTimeout == null ? ofHandler : Duration.ofSeconds((Integer) defaultTimeout.invoke(null));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
@@ -79,10 +78,10 @@ public class WorkerTransactionService {
     }
 
     /** Begins a transaction on this thread, after rolling back any that is left on it. */
-    void begin(int timeoutSeconds) {
+    void begin(Duration timeout) {
         rollBack();
         try {
-            long seconds = timeoutSeconds(timeoutSeconds);
+            long seconds = timeout(timeout).plusMillis(999).toSeconds();
             transaction.setTransactionTimeout(seconds == 0 ? 0 : (int) Math.min(seconds + GRACE_SECONDS, Integer.MAX_VALUE));
             try {
                 transaction.begin();
@@ -95,9 +94,9 @@ public class WorkerTransactionService {
     }
 
     /** Begins a transaction and runs its first statements. Rolls back if they fail. */
-    <T> T beginWith(int timeoutSeconds, Supplier<T> statements) {
+    <T> T beginWith(Duration timeout, Supplier<T> statements) {
         try {
-            begin(timeoutSeconds);
+            begin(timeout);
             return statements.get();
         } catch (RuntimeException | Error e) {
             rollBack();
@@ -118,10 +117,6 @@ public class WorkerTransactionService {
     /** Registers with this thread's transaction. The synchronization learns of the end before the connection returns to the pool. */
     void register(Synchronization synchronization) {
         registry.registerInterposedSynchronization(synchronization);
-    }
-
-    void observePushes(PushObserver observer) {
-        registry.putResource(PushObserver.class, observer);
     }
 
     void markForRollback() {

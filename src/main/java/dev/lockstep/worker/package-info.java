@@ -11,7 +11,9 @@
  * <li>On a queue with {@code maxDeliveries}, a message that may have crashed a server is leased in a transaction of its own before the
  * handler gets it, so that the next crash is counted.
  * <li>Whatever a handler throws, breaks or leaves open costs its own message at most an attempt.
- * <li>At its timeout a transactional handler loses its connection and its messages, whether or not its thread returns.
+ * <li>One call is one transaction. A list that is rolled back costs none of its messages an attempt.
+ * <li>At its timeout, and after the grace period of a stop, a call loses its connection and its messages, whether or not its thread
+ * returns. A call that was interrupted is never acked.
  * <li>Without handlers there is no handler thread, no connection and no statement.
  * </ul>
  *

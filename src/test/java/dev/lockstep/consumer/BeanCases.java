@@ -9,23 +9,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What only message-driven beans do. */
 public interface BeanCases extends Cases {
-    /** The first use of a destination ends a shared transaction, so jobs 0 and 1 use it beforehand. */
-    private static Run startWithDestination(Run run, String receive) throws Exception {
-        return run.startWithLists().push("ok:send").awaitSettled().push(receive).awaitSettled();
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"ok:receive", "ok:browse"})
     default void aBeanFindsWhatAnEarlierMessageHasSent(String script) {
-        variants().with(Trait.LISTS).each(run ->
-            startWithDestination(run, "ok:receive").push("ok:send", script).assertCommitted("0@1", "1@1", "2@1", "3@1"));
+        variants().with(Trait.UNUSED_LIST_OPTION).each(run -> run.startWarm().push("ok:send", script).assertCommitted("0@1", "1@1"));
     }
 
     @Test
     default void anAutoAcknowledgedMessageSurvivesTheFailureOfAnotherJob() {
-        variants().with(Trait.LISTS).each(run -> {
-            startWithDestination(run, "ok:receiveLocally").push("ok:send").awaitSettled();
-            run.push("ok:receiveLocally", "throw | ok").assertCommitted("0@1", "1@1", "2@1", "3@1", "4@2");
+        variants().with(Trait.UNUSED_LIST_OPTION).each(run -> {
+            run.startWarm().push("ok:send").awaitSettled();
+            run.push("ok:receiveLocally", "throw | ok").assertCommitted("0@1", "1@1", "2@2");
         });
     }
 

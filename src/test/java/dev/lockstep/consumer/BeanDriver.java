@@ -47,9 +47,8 @@ public final class BeanDriver extends DeployedDriver implements AutoCloseable {
     @Override
     public List<Variant> variants() {
         Variant plain = IN_TRANSACTION.with(Trait.FIFO);
-        Variant shared = plain.with(Trait.PREFETCH, Trait.LISTS);
-        return List.of(Variant.of(Trait.FIFO, Trait.PREFETCH), plain.with(Trait.JPA), plain.with(Trait.PREFETCH), shared.with(Trait.JPA),
-            plain.with(Trait.PREFETCH, Trait.ORDERED), shared.with(Trait.ORDERED));
+        Variant quick = plain.with(Trait.PREFETCH, Trait.UNUSED_LIST_OPTION);
+        return List.of(Variant.of(Trait.FIFO, Trait.PREFETCH), plain.with(Trait.JPA), quick, quick.with(Trait.ORDERED));
     }
 
     @Override

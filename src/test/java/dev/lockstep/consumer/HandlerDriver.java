@@ -18,11 +18,12 @@ final class HandlerDriver extends DeployedDriver {
 
     @Override
     public List<Variant> variants() {
-        Variant plain = IN_TRANSACTION.with(Trait.RESULTS);
-        Variant shared = plain.with(Trait.PREFETCH, Trait.LISTS);
-        Variant regular = Variant.of(Trait.RESULTS, Trait.PREFETCH);
-        return Variant.onBothQueues(regular, regular.with(Trait.MAX_IN_FLIGHT), plain.with(Trait.JPA), plain.with(Trait.PREFETCH), shared,
-            shared.with(Trait.JPA));
+        Variant plain = IN_TRANSACTION.with(Trait.RESULTS, Trait.STOP_SIGNAL);
+        Variant lists = plain.with(Trait.PREFETCH, Trait.LISTS);
+        Variant regular = Variant.of(Trait.RESULTS, Trait.STOP_SIGNAL, Trait.PREFETCH);
+        return Variant.onBothQueues(regular, regular.with(Trait.MAX_IN_FLIGHT), plain.with(Trait.JPA),
+            plain.with(Trait.PREFETCH, Trait.UNUSED_LIST_OPTION), lists, lists.with(Trait.JPA),
+            regular.with(Trait.TIMEOUT), plain.with(Trait.PREFETCH, Trait.TIMEOUT), lists.with(Trait.TIMEOUT));
     }
 
     @Override

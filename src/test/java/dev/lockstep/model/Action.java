@@ -84,8 +84,8 @@ enum Action {
             history.popper.work();
         } else if (history.consumers.areOfClient()) {
             new ClientRun(history, history.anyGroup()).work();
-        } else if (history.consumers == History.Consumers.SHARING_HANDLERS) {
-            new SharingHandlerRun(history, history.anyGroup()).work();
+        } else if (history.consumers == History.Consumers.LIST_HANDLERS) {
+            new ListHandlerRun(history, history.anyGroup()).work();
         } else {
             new HandlerRun(history, history.anyGroup()).work();
         }

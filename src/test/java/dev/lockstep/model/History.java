@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class History {
     /** Who consumes, beside pops. */
     enum Consumers {
-        POPS, TRANSACTIONAL, REGULAR, SHARING_HANDLERS, CLIENT, CLIENT_SHARING_TRANSACTIONS;
+        POPS, TRANSACTIONAL, REGULAR, LIST_HANDLERS, CLIENT, CLIENT_SHARING_TRANSACTIONS;
 
         boolean areOfClient() {
             return compareTo(CLIENT) >= 0;
@@ -164,8 +164,8 @@ final class History {
         for (String group : model().groups) {
             if (consumers.areOfClient()) {
                 new ClientRun(this, group).drain();
-            } else if (consumers == Consumers.SHARING_HANDLERS) {
-                new SharingHandlerRun(this, group).drain();
+            } else if (consumers == Consumers.LIST_HANDLERS) {
+                new ListHandlerRun(this, group).drain();
             } else if (consumers != Consumers.POPS) {
                 new HandlerRun(this, group).drain();
             }

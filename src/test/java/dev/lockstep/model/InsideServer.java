@@ -70,7 +70,7 @@ public class InsideServer extends HttpServlet {
     private TransactionSynchronizationRegistry transaction;
 
     private final Map<String, Puppet> handlers = new ConcurrentHashMap<>();
-    private final Map<String, SharingPuppet> sharing = new ConcurrentHashMap<>();
+    private final Map<String, ListPuppet> listHandlers = new ConcurrentHashMap<>();
 
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
@@ -97,12 +97,12 @@ public class InsideServer extends HttpServlet {
             }
             case "next" -> handlers.get(queue).answer(parameter).nextCall();
             case "last" -> handlers.remove(queue).stopAfter(parameter);
-            case "startSharing" -> {
-                sharing.put(queue, new SharingPuppet(parameter, afterCommit, transaction));
-                yield sharing.get(queue).nextTransaction();
+            case "startLists" -> {
+                listHandlers.put(queue, new ListPuppet(parameter, afterCommit, transaction));
+                yield listHandlers.get(queue).nextTransaction();
             }
-            case "nextTransaction" -> sharing.get(queue).goOn().nextTransaction();
-            case "stopSharing" -> sharing.remove(queue).stop();
+            case "nextTransaction" -> listHandlers.get(queue).goOn().nextTransaction();
+            case "stopLists" -> listHandlers.remove(queue).stop();
             default -> throw new IllegalArgumentException(what);
         };
     }
@@ -153,7 +153,8 @@ public class InsideServer extends HttpServlet {
         return switch (status) {
             case "completed" -> HandlerResult.completed();
             case "failed" -> HandlerResult.retry(Duration.ofMinutes(Long.parseLong(delayMinutes)));
-            case "retry" -> HandlerResult.abandon(error);
+            case "retry" -> delayMinutes.matches("\\d+") ? HandlerResult.snooze(Duration.ofMinutes(Long.parseLong(delayMinutes)))
+                : HandlerResult.abandon(error);
             case "dlq" -> HandlerResult.deadLetter(error);
             default -> throw new IllegalStateException(error);
         };

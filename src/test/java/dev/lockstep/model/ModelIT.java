@@ -38,7 +38,7 @@ class ModelIT {
 
     @Test
     void handlersWithSeveralMessagesInATransaction() throws Exception {
-        compare(Consumers.SHARING_HANDLERS, true);
+        compare(Consumers.LIST_HANDLERS, true);
     }
 
     @Test

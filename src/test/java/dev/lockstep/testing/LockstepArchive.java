@@ -19,7 +19,7 @@ public final class LockstepArchive {
     private static WebArchive common() {
         return application(built()).addPackages(true, path -> path.get().matches(TESTS), "dev.lockstep")
             .addPackage(LockstepArchive.class.getPackage()).addClass("dev.lockstep.model.InsideServer")
-            .addClass("dev.lockstep.model.CrowdedSender").addClass("dev.lockstep.model.SharingPuppet")
+            .addClass("dev.lockstep.model.CrowdedSender").addClass("dev.lockstep.model.ListPuppet")
             .addClass("dev.lockstep.ready.HeldRefills")
             .addClass("dev.lockstep.platform.contention.SlowDispatches");
     }

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 
 /**
  * A random history of a bank. Transfers come over HTTP, in SQL, from a Java caller and from the client. Each passes a transactional
- * handler with a cached entity, a work queue with shared transactions, a regular handler, the client's consumer and a worker that commits
+ * handler with a cached entity, a work queue with lists, a regular handler, the client's consumer and a worker that commits
  * over HTTP or in SQL, while {@link Disturbances} happen and {@link Bookkeepers} read along. Nothing may be lost, done twice or out of
  * order. {@code -Dhistory.seed} repeats the choices of a run, and {@code -Dhistory.rounds} makes it long.
  */

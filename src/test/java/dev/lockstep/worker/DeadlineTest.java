@@ -1,23 +1,30 @@
 package dev.lockstep.worker;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.internal.CallState;
 import jakarta.transaction.Status;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class DeadlineTest {
-    private final List<String> done = new ArrayList<>();
-    private final Deadline deadline = new Deadline();
+    private static final String TIMED_OUT = "the handler timed out after 2 s";
 
-    private void start() {
-        deadline.start(2, () -> done.add(Thread.currentThread().isInterrupted() ? "asked too late" : "asked"),
-            () -> done.add("disconnected"), timeout -> done.add("settled"));
+    private final List<String> done = new ArrayList<>();
+    private final CallState call = new CallState();
+    private final Deadline deadline = deadline(Duration.ofSeconds(2));
+
+    private Deadline deadline(Duration timeout) {
+        return new Deadline(call, timeout, Optional.empty(), new Deadline.Takeover(late -> Disposition.abandoned(late.getMessage()),
+            any -> done.add(call.isStopRequested() && !Thread.currentThread().isInterrupted() ? "disconnected" : "in the wrong order"),
+            disposition -> done.add(disposition.reason())));
     }
 
     private void expire() {
@@ -25,20 +32,18 @@ class DeadlineTest {
     }
 
     @Test
-    void isDueAfterItsSeconds() {
-        long before = System.nanoTime();
-        start();
-
-        assertFalse(deadline.isDue(before + TimeUnit.SECONDS.toNanos(2) - 1));
-        assertTrue(deadline.isDue(System.nanoTime() + TimeUnit.SECONDS.toNanos(2)));
+    void isDueAfterItsTimeoutIfItHasOne() {
+        await().until(deadline(Duration.ofMillis(1))::isDue);
+        assertFalse(deadline(Duration.ofHours(1)).isDue());
+        assertFalse(deadline(Duration.ZERO).isDue());
     }
 
     @Test
-    void doesNotExpireOnceItIsMet() {
-        start();
-        assertTrue(deadline.meet());
+    void leavesAFinishedCallAlone() {
+        assertTrue(call.finish());
 
         expire();
+        deadline.cutOff(() -> done.add("freed"));
         deadline.afterCompletion(Status.STATUS_COMMITTED);
 
         assertFalse(Thread.interrupted());
@@ -47,27 +52,35 @@ class DeadlineTest {
 
     @Test
     void expiresOnceAndFreesTheSlotWhenTheTransactionHasEnded() {
-        start();
         expire();
         expire();
 
         assertTrue(Thread.currentThread().isInterrupted());
-        assertFalse(deadline.meet());
+        assertFalse(call.finish());
         assertFalse(Thread.interrupted());
-        assertFalse(deadline.unlessExpired(() -> done.add("took another")));
-        assertEquals(List.of("asked", "disconnected", "settled"), done);
+        assertEquals(List.of("disconnected", TIMED_OUT), done);
         deadline.afterCompletion(Status.STATUS_ROLLEDBACK);
-        assertEquals(List.of("asked", "disconnected", "settled", "freed"), done);
+        assertEquals(List.of("disconnected", TIMED_OUT, "freed"), done);
     }
 
     @Test
     void leavesAConnectionAloneThatIsBackInThePool() {
-        start();
         deadline.afterCompletion(Status.STATUS_ROLLEDBACK);
         expire();
 
-        assertFalse(deadline.meet());
-        assertEquals(List.of("asked", "settled", "freed"), done);
+        assertFalse(call.finish());
+        assertEquals(List.of(TIMED_OUT, "freed"), done);
+    }
+
+    @Test
+    void aCallThatAStopHasCutOffCannotFinishAndIsOverdueUntilItReturns() {
+        deadline.cutOff(() -> done.add("freed"));
+
+        assertFalse(call.finish());
+        assertEquals(List.of("disconnected", "stopped"), done);
+        assertTrue(deadline.isOverdue());
+        deadline.markReturned();
+        assertFalse(deadline.isOverdue());
     }
 
     @Test

@@ -53,6 +53,17 @@ class DispositionTest {
     }
 
     @Test
+    void aSnoozeIsNoFailureAndHasTheRangeOfARetry() {
+        Duration longest = Duration.ofMillis(HandlerResult.MAX_DELAY_MILLIS);
+        assertEquals(new Disposition(Action.SNOOZE, 0, "snoozed", false, null), of(HandlerResult.snooze(Duration.ZERO)));
+        assertEquals(longest.toMillis(), of(HandlerResult.snooze(longest)).delayMillis());
+        for (Duration delay : List.of(Duration.ofNanos(-1), longest.plusNanos(1))) {
+            assertThrows(IllegalArgumentException.class, () -> HandlerResult.snooze(delay));
+            assertEquals(Action.DEAD_LETTER, of(new HandlerResult(HandlerResult.Kind.ABANDON, delay, "")).action());
+        }
+    }
+
+    @Test
     void saysWhyACommitFailed() {
         Exception commit = new RollbackException("ARJUNA016053: Could not commit transaction.");
         assertEquals(commit.toString(), of(new IllegalStateException(commit), null).reason());

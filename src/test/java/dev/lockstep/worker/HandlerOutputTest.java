@@ -22,7 +22,7 @@ class HandlerOutputTest {
                 Push.to("q", 1).transactionId("t".repeat(65_536)))) {
             assertThrows(IllegalArgumentException.class, () -> output.add(invalid));
         }
-        assertEquals(1, output.pushes().size());
+        assertEquals(1, output.step().operations().size());
     }
 
     @Test
@@ -30,7 +30,7 @@ class HandlerOutputTest {
         for (Step step : List.of(new Step().ack(Ack.of("t", 1, null, null)), new Step().producer("p"), new Step().tenant(UUID.randomUUID()))) {
             assertThrows(IllegalArgumentException.class, () -> output.add(step.push("q", 1), any -> { }));
         }
-        assertEquals(List.of(), output.pushes());
+        assertEquals(List.of(), output.step().operations());
     }
 
     @Test

@@ -13,14 +13,19 @@ import dev.lockstep.worker.spi.QueueHandler;
 import dev.lockstep.worker.spi.Retry;
 import dev.lockstep.worker.spi.Scheduled;
 import dev.lockstep.worker.spi.Subscribe;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HandlerPlanTest {
     private static final long LONGEST = 9_007_199_254_740L;
 
     private static HandlerPlan plan(Class<?> type) {
-        return HandlerPlan.of(type, type.getAnnotation(QueueHandler.class));
+        return HandlerPlan.of(type, type.getAnnotation(QueueHandler.class), false);
     }
 
     @QueueHandler(queue = "q")
@@ -133,9 +138,52 @@ class HandlerPlanTest {
         }
     }
 
+    @QueueHandler(queue = "q", messagesPerTransaction = 1000)
+    private static class Lists {
+    }
+
+    @Test
+    void onlyAListHandlerGetsSeveralMessagesInACall() {
+        assertEquals(1000, HandlerPlan.of(Lists.class, Lists.class.getAnnotation(QueueHandler.class), true).messagesPerCall());
+        assertEquals(1, plan(Lists.class).messagesPerCall());
+        assertEquals(1, plan(Largest.class).messagesPerCall());
+    }
+
+    @Test
+    void refusesAListHandlerInRegularMode() {
+        String refusal = assertThrows(IllegalArgumentException.class,
+            () -> HandlerPlan.of(Largest.class, Largest.class.getAnnotation(QueueHandler.class), true)).getMessage();
+        assertTrue(refusal.contains("Largest") && refusal.contains("the mode of a ListHandler must be TRANSACTIONAL"), refusal);
+    }
+
+    private static Duration timeout(Mode mode, String timeout, int seconds) {
+        Map<String, Object> values = Map.of("mode", mode, "timeout", timeout, "timeoutSeconds", seconds);
+        QueueHandler plain = Plain.class.getAnnotation(QueueHandler.class);
+        QueueHandler options = (QueueHandler) Proxy.newProxyInstance(Plain.class.getClassLoader(), new Class<?>[] {QueueHandler.class},
+            (proxy, option, arguments) -> values.getOrDefault(option.getName(), option.invoke(plain)));
+        return HandlerPlan.of(Plain.class, options, false).timeout();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TRANSACTIONAL, '', 0, PT0S", "TRANSACTIONAL, '', 110, PT110S", "TRANSACTIONAL, 0, 0, PT0S", "TRANSACTIONAL, 1s, 0, PT1S",
+        "TRANSACTIONAL, 1500ms, 0, PT1.5S", "TRANSACTIONAL, 110s, 0, PT110S", "REGULAR, '', 5, PT0S", "REGULAR, 1ms, 0, PT0.001S",
+        "REGULAR, 10m, 0, PT10M", "REGULAR, 6h, 0, PT6H", "REGULAR, PT6H, 0, PT6H", "REGULAR, 104249d, 0, P104249D"})
+    void readsTheTimeout(Mode mode, String timeout, int seconds, Duration expected) {
+        assertEquals(expected, timeout(mode, timeout, seconds));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TRANSACTIONAL, 999ms, 0, 1s to 110s", "TRANSACTIONAL, 110001ms, 0, 1s to 110s", "TRANSACTIONAL, 5s, 5, only one of",
+        "REGULAR, 5s, 5, only one of", "REGULAR, -PT1S, 0, 1ms to", "REGULAR, 104250d, 0, 1ms to", "REGULAR, 30, 0, such as 30s",
+        "REGULAR, soon, 0, such as 30s"})
+    void refusesAnInvalidTimeout(Mode mode, String timeout, int seconds, String advice) {
+        String refusal = assertThrows(IllegalArgumentException.class, () -> timeout(mode, timeout, seconds)).getMessage();
+        assertTrue(refusal.contains(advice), refusal);
+    }
+
     private static HandlerPlan plan(Mode mode, int concurrency) {
-        return new HandlerPlan("h", "q", "g", true, mode, concurrency, 1, true, 0, 0, new HandlerPlan.RetryRule(0, 1, 0, List.of()), true,
-            null);
+        return new HandlerPlan("h", "q", "g", true, mode, concurrency, 1, true, 0, Duration.ZERO,
+            new HandlerPlan.RetryRule(0, 1, 0, List.of()), true, null);
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Leases;
 import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Handlers on work queues, and several messages in a transaction. */
+/** Handlers on work queues, and lists. */
 @ArquillianTest
 @RunAsClient
 class HandlerWorkQueuesIT {
@@ -87,7 +88,7 @@ class HandlerWorkQueuesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"scripted", "regular", "quiet-sharing"})
+    @ValueSource(strings = {"scripted", "regular", "quiet-lists"})
     void aMessageThatWaitsHoldsNoOtherBack(String name) {
         use(name);
         push(null, List.of("retry:600000;completed", "dead:no", "push:" + word + "|completed", "push:" + word + "|archived"));
@@ -119,7 +120,7 @@ class HandlerWorkQueuesIT {
 
     @Test
     void theLeaseIsRenewedWhileTheHandlerRuns() {
-        use("quiet-sharing");
+        use("quiet-lists");
         assertEquals(200, configure(Map.of("leaseTime", 2)));
         push(null, List.of(insert + "park:2600|throw:late;" + insert + "completed"));
         assertEquals(List.of("2"), awaitAttempts(1));
@@ -127,8 +128,8 @@ class HandlerWorkQueuesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"Default", "named"})
-    void messagesShareATransactionAndAFailureCostsTheOthersNothing(String partition) {
-        use("quiet-sharing");
+    void aListIsOneTransactionAndAFailureCostsTheOthersNothing(String partition) {
+        use("quiet-lists");
         List<String> messages = new ArrayList<>(Collections.nCopies(80, insert + "push:" + word + "|completed"));
         messages.set(42, insert + "throw:x;" + messages.get(0));
         push(partition, messages);
@@ -138,9 +139,51 @@ class HandlerWorkQueuesIT {
     }
 
     @ParameterizedTest
+    @CsvSource({"Default,once", "Default,onceNow", "named,once", "named,onceNow"})
+    void aMarkerThatExistsCompletesOnlyItsOwnMessageOfAList(String partition, String marker) {
+        use("quiet-lists");
+        broker.commit(new StepRequest().put("worker", word, 1));
+        push(partition, IntStream.range(0, 8).mapToObj(i -> insert + marker + ":" + word + (i == 5 ? "" : i) + "|completed").toList());
+        assertEquals(Collections.nCopies(7, "1"), awaitAttempts(7));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Default", "named"})
+    void aListArchivesAndCountsEachOfItsMessages(String partition) {
+        use("quiet-lists");
+        String archived = "select count(*) from lockstep.message_archive where payload like '%" + word + "%'";
+        double succeeded = events("succeeded");
+        double started = events("started");
+        push(partition, Collections.nCopies(12, insert + "archived"));
+        awaitAttempts(12);
+        assertEquals(12, database.number(archived));
+        assertTrue(database.number("select count(distinct xmin::text) from handled where word = ?", word) < 12);
+        ScriptedMessages.await().until(() -> events("succeeded") >= succeeded + 12 && events("started") >= started + 12);
+    }
+
+    @Test
+    void aWorkQueueThatCountsDeliveriesHasListsToo() {
+        use("quiet-lists");
+        assertEquals(200, configure(Map.of("maxDeliveries", 5)));
+        try {
+            push(null, Collections.nCopies(20, insert + "completed"));
+            awaitAttempts(20);
+            assertTrue(database.number("select count(distinct xmin::text) from handled where word = ?", word) < 20);
+        } finally {
+            configure(Map.of("maxDeliveries", 0));
+        }
+    }
+
+    private double events(String kind) {
+        return broker.http().get("/metrics/prometheus").text().lines()
+            .filter(line -> line.contains("handler=\"ScriptedListHandler\"") && line.contains("event=\"" + kind + "\""))
+            .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ')))).sum();
+    }
+
+    @ParameterizedTest
     @CsvSource({"Default,commit", "Default,rollback", "named,commit", "named,rollback"})
-    void noMessageJoinsATransactionThatAHandlerHasEnded(String partition, String end) {
-        use("quiet-sharing");
+    void aListThatEndsItsTransactionCommitsNothing(String partition, String end) {
+        use("quiet-lists");
         String completes = insert + "completed";
         push(partition, IntStream.range(0, 12)
             .mapToObj(i -> insert + "swallow:" + (i % 2 == 0 ? end : "commit") + "|completed;" + completes).toList());

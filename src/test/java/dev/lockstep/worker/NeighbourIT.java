@@ -1,6 +1,7 @@
 package dev.lockstep.worker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.FullTier;
@@ -127,11 +128,13 @@ class NeighbourIT {
         }
         neighbour.awaitNotes(jobs.get(0), "interrupted");
         neighbour.awaitNoOpenTransaction();
+        assertTrue(oldestCallSeconds() >= 3);
 
         neighbour.releaseHanging();
         neighbour.awaitNotes(jobs.get(1), "noted");
         Neighbour.await().until(() -> broker.http().get("/metrics/prometheus").text().lines()
             .anyMatch(line -> line.matches("lockstep_worker_running\\S* 0(\\.0)?")));
+        assertEquals(0, oldestCallSeconds());
         for (String job : jobs) {
             neighbour.awaitRows(job, "attempt2");
             neighbour.awaitSent(job);
@@ -141,10 +144,10 @@ class NeighbourIT {
 
     @Test
     @FullTier(FullTier.Cost.WAITS)
-    void aTimeoutInASharedTransactionCostsTheOtherMessagesNoAttempt() {
+    void aTimeoutInAListCostsTheOtherMessagesNoAttempt() {
         String innocent = neighbour.prepare();
         String guilty = neighbour.prepare();
-        broker.push(Stream.of(innocent + " row", guilty + " row wait").map(text -> Broker.item("neighbour-sharing", guilty, null, text))
+        broker.push(Stream.of(innocent + " row", guilty + " row wait").map(text -> Broker.item("neighbour-lists", guilty, null, text))
             .toList());
 
         neighbour.awaitRows(innocent, "attempt1");
@@ -193,6 +196,11 @@ class NeighbourIT {
 
         neighbour.awaitRows(job, "attempt1");
         neighbour.awaitSent(job, "first");
+    }
+
+    private double oldestCallSeconds() {
+        return broker.http().get("/metrics/prometheus").text().lines().filter(line -> line.startsWith("lockstep_worker_oldest_running_seconds"))
+            .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ')))).max().orElseThrow();
     }
 
     private double failures(String handler) {

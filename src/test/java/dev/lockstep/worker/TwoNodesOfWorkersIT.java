@@ -31,7 +31,7 @@ class TwoNodesOfWorkersIT {
     private static final long SEED = Long.getLong("worker.seed", 7);
     private static final String QUEUE = "quiet-flow";
     /** A work queue, whose handler has several messages in a transaction. */
-    private static final String WORK = "quiet-sharing";
+    private static final String WORK = "quiet-lists";
     private static final List<List<List<String>>> SCRIPTS = List.of(
         List.of(List.of("insert", "completed")), List.of(List.of("insert", "completed")), List.of(List.of("insert", "archived")),
         List.of(List.of("insert", "throw:x"), List.of("insert", "completed")),

@@ -26,8 +26,8 @@ public final class HandlerClasses {
 
     /** Describes the defect of an unregistered handler class and how to fix it; empty if the class itself is valid. */
     public static Optional<String> fault(Class<?> type) {
-        if (!MessageHandler.class.isAssignableFrom(type)) {
-            return Optional.of(notRunning(type, "it must implement MessageHandler"));
+        if (!isHandler(type)) {
+            return Optional.of(notRunning(type, "it must implement MessageHandler or ListHandler"));
         }
         return Stream.of(type.getAnnotations()).map(Annotation::annotationType).anyMatch(HandlerClasses::makesABean) ? Optional.empty()
             : Optional.of(notRunning(type, "it has no scope, so it is no CDI bean. Add @ApplicationScoped or @Dependent"));
@@ -42,6 +42,10 @@ public final class HandlerClasses {
     /** Formats the log message for a handler that is not running. */
     public static String notRunning(Class<?> type, String why) {
         return "The handler " + type.getName() + " does not run: " + why;
+    }
+
+    static boolean isHandler(Class<?> type) {
+        return MessageHandler.class.isAssignableFrom(type) || ListHandler.class.isAssignableFrom(type);
     }
 
     private static boolean makesABean(Class<? extends Annotation> annotation) {

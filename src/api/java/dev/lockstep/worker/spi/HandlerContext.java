@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What a handler can do while it handles one message. After the handler has returned, every method throws {@link IllegalStateException}.
+ * What a handler can do while it handles one message, or one list. After the handler has returned, every method throws {@link IllegalStateException}.
  *
  * <p>In transactional mode everything belongs to the handler's transaction, so every method throws {@link IllegalStateException} on a
  * thread, or inside a second transaction, that does not have it. In regular mode messages and timers are stored in the transaction that
@@ -21,16 +21,16 @@ import java.util.UUID;
  * throw {@link IllegalStateException}.
  */
 public interface HandlerContext {
-    /** The message with its ids, its partition and its payload as text. */
+    /** The message with its ids, its partition and its payload as text. In a list, the first. */
     Message message();
 
     /**
-     * How often the message has been delivered, starting at 1. Abandoned attempts do not count. In regular mode with several messages in a
-     * lease, this counts the leases that started at the same message.
+     * How often the message has been delivered, starting at 1. Abandoned attempts do not count, but snoozed ones do. In regular mode
+     * with several messages in a lease, this counts the leases that started at the same message.
      */
     int attempt();
 
-    /** Whether the handler should end soon: its deployment or the server stops, or its lease is lost. */
+    /** Whether the handler should end soon: its deployment or the server stops, it has timed out, or its lease is lost. */
     boolean isStopRequested();
 
     /** Whether the lease is lost. Another consumer may have the message, and the handler's result has no effect. */

@@ -1,5 +1,6 @@
 package dev.lockstep.worker.spi;
 
+import dev.lockstep.internal.ListAdapter;
 import dev.lockstep.internal.NoObservers;
 import jakarta.enterprise.concurrent.ContextService;
 import jakarta.enterprise.concurrent.ManagedTask;
@@ -32,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -139,27 +141,34 @@ public abstract class HandlerDeployment implements Workers {
             QueueHandler options = type.getAnnotation(QueueHandler.class);
             Scheduled schedule = type.getAnnotation(Scheduled.class);
             if (options != null && takes(type)) {
-                bean.getTypes().stream().filter(HandlerDeployment::isHandler).findFirst().ifPresent(handler -> handlers.add(
+                typeOf(bean, ListHandler.class).or(() -> typeOf(bean, MessageHandler.class)).ifPresent(handler -> handlers.add(
                     new DeployedHandler(type, ConfiguredOptions.of(type, options), schedule == null ? null : ConfiguredOptions.of(type, schedule),
-                        pooled(() -> handler(bean, handler)), classifier(bean), observers(contexts), context(contexts))));
+                        adapted(bean, handler), classifier(bean), observers(contexts), context(contexts))));
             }
         }
         return handlers;
     }
 
-    private static boolean isHandler(Type type) {
-        return type == MessageHandler.class || type instanceof ParameterizedType generic && generic.getRawType() == MessageHandler.class;
+    private static Optional<Type> typeOf(Bean<?> bean, Class<?> raw) {
+        return bean.getTypes().stream().filter(type -> type == raw || type instanceof ParameterizedType generic && generic.getRawType() == raw)
+            .findFirst();
     }
 
     @SuppressWarnings("unchecked")
-    private MessageHandler<Message> handler(Bean<?> bean, Type type) {
+    private MessageHandler<Message> adapted(Bean<?> bean, Type type) {
         if (!(type instanceof ParameterizedType generic)) {
+            String name = ((Class<?>) type).getSimpleName();
             throw new IllegalArgumentException("the handler " + bean.getBeanClass().getName()
-                + " must say what it handles, as in MessageHandler<Order> or MessageHandler<Message>");
+                + " must say what it handles, as in " + name + "<Order> or " + name + "<Message>");
         }
-        MessageHandler<Object> handler = (MessageHandler<Object>) reference(bean, type);
         Type wanted = generic.getActualTypeArguments()[0];
-        return (message, context) -> handler.onMessage(wanted == Message.class ? message : message.read(wanted), context);
+        Function<Message, Object> read = message -> wanted == Message.class ? message : message.read(wanted);
+        References references = new References(() -> reference(bean, type));
+        if (generic.getRawType() == ListHandler.class) {
+            return new ListAdapter((messages, context) -> references.call(handler ->
+                ((ListHandler<Object>) handler).onMessages(messages.stream().map(read).collect(Collectors.toList()), context)));
+        }
+        return (message, context) -> references.call(handler -> ((MessageHandler<Object>) handler).onMessage(read.apply(message), context));
     }
 
     private Object reference(Bean<?> bean, Type type) {
@@ -181,17 +190,28 @@ public abstract class HandlerDeployment implements Workers {
     }
 
     /** Calls at the same time have a reference to the bean each, and so their own instance of a dependent one. */
-    private static MessageHandler<Message> pooled(Supplier<MessageHandler<Message>> handlers) {
-        // the first one now, so that a handler that cannot be created fails the deployment
-        Queue<MessageHandler<Message>> idle = new ConcurrentLinkedQueue<>(List.of(handlers.get()));
-        return (message, context) -> {
-            MessageHandler<Message> handler = Optional.ofNullable(idle.poll()).orElseGet(handlers);
+    private static final class References {
+        private interface Call {
+            HandlerResult on(Object handler) throws Exception;
+        }
+
+        private final Supplier<Object> more;
+        private final Queue<Object> idle = new ConcurrentLinkedQueue<>();
+
+        References(Supplier<Object> more) {
+            this.more = more;
+            // the first one now, so that a handler that cannot be created fails the deployment
+            idle.add(more.get());
+        }
+
+        HandlerResult call(Call call) throws Exception {
+            Object handler = Optional.ofNullable(idle.poll()).orElseGet(more);
             try {
-                return handler.onMessage(message, context);
+                return call.on(handler);
             } finally {
                 idle.add(handler);
             }
-        };
+        }
     }
 
     /** Fires each event as a request of its own, except {@code STARTED}, which is part of the handler's. */

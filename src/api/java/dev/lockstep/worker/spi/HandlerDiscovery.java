@@ -84,7 +84,7 @@ public class HandlerDiscovery implements ServletContainerInitializer {
 
         private void refuseFaults(Set<Class<?>> beanClasses) {
             String faults = annotated.stream().filter(this::isOwn).filter(HandlerClasses::isLeftOut)
-                .filter(type -> !beanClasses.contains(type) || !MessageHandler.class.isAssignableFrom(type))
+                .filter(type -> !beanClasses.contains(type) || !HandlerClasses.isHandler(type))
                 .flatMap(type -> HandlerClasses.fault(type).stream()).sorted().collect(Collectors.joining(". "));
             if (!faults.isEmpty()) {
                 LOG.log(Level.ERROR, faults);

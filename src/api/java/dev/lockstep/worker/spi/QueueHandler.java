@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Says which messages a {@link MessageHandler} handles, and how. A value that is out of range stops the deployment with a message that
- * names the handler.
+ * Says which messages a {@link MessageHandler} or a {@link ListHandler} handles, and how. A value that is out of range stops the deployment
+ * with a message that names the handler.
  *
  * <p>Configuration of the handler's deployment overrides each value here and of {@link Retry}. The property has the name of the class, of the
  * annotation and of the value: {@code com.example.OrderHandler/QueueHandler/concurrency=8}, {@code com.example.OrderHandler/Retry/delayMillis=500}.
@@ -40,9 +40,8 @@ public @interface QueueHandler {
     int concurrency() default 1;
 
     /**
-     * How many messages may share a transaction in transactional mode, 1 to 1000. The handler is called for each. A transaction takes only
-     * messages that wait already, of a work queue or of one partition, and no further one after 100 ms. If one of them fails, all are undone
-     * and handled again one by one, and that costs none of them an attempt.
+     * The most messages in a list of a {@link ListHandler}, 1 to 1000. A {@link MessageHandler} gets a transaction for each message,
+     * whatever this says. In regular mode it must be 1.
      */
     int messagesPerTransaction() default 1;
 
@@ -61,9 +60,16 @@ public @interface QueueHandler {
 
     /**
      * The seconds after which a transactional handler is interrupted, its work is rolled back and its attempt fails: 0 for the server's
-     * transaction timeout, otherwise 1 to 110. It has no effect in regular mode.
+     * transaction timeout, otherwise 1 to 110. It has no effect in regular mode. Set this or {@link #timeout}, not both.
      */
     int timeoutSeconds() default 0;
+
+    /**
+     * The time after which a call is interrupted and its attempt fails, such as {@code 500ms}, {@code 30s}, {@code 10m}, {@code 2h} or
+     * {@code PT2H}. In regular mode there is none unless this is set. In transactional mode it has the range and the default of
+     * {@link #timeoutSeconds}.
+     */
+    String timeout() default "";
 
     /** What happens to a message after its handler has thrown an exception. */
     Retry retry() default @Retry;

@@ -1,6 +1,5 @@
 package dev.lockstep.jms.session;
 
-import dev.lockstep.internal.SharingGuard;
 import dev.lockstep.jms.broker.Provider;
 import dev.lockstep.jms.broker.Receipt;
 import dev.lockstep.jms.broker.Receiver;
@@ -89,12 +88,6 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
         requireOpen();
         if (listener != null) {
             throw new IllegalStateException("the consumer has a listener");
-        }
-        // the pop runs on another thread
-        try {
-            SharingGuard.beforeSeparateCall();
-        } catch (RuntimeException e) {
-            throw Failures.of(e);
         }
         long start = System.nanoTime();
         LongSupplier left = () -> (timeout == 0 ? Long.MAX_VALUE

@@ -22,8 +22,6 @@ public class ContractBean implements MessageListener {
 
     @Override
     public void onMessage(Message message) {
-        // the injected context is transaction-scoped, and must not keep messages from sharing a transaction
-        jms.createProducer();
         try {
             String text = message.getBody(String.class);
             if (useMessaging(text.split(" "))) {

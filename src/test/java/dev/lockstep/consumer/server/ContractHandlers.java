@@ -3,12 +3,14 @@ package dev.lockstep.consumer.server;
 import dev.lockstep.worker.spi.HandlerContext;
 import dev.lockstep.worker.spi.HandlerDeployment;
 import dev.lockstep.worker.spi.HandlerResult;
+import dev.lockstep.worker.spi.ListHandler;
 import dev.lockstep.worker.spi.MessageHandler;
 import dev.lockstep.worker.spi.Mode;
 import dev.lockstep.worker.spi.QueueHandler;
 import dev.lockstep.worker.spi.Retry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** A handler for each variant. */
@@ -17,7 +19,8 @@ public class ContractHandlers extends HandlerDeployment {
     /** Starts the handler of a queue, or stops it if the concurrency is 0. */
     public void run(String queue, int concurrency) {
         Class<?> handler = Stream.of(ContractHandlers.class.getDeclaredClasses())
-            .filter(type -> type != Base.class && type.getAnnotation(QueueHandler.class).queue().equals(queue)).findAny().orElseThrow();
+            .filter(type -> type.isAnnotationPresent(QueueHandler.class)
+                && type.getAnnotation(QueueHandler.class).queue().equals(queue)).findAny().orElseThrow();
         if (concurrency == 0) {
             stop(handler);
         } else {
@@ -32,11 +35,17 @@ public class ContractHandlers extends HandlerDeployment {
 
         @Override
         public HandlerResult onMessage(String text, HandlerContext context) throws Exception {
-            if (text.contains("set local")) {
-                // a handler may mix SQL through its context with SQL through a data source
-                context.execute("delete from public.consumer_row where false");
-            }
-            return jobs.run(context.message().queue(), text, context.attempt());
+            return jobs.run(List.of(text), context);
+        }
+    }
+
+    public abstract static class ListBase implements ListHandler<String> {
+        @Inject
+        private ServerJobs jobs;
+
+        @Override
+        public HandlerResult onMessages(List<String> texts, HandlerContext context) throws Exception {
+            return jobs.run(texts, context);
         }
     }
 
@@ -65,13 +74,13 @@ public class ContractHandlers extends HandlerDeployment {
     }
 
     @ApplicationScoped
-    @QueueHandler(queue = "handler-jdbc-work", startOnDeployment = false,
+    @QueueHandler(queue = "handler-jdbc-work", messagesPerTransaction = 16, startOnDeployment = false,
         retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
     public static class JdbcWork extends Base {
     }
 
     @ApplicationScoped
-    @QueueHandler(queue = "handler-jdbc-ordered", startOnDeployment = false,
+    @QueueHandler(queue = "handler-jdbc-ordered", messagesPerTransaction = 16, startOnDeployment = false,
         retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
     public static class JdbcOrdered extends Base {
     }
@@ -89,26 +98,62 @@ public class ContractHandlers extends HandlerDeployment {
     }
 
     @ApplicationScoped
-    @QueueHandler(queue = "handler-shared-jdbc-work", messagesPerTransaction = 16, startOnDeployment = false,
+    @QueueHandler(queue = "handler-lists-jdbc-work", messagesPerTransaction = 16, startOnDeployment = false,
         retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
-    public static class SharedJdbcWork extends Base {
+    public static class ListJdbcWork extends ListBase {
     }
 
     @ApplicationScoped
-    @QueueHandler(queue = "handler-shared-jdbc-ordered", messagesPerTransaction = 16, startOnDeployment = false,
+    @QueueHandler(queue = "handler-lists-jdbc-ordered", messagesPerTransaction = 16, startOnDeployment = false,
         retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
-    public static class SharedJdbcOrdered extends Base {
+    public static class ListJdbcOrdered extends ListBase {
     }
 
     @ApplicationScoped
-    @QueueHandler(queue = "handler-shared-jpa-work", messagesPerTransaction = 16, startOnDeployment = false,
+    @QueueHandler(queue = "handler-lists-jpa-work", messagesPerTransaction = 16, startOnDeployment = false,
         retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
-    public static class SharedJpaWork extends Base {
+    public static class ListJpaWork extends ListBase {
     }
 
     @ApplicationScoped
-    @QueueHandler(queue = "handler-shared-jpa-ordered", messagesPerTransaction = 16, startOnDeployment = false,
+    @QueueHandler(queue = "handler-lists-jpa-ordered", messagesPerTransaction = 16, startOnDeployment = false,
         retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
-    public static class SharedJpaOrdered extends Base {
+    public static class ListJpaOrdered extends ListBase {
+    }
+
+    @ApplicationScoped
+    @QueueHandler(queue = "handler-regular-timed-work", mode = Mode.REGULAR, timeout = "1s", startOnDeployment = false,
+        retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
+    public static class TimedRegularWork extends Base {
+    }
+
+    @ApplicationScoped
+    @QueueHandler(queue = "handler-regular-timed-ordered", mode = Mode.REGULAR, timeout = "1s", startOnDeployment = false,
+        retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
+    public static class TimedRegularOrdered extends Base {
+    }
+
+    @ApplicationScoped
+    @QueueHandler(queue = "handler-jdbc-timed-work", timeout = "1s", startOnDeployment = false,
+        retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
+    public static class TimedJdbcWork extends Base {
+    }
+
+    @ApplicationScoped
+    @QueueHandler(queue = "handler-jdbc-timed-ordered", timeout = "1s", startOnDeployment = false,
+        retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
+    public static class TimedJdbcOrdered extends Base {
+    }
+
+    @ApplicationScoped
+    @QueueHandler(queue = "handler-lists-jdbc-timed-work", messagesPerTransaction = 16, timeout = "1s", startOnDeployment = false,
+        retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
+    public static class TimedListWork extends ListBase {
+    }
+
+    @ApplicationScoped
+    @QueueHandler(queue = "handler-lists-jdbc-timed-ordered", messagesPerTransaction = 16, timeout = "1s", startOnDeployment = false,
+        retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
+    public static class TimedListOrdered extends ListBase {
     }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.consumer.server;
 import dev.lockstep.consumer.job.Job;
 import dev.lockstep.consumer.job.JobContext;
 import dev.lockstep.queues.Queues;
+import dev.lockstep.worker.spi.HandlerContext;
 import dev.lockstep.worker.spi.HandlerResult;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -18,6 +19,7 @@ import jakarta.transaction.Transactional;
 import java.io.Serializable;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
@@ -81,25 +83,50 @@ public class ServerJobs {
         public void runInNewTransaction(JobContext.SqlWork work) throws SQLException {
             run(work);
         }
-
-        @Transactional(Transactional.TxType.NOT_SUPPORTED)
-        public void runWithAutocommit(JobContext.SqlWork work) throws SQLException {
-            run(work);
-        }
     }
 
+    /** For a message-driven bean. */
     public HandlerResult run(String queue, String text, int attempt) throws Exception {
         ofRequest.use();
+        return runJob(text, new Call(this, queue, attempt, Optional.empty()));
+    }
+
+    /** For a handler. It ends at the first job that does not complete. */
+    public HandlerResult run(List<String> texts, HandlerContext context) throws Exception {
+        ofRequest.use();
+        for (String text : texts) {
+            HandlerResult result = runJob(text, new Call(this, context.message().queue(), context.attempt(), Optional.of(context)));
+            if (!HandlerResult.completed().equals(result)) {
+                return result;
+            }
+        }
+        return HandlerResult.completed();
+    }
+
+    private HandlerResult runJob(String text, Call call) throws Exception {
         if (text.contains("ok:transactionScope")) {
             ofTransaction.use();
         }
         if (text.contains("ok:stateful")) {
             basket.add();
         }
-        return Job.run(text, new Call(this, attempt, !queue.contains("regular"), queue.contains("jpa"), text.contains("ok:autocommit")));
+        return Job.run(text, call);
     }
 
-    private record Call(ServerJobs jobs, int attempt, boolean isTransactional, boolean usesJpa, boolean autocommits) implements JobContext {
+    private record Call(ServerJobs jobs, String queue, int attempt, Optional<HandlerContext> handler) implements JobContext {
+        @Override
+        public boolean isTransactional() {
+            return !queue.contains("regular");
+        }
+
+        public boolean isStopRequested() {
+            return handler.orElseThrow().isStopRequested();
+        }
+
+        public boolean isLeaseLost() {
+            return handler.orElseThrow().isLeaseLost();
+        }
+
         @Override
         public void withConnection(SqlWork work) throws SQLException {
             jobs.connections.run(work);
@@ -112,16 +139,12 @@ public class ServerJobs {
 
         @Override
         public void inNewTransaction(SqlWork work) throws SQLException {
-            if (autocommits) {
-                jobs.connections.runWithAutocommit(work);
-            } else {
-                jobs.connections.runInNewTransaction(work);
-            }
+            jobs.connections.runInNewTransaction(work);
         }
 
         @Override
         public Optional<EntityManager> entities() {
-            return usesJpa ? Optional.of(jobs.manager) : Optional.empty();
+            return queue.contains("jpa") ? Optional.of(jobs.manager) : Optional.empty();
         }
 
         @Override

@@ -15,7 +15,6 @@ import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.worker.passing.GrouplessHandler;
 import dev.lockstep.worker.passing.PassingHandler;
-import dev.lockstep.worker.passing.SharingHandler;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +24,6 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -79,44 +77,6 @@ class RoundTripsIT {
         System.out.printf("round trips to the database per call%n%s%n", String.join(System.lineSeparator(), table));
         assertEquals(List.of(), tooMany, "calls that take more round trips than they may");
         assertEquals(0, database.number("select count(*) from lockstep.queue"));
-    }
-
-    @Test
-    void aSharedTransactionResetsSettingsOnlyIfAMessageMayHaveChangedThem() {
-        database.execute("create table clerk_row (clerk text default current_setting('shop.clerk', true), mark text)");
-        String insert = "insert into clerk_row (mark) values ('" + CountingProxy.MARK + "')";
-        compare(11, "push of 4 and their shared transaction", i -> sharedRoundTrips(insert));
-        assertEquals(List.of(), tooMany, table.toString());
-
-        String set = "set local shop.clerk = 'ann'";
-        share("select 1", set, insert, set + "\nselect 1", insert, SharingHandler.DIRECT + set + "\nselect 1", insert,
-            "select 1\n" + SharingHandler.DIRECT + set, insert);
-        assertEquals(List.of(), database.texts("select clerk from clerk_row where clerk <> ''"));
-
-        // the first transaction after each change still believes that the database has no such code
-        Map.of("function log_in() returns void language plpgsql as $$ begin execute 'se' || 't local shop.clerk = bob'; end $$",
-            "select log_in()", "view log_in as select set_config('shop.clerk', 'cid', true)", "table log_in").forEach((code, call) -> {
-                Awaitility.await().until(() -> sharedRoundTrips(insert) <= 11);
-                database.execute("create " + code);
-                share(call, insert);
-                share(call, insert);
-                database.execute("drop function if exists log_in; drop view if exists log_in");
-            });
-        assertEquals(List.of(), database.texts("select clerk from clerk_row where clerk <> ''"));
-    }
-
-    private static long sharedRoundTrips(String insert) {
-        int before = proxy.markedTransactions().size();
-        share(insert, insert, insert, insert);
-        return Awaitility.await().until(proxy::markedTransactions, all -> all.size() >= before + 2).stream().skip(before)
-            .mapToLong(Integer::longValue).sum();
-    }
-
-    private static void share(String... scripts) {
-        String count = "select count(*) from clerk_row";
-        long rows = database.number(count) + Stream.of(scripts).filter(script -> script.startsWith("insert")).count();
-        broker.push(Stream.of(scripts).map(script -> Broker.item(SharingHandler.QUEUE, "p", null, script)).toList());
-        Awaitility.await().until(() -> database.number(count) == rows);
     }
 
     /** Some seconds have more: those after a start or after calls, and those in which several of the rarer jobs meet. */

@@ -3,7 +3,6 @@ package dev.lockstep.platform.database;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.internal.StoredCode;
 import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,8 +67,6 @@ class SchemaDocumentIT {
         TestDatabase database = TestDatabase.create("schema-document");
         new SchemaMigration(database.dataSource(), new Schema("lockstep"), "a test's database").run(Duration.ofSeconds(60));
         assertEquals(List.of(), database.texts(OTHERS), "this test does not write such objects yet");
-        assertEquals("f", database.text(StoredCode.WITH_CODE + "select " + StoredCode.LEAVES_STATE
-            + " or exists (select from routine where source ~ 'current_setting')"), "StoredCode must list functions that use settings");
 
         String current = describe(database);
         Files.writeString(Path.of("target/schema.sql"), current);

@@ -9,6 +9,7 @@ import dev.lockstep.worker.spi.HandlerContext;
 import dev.lockstep.worker.spi.HandlerDeployment;
 import dev.lockstep.worker.spi.HandlerRegistration;
 import dev.lockstep.worker.spi.HandlerResult;
+import dev.lockstep.worker.spi.ListHandler;
 import dev.lockstep.worker.spi.MessageHandler;
 import dev.lockstep.worker.spi.Mode;
 import dev.lockstep.worker.spi.QueueDefinition;
@@ -21,6 +22,7 @@ import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Map;
 
 /** The handlers of the application, with an observer, a classifier and a selector that leak a transaction if the job says so. */
@@ -74,8 +76,18 @@ public class JobHandlers extends HandlerDeployment {
     }
 
     @ApplicationScoped
-    @QueueHandler(queue = "neighbour-sharing", timeoutSeconds = 3, messagesPerTransaction = 4, retry = @Retry(delayMillis = 0))
-    public static class Sharing extends Base {
+    @QueueHandler(queue = "neighbour-lists", timeoutSeconds = 3, messagesPerTransaction = 4, retry = @Retry(delayMillis = 0))
+    public static class Lists implements ListHandler<String> {
+        @Inject
+        private JobHandlers all;
+
+        @Override
+        public HandlerResult onMessages(List<String> texts, HandlerContext context) throws InterruptedException {
+            for (String text : texts) {
+                all.handle(Job.of(text), context);
+            }
+            return HandlerResult.completed();
+        }
     }
 
     void register(@Observes @Initialized(ApplicationScoped.class) Object started) {

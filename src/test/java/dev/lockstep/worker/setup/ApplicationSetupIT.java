@@ -57,6 +57,11 @@ class ApplicationSetupIT extends SetupCase {
         return application("unscoped.war").addClass(UnscopedHandler.class);
     }
 
+    @Deployment(name = "regularLists", managed = false, testable = false)
+    static WebArchive regularLists() {
+        return application("regular-lists.war").addClass(RegularListHandler.class);
+    }
+
     @Deployment(name = "pairs", managed = false, testable = false)
     static WebArchive pairs() {
         return application("pairs.war").addClasses(BesideHandlers.class, PairHandler.class);
@@ -80,6 +85,7 @@ class ApplicationSetupIT extends SetupCase {
     @Test
     void findsHandlersWithoutABeanAndGivesThemTheirMapper() {
         deploy("plain");
+        awaitLogged("messagesPerTransaction has no effect", "EchoHandler", "onMessages(List<T> messages, HandlerContext context)");
         Map<String, String> echo = Map.of("reply_to", replies, "at", "2026-03-01T10:15:30+05:30", "note", "ring");
         broker.push("echoes", replies, null, echo);
         assertEquals(List.of(new ObjectMapper().valueToTree(echo)), awaitReplies(1));
@@ -94,6 +100,12 @@ class ApplicationSetupIT extends SetupCase {
     void refusesAHandlerWithoutAScope() {
         assertThrows(Exception.class, () -> deploy("unscoped"));
         awaitLogged("UnscopedHandler", "@ApplicationScoped");
+    }
+
+    @Test
+    void refusesAListHandlerInRegularMode() {
+        assertThrows(Exception.class, () -> deploy("regularLists"));
+        awaitLogged("RegularListHandler", "the mode of a ListHandler must be TRANSACTIONAL");
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Pushes what it has read. */
 @ApplicationScoped
-@QueueHandler(queue = "echoes")
+@QueueHandler(queue = "echoes", messagesPerTransaction = 2)
 public class EchoHandler implements MessageHandler<EchoHandler.Echo> {
     public record Echo(String replyTo, OffsetDateTime at, Optional<String> note) {
     }

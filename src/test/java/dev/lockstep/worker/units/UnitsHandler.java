@@ -6,10 +6,11 @@ import dev.lockstep.step.Step;
 import dev.lockstep.step.Timer;
 import dev.lockstep.till.Till;
 import dev.lockstep.worker.spi.HandlerContext;
-import dev.lockstep.worker.spi.HandlerDeployment;
 import dev.lockstep.worker.spi.HandlerResult;
+import dev.lockstep.worker.spi.ListHandler;
 import dev.lockstep.worker.spi.MessageHandler;
 import dev.lockstep.worker.spi.QueueHandler;
+import dev.lockstep.worker.spi.Retry;
 import dev.lockstep.worker.spi.Subscribe;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
@@ -24,15 +25,12 @@ import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.PostPersist;
 import jakarta.persistence.Version;
-import jakarta.servlet.annotation.WebServlet;
-import jakarta.servlet.http.HttpServlet;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import javax.sql.DataSource;
 import org.hibernate.Session;
 import org.hibernate.context.spi.CurrentTenantIdentifierResolver;
@@ -42,6 +40,7 @@ import org.hibernate.context.spi.CurrentTenantIdentifierResolver;
 @QueueHandler(queue = UnitsHandler.QUEUE, group = "g", subscription = Subscribe.ALL, messagesPerTransaction = 16)
 public class UnitsHandler implements MessageHandler<String> {
     public static final String QUEUE = "hibernate-units";
+    public static final String LISTS = "hibernate-lists";
     private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
 
     @PersistenceContext(unitName = "plain")
@@ -71,21 +70,20 @@ public class UnitsHandler implements MessageHandler<String> {
         }
     }
 
-    /** A restart ends a pause of sharing. */
-    @WebServlet("/restart")
-    public static class Restart extends HttpServlet {
+    /** Does the same for each message of a list. */
+    @ApplicationScoped
+    @QueueHandler(queue = LISTS, group = "g", subscription = Subscribe.ALL, messagesPerTransaction = 16, retry = @Retry(delayMillis = 0))
+    public static class Lists implements ListHandler<String> {
         @Inject
-        private Handlers handlers;
+        private UnitsHandler single;
 
         @Override
-        protected void doGet(HttpServletRequest request, HttpServletResponse response) {
-            handlers.stop(UnitsHandler.class);
-            handlers.start(UnitsHandler.class);
+        public HandlerResult onMessages(List<String> texts, HandlerContext context) throws SQLException {
+            for (String text : texts) {
+                single.onMessage(text, context);
+            }
+            return HandlerResult.completed();
         }
-    }
-
-    @ApplicationScoped
-    public static class Handlers extends HandlerDeployment {
     }
 
     @Entity(name = "units_draft")
@@ -120,6 +118,7 @@ public class UnitsHandler implements MessageHandler<String> {
         String seen = null;
         switch (words[0]) {
             case "entity", "bulk" -> Till.addCoin(cached, words[1], words[0].equals("bulk"));
+            case "fail" -> context.query("select 1 / (? - 1)", context.attempt());
             case "lock" -> plain.find(Draft.class, words[1], LockModeType.OPTIMISTIC_FORCE_INCREMENT);
             case "tenant" -> seen = openSession(words[1]);
             case "lateTenant" -> endOfRequest.then(() -> openSession(words[1]));

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Runs a {@link SharingPuppet} in the server. */
-final class SharingHandlerRun extends TransactionRun {
+/** Runs a {@link ListPuppet} in the server. */
+final class ListHandlerRun extends TransactionRun {
     /** A handler acks after its call, so it is still called for a prefetched message that a seek or a purge has taken away. */
-    SharingHandlerRun(History history, String group) {
+    ListHandlerRun(History history, String group) {
         super(history, group, List.of(Action.PUSH));
     }
 
@@ -19,14 +19,14 @@ final class SharingHandlerRun extends TransactionRun {
     void consume(int transactions) {
         List<List<String>> results = script.stream().map(ack ->
             List.of(ack.status().name().toLowerCase(Locale.ROOT), String.valueOf(ack.delay()), String.valueOf(ack.error()))).toList();
-        JsonNode next = history.queue.inside("startSharing", "group", group, "ledger", history.queue.ledger, "script", Json.write(results),
+        JsonNode next = history.queue.inside("startLists", "group", group, "ledger", history.queue.ledger, "script", Json.write(results),
             "where", group.equals(Model.FILTERED) ? history.model().filter.where : "");
         try {
             for (int count = 1; judge(next.isEmpty() ? null : read(next)) && count < transactions; count++) {
                 next = history.queue.inside("nextTransaction");
             }
         } finally {
-            next = history.queue.inside("stopSharing");
+            next = history.queue.inside("stopLists");
         }
         require(next.isEmpty(), "the handler is called after its stop: %s", next);
     }

@@ -4,7 +4,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
@@ -22,10 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Shared transactions of a handler that uses several persistence units, a second data source and several ways to push. */
+/** Handlers with {@code messagesPerTransaction} that use several persistence units, a second data source and several ways to push. */
 @ArquillianTest
 @RunAsClient
-class SharedResourcesIT {
+class HandlerResourcesIT {
     private static final String UNIT = """
         <persistence-unit name="%s">
           <jta-data-source>jdbc/lockstep</jta-data-source><shared-cache-mode>%s</shared-cache-mode><properties>%s</properties>
@@ -52,15 +51,13 @@ class SharedResourcesIT {
     }
 
     @BeforeEach
-    void awaitSharing() {
+    void createTables() {
         database.execute(Till.TABLE + "; create table if not exists units_draft (name text, version int)"
             + "; create table if not exists units_call (place serial, message text, seen text, writer xid8 default pg_current_xact_id())");
-        assertEquals(200, Http.to(Integer.parseInt(System.getenv("LOCKSTEP_PORT"))).get("/units/restart").status());
-        await().until(() -> handle(Collections.nCopies(8, "read nothing")) < 8);
     }
 
     @Test
-    void aMessageThatUsesASecondLevelCacheEndsItsTransaction() {
+    void aMessageReadsNoOldValueFromASecondLevelCache() {
         database.execute("insert into till values (?)", name);
         long transactions = 0;
         for (int round = 0; round < 5; round++) {
@@ -68,6 +65,21 @@ class SharedResourcesIT {
         }
         assertEquals(15, database.number("select coins from till where name = ?", name));
         assertEquals(15, transactions);
+    }
+
+    @Test
+    void aListIsOneTransactionWithASecondLevelCacheAndASecondDataSource() {
+        database.execute("insert into till values (?)", name);
+        assertEquals(1, handle(UnitsHandler.LISTS, List.of("entity " + name, "xa ann", "entity " + name, "xa bob")));
+        assertEquals(List.of("", "ann"), seen());
+        assertEquals(2, database.number("select coins from till where name = ?", name));
+    }
+
+    @Test
+    void aListThatFailsLeavesNothingInTheCache() {
+        database.execute("insert into till values (?)", name);
+        handle(UnitsHandler.LISTS, List.of("entity " + name, "entity " + name, "fail once", "entity " + name));
+        assertEquals(3, database.number("select coins from till where name = ?", name));
     }
 
     @Test
@@ -122,10 +134,14 @@ class SharedResourcesIT {
         return database.texts("select seen from units_call where seen is not null order by place");
     }
 
-    /** Returns the number of transactions. */
     private long handle(List<String> messages) {
+        return handle(UnitsHandler.QUEUE, messages);
+    }
+
+    /** Returns the number of transactions. */
+    private long handle(String queue, List<String> messages) {
         database.execute("delete from units_call");
-        broker.push(messages.stream().map(text -> Broker.item(UnitsHandler.QUEUE, null, null, text)).toList());
+        broker.push(messages.stream().map(text -> Broker.item(queue, null, null, text)).toList());
         await().until(() -> database.number("select count(*) from units_call") == messages.size());
         return database.number("select count(distinct writer) from units_call");
     }

@@ -1,13 +1,14 @@
 package dev.lockstep.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.internal.ListAdapter;
 import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.testing.Json;
 import dev.lockstep.worker.spi.HandlerContext;
 import dev.lockstep.worker.spi.HandlerRegistration;
 import dev.lockstep.worker.spi.HandlerResult;
+import dev.lockstep.worker.spi.ListHandler;
 import dev.lockstep.worker.spi.Message;
-import dev.lockstep.worker.spi.MessageHandler;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,8 +25,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 
-/** A handler with shared transactions. It takes its results from a script, and waits after each transaction until that has been judged. */
-final class SharingPuppet implements MessageHandler<Message> {
+/** A list handler. It takes its results from a script, and waits after each transaction until that has been judged. */
+final class ListPuppet implements ListHandler<Message> {
     private final BlockingQueue<Object> ended = new LinkedBlockingQueue<>();
     private final Semaphore mayGoOn = new Semaphore(0);
     /** A delivery keeps its result if it is repeated alone. */
@@ -37,12 +38,12 @@ final class SharingPuppet implements MessageHandler<Message> {
     private final HandlerRegistration registration;
     private boolean isCommitted;
 
-    SharingPuppet(UnaryOperator<String> parameter, AfterCommit afterCommit, TransactionSynchronizationRegistry transaction) {
+    ListPuppet(UnaryOperator<String> parameter, AfterCommit afterCommit, TransactionSynchronizationRegistry transaction) {
         this.parameter = parameter;
         this.afterCommit = afterCommit;
         script = Json.read(parameter.apply("script")).iterator();
-        registration = HandlerRegistration.start(SharingPuppet.class, InsideServer.options(parameter, "messagesPerTransaction", 3), this,
-            call -> {
+        registration = HandlerRegistration.start(ListPuppet.class, InsideServer.options(parameter, "messagesPerTransaction", 3),
+            new ListAdapter(this), call -> {
                 call.run();
                 if (transaction.getTransactionKey() == null && !calls.isEmpty()) {
                     ended.add(Map.of("calls", List.copyOf(calls), "committed", isCommitted));
@@ -54,18 +55,23 @@ final class SharingPuppet implements MessageHandler<Message> {
     }
 
     @Override
-    public HandlerResult onMessage(Message message, HandlerContext context) {
-        Object call = InsideServer.work(parameter, message, context);
-        calls.add(call);
+    public HandlerResult onMessages(List<Message> messages, HandlerContext context) {
         afterCommit.run(() -> isCommitted = true);
-        return results.computeIfAbsent(call, any -> script.hasNext() ? resultOf(script.next()) : HandlerResult.completed());
+        HandlerResult result = HandlerResult.completed();
+        for (Message message : messages) {
+            Object call = InsideServer.work(parameter, message, context);
+            calls.add(call);
+            HandlerResult own = results.computeIfAbsent(call, any -> script.hasNext() ? resultOf(script.next()) : HandlerResult.completed());
+            result = result.equals(HandlerResult.completed()) ? own : result;
+        }
+        return result;
     }
 
     private static HandlerResult resultOf(JsonNode line) {
         return InsideServer.result(line.get(0).asText(), line.get(1).asText(), line.get(2).asText());
     }
 
-    SharingPuppet goOn() {
+    ListPuppet goOn() {
         mayGoOn.release();
         return this;
     }
