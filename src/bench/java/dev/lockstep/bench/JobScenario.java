@@ -1,8 +1,11 @@
 package dev.lockstep.bench;
 
 import dev.lockstep.bench.jobs.JobHandlers;
+import dev.lockstep.bench.lists.ListHandlers;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.ServerProcess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -10,15 +13,21 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.zip.ZipFile;
 
 /** Transactional handlers beside another system, or beside themselves: by turns, on one PostgreSQL. */
-record JobScenario(String name, Side product, String against, Side other) implements Scenario {
+record JobScenario(String name, Side product, String against, Side other, Duration commitDelay) implements Scenario {
     static final String SCHEDULER = "db-scheduler";
     static final String ARTEMIS = "Artemis with XA";
+    private static final Duration SLOW_COMMIT = Duration.ofMillis(20);
     /** The systems whose code the JVM has compiled. */
     private static final Set<List<Object>> WARM = new HashSet<>();
     /** By the folder of their build. */
     private static final Map<Path, ServerProcess> SERVERS = new HashMap<>();
+
+    JobScenario(String name, Side product, String against, Side other) {
+        this(name, product, against, other, Duration.ZERO);
+    }
 
     /** Sets a system up. */
     interface Side {
@@ -28,10 +37,10 @@ record JobScenario(String name, Side product, String against, Side other) implem
     static List<JobScenario> all() {
         Side ordered = bench -> new HandlerJobs(bench, "jobs_ordered", 100);
         Side single = bench -> new HandlerJobs(bench, "jobs_single", 0);
-        Side spring = bench -> new SpringJobs(bench, "jobs_spring", 0, 1);
+        Side spring = bench -> SpringJobs.single(bench, "jobs_spring", 0);
         return List.of(
             new JobScenario("jobs-1", single, SCHEDULER, peer("SchedulerJobs", 0)),
-            new JobScenario("jobs-16", bench -> new HandlerJobs(bench, "jobs_shared", 0), SCHEDULER, peer("SchedulerJobs", 0)),
+            new JobScenario("jobs-16", bench -> new HandlerJobs(bench, "jobs_lists", 0), SCHEDULER, peer("SchedulerJobs", 0)),
             new JobScenario("jobs-20ms", bench -> new HandlerJobs(bench, "jobs_slow", 0), SCHEDULER, peer("SchedulerJobs", 20)),
             new JobScenario("jobs-20ms-regular", bench -> new HandlerJobs(bench, "jobs_regular", 0), SCHEDULER, peer("SchedulerJobs", 20)),
             // late, because the server's compiler would still take CPU from a peer that needs all of it
@@ -39,8 +48,12 @@ record JobScenario(String name, Side product, String against, Side other) implem
             new JobScenario("jobs-queues", bench -> new HandlerJobs(bench, "jobs_queues", 0).toWorkQueue(), ARTEMIS,
                 peer("ArtemisJobs", 0)),
             new JobScenario("jobs-spring", spring, SCHEDULER, peer("SchedulerJobs", 0)),
-            new JobScenario("jobs-spring-16", bench -> new SpringJobs(bench, "jobs_spring_16", 0, 16), SCHEDULER, peer("SchedulerJobs", 0)),
-            new JobScenario("jobs-spring-ordered", bench -> new SpringJobs(bench, "jobs_spring_ordered", 100, 1), "work queue", spring),
+            new JobScenario("jobs-spring-16", bench -> SpringJobs.lists(bench, "jobs_spring_16", 16), SCHEDULER, peer("SchedulerJobs", 0)),
+            new JobScenario("jobs-spring-ordered", bench -> SpringJobs.single(bench, "jobs_spring_ordered", 100), "work queue", spring),
+            new JobScenario("jobs-jpa-16", bench -> new HandlerJobs(bench, "jobs_jpa_16", 0).toWorkQueue(), "one a transaction",
+                bench -> new HandlerJobs(bench, "jobs_jpa", 0).toWorkQueue(), SLOW_COMMIT),
+            new JobScenario("jobs-spring-jpa-16", bench -> SpringJobs.withJpa(bench, "jobs_spring_jpa_16", 16), "one a transaction",
+                bench -> SpringJobs.withJpa(bench, "jobs_spring_jpa", 1), SLOW_COMMIT),
             new JobScenario("jobs-partitions", bench -> new HandlerJobs(bench, "jobs_scattered", Long.MAX_VALUE), "100 partitions",
                 ordered),
             new JobScenario("jobs-members", bench -> new HandlerJobs(bench, "jobs_members", 0).inBundle(), "no members", single),
@@ -63,8 +76,10 @@ record JobScenario(String name, Side product, String against, Side other) implem
         Bench bench = serverOf(Path.of(System.getProperty("test.war")).getParent(), ofHttp.options());
         Jobs jobs = product.open(bench);
         try {
+            bench.delayCommits(commitDelay.isZero() ? bench.options().commitDelay() : commitDelay);
             return byTurns(warm(bench, jobs), bench, other.open(bench), against);
         } finally {
+            bench.delayCommits(bench.options().commitDelay());
             jobs.close();
         }
     }
@@ -81,10 +96,19 @@ record JobScenario(String name, Side product, String against, Side other) implem
         if (server == null) {
             server = Bench.prepared(options, ServerProcess.builtIn(target, "bench-jobs-" + SERVERS.size()));
             SERVERS.put(target, server);
-            server.with("LOCKSTEP_POOL_MAX", "150")
-                .running(LockstepArchive.fileWith(target.resolve("lockstep.war"), JobHandlers.class.getPackageName())).start();
+            Path war = target.resolve("lockstep.war");
+            String[] lists = hasLists(war) ? new String[] {ListHandlers.class.getPackageName()} : new String[0];
+            server.with("LOCKSTEP_POOL_MAX", "150").running(LockstepArchive.fileWith(war, JobHandlers.class.getPackageName(), lists)).start();
         }
         return Bench.of(options, server);
+    }
+
+    private static boolean hasLists(Path war) {
+        try (ZipFile zip = new ZipFile(war.toFile())) {
+            return zip.stream().anyMatch(entry -> entry.getName().endsWith("/ListHandler.class"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private Result byTurns(JobTurns own, Bench bench, Jobs peer, String peersName) throws Exception {

@@ -1,12 +1,19 @@
 package dev.lockstep.bench;
 
+import dev.lockstep.bench.lists.JobRow;
 import dev.lockstep.spring.Application;
 import dev.lockstep.spring.LockstepListener;
 import dev.lockstep.spring.LockstepTemplate;
 import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.QueueDefinition;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import java.util.List;
+import java.util.function.Function;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.orm.jpa.EntityManagerFactoryUtils;
 
 /** Jobs for a listener of Spring Boot. It runs in the benchmark's JVM, as db-scheduler does. */
 final class SpringJobs extends HandlerJobs {
@@ -19,14 +26,49 @@ final class SpringJobs extends HandlerJobs {
         }
     }
 
+    @QueueDefinition(name = "${jobs}_next")
+    record ListListener(JdbcTemplate jdbc, LockstepTemplate lockstep) {
+        @LockstepListener(queue = "${jobs}", concurrency = "" + AT_ONCE, messagesPerTransaction = "${jobs-per-list}")
+        void run(List<Message> messages) {
+            for (Message message : messages) {
+                jdbc.update("insert into " + message.queue() + " (job) values (?)", message.transactionId());
+                lockstep.push(message.queue() + "_next", message.as(String.class));
+            }
+        }
+    }
+
+    @AutoConfigurationPackage(basePackageClasses = JobRow.class)
+    @QueueDefinition(name = "${jobs}_next")
+    record JpaListener(EntityManagerFactory factory, LockstepTemplate lockstep) {
+        @LockstepListener(queue = "${jobs}", concurrency = "" + AT_ONCE, messagesPerTransaction = "${jobs-per-list}")
+        void run(List<Message> messages) {
+            EntityManager entities = EntityManagerFactoryUtils.getTransactionalEntityManager(factory);
+            for (Message message : messages) {
+                entities.persist(JobRow.of(message.queue(), message.transactionId()));
+                lockstep.push(message.queue() + "_next", message.as(String.class));
+            }
+        }
+    }
+
     private final ConfigurableApplicationContext application;
 
-    /** With no partitions it is a work queue. */
-    SpringJobs(Bench bench, String queue, int partitions, int perTransaction) {
+    private SpringJobs(Bench bench, String queue, int partitions, Function<Application, ConfigurableApplicationContext> start) {
         super(bench, queue, partitions);
-        application = new Application("http://localhost:" + bench.httpPort(), bench.postgres()).with("jobs", queue)
-            .with("lockstep.listener.messages-per-transaction", perTransaction)
-            .with("spring.datasource.hikari.maximum-pool-size", AT_ONCE + 2).start(Listener.class);
+        application = start.apply(new Application("http://localhost:" + bench.httpPort(), bench.postgres()).with("jobs", queue)
+            .with("spring.datasource.hikari.maximum-pool-size", AT_ONCE + 2));
+    }
+
+    /** With no partitions it is a work queue. */
+    static SpringJobs single(Bench bench, String queue, int partitions) {
+        return new SpringJobs(bench, queue, partitions, application -> application.start(Listener.class));
+    }
+
+    static SpringJobs lists(Bench bench, String queue, int perList) {
+        return new SpringJobs(bench, queue, 0, application -> application.with("jobs-per-list", perList).start(ListListener.class));
+    }
+
+    static SpringJobs withJpa(Bench bench, String queue, int perList) {
+        return new SpringJobs(bench, queue, 0, application -> application.withJpa().with("jobs-per-list", perList).start(JpaListener.class));
     }
 
     @Override

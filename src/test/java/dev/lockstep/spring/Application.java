@@ -71,7 +71,7 @@ public final class Application {
     }
 
     /** With the entity {@link Row}, and a pool without autocommit. */
-    Application withJpa() {
+    public Application withJpa() {
         return using("HibernateJpa").with("spring.datasource.hikari.auto-commit", false)
             .with("spring.jpa.properties.hibernate.xml_mapping_enabled", false)
             .with("spring.jpa.properties.jakarta.persistence.validation.mode", "none");

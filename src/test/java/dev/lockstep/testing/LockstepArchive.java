@@ -52,11 +52,11 @@ public final class LockstepArchive {
         return fileWith(built(), packageName);
     }
 
-    /** The same with the WAR of another build. */
-    public static Path fileWith(Path war, String packageName) {
+    /** The same with the WAR of another build, and maybe further packages. */
+    public static Path fileWith(Path war, String packageName, String... more) {
         Path file = Path.of(System.getProperty("test.build.directory"), "archives", packageName + ".war");
         file.getParent().toFile().mkdirs();
-        application(war).addPackage(packageName).as(ZipExporter.class).exportTo(file.toFile(), true);
+        application(war).addPackage(packageName).addPackages(false, more).as(ZipExporter.class).exportTo(file.toFile(), true);
         return file;
     }
 

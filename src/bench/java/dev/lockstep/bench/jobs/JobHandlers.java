@@ -105,10 +105,4 @@ public final class JobHandlers {
             }
         }
     }
-
-    /** For a work queue, with 16 messages in a transaction. */
-    @ApplicationScoped
-    @QueueHandler(queue = "jobs_shared", concurrency = 16, messagesPerTransaction = 16)
-    public static class Shared extends Job {
-    }
 }
