@@ -8,6 +8,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -313,6 +314,31 @@ class ArchitectureTest {
             }
         }
         assertEquals(List.of(writer + ".java"), writers);
+    }
+
+    /** Reads the sources of all modules. Each row of the table also names a test, which must exist. */
+    @Test
+    void onlyTheListedClassesTouchPrivateMembers() throws IOException {
+        Pattern access = Pattern.compile("[sS]etAccessible|makeAccessible|privateLookupIn|sun\\.misc\\.Unsafe");
+        Set<String> touching = new TreeSet<>();
+        Set<String> tests = new TreeSet<>();
+        try (var files = Files.walk(Paths.get("src"))) {
+            for (var file : files.filter(one -> one.toString().endsWith(".java") && !one.toString().contains("/target/")).toList()) {
+                String name = file.getFileName().toString().replace(".java", "");
+                if (file.startsWith("src/test") || file.startsWith("src/bench")) {
+                    tests.add(name);
+                } else if (access.matcher(Files.readString(file)).find()) {
+                    touching.add(name);
+                }
+            }
+        }
+        // these read the application's own payloads and call its own methods
+        touching.removeAll(Set.of("HiddenFields", "ListenerMethod"));
+        String section = Files.readString(Paths.get("docs/architecture.md")).split("### Private members of other libraries")[1].split("\n#")[0];
+        Map<String, String> listed = Pattern.compile("(?m)^\\| `(\\w+)` \\|.*\\| `(\\w+)`[^|]*\\|$").matcher(section).results()
+            .collect(Collectors.toMap(row -> row.group(1), row -> row.group(2)));
+        assertEquals(new TreeSet<>(listed.keySet()), touching);
+        assertTrue(tests.containsAll(listed.values()), listed::toString);
     }
 
     @Test

@@ -135,6 +135,10 @@ public final class DataSourceAdvice {
                 .getDeclaredField("mcf");
             field.setAccessible(true);
             return field.getType().getMethod("getPoolName").invoke(field.get(source));
+        } catch (NoSuchFieldException | NoSuchMethodException e) {
+            LOG.log(Level.WARNING, "This version of Payara does not tell the pool of a data source, so a second name of " + LOCKSTEP
+                + " is reported as another data source", e);
+            return source;
         } catch (ReflectiveOperationException | RuntimeException onAnotherServer) {
             return source;
         }

@@ -62,6 +62,9 @@ final class ParseErrorBodies {
             @SuppressWarnings("unchecked")
             AcceptingChannel<StreamConnection> channel = (AcceptingChannel<StreamConnection>) server.get(service);
             channel.getAcceptSetter().set(ChannelListeners.openListenerAdapter(describing ? describing(usual) : usual));
+        } catch (NoSuchFieldException | NoSuchMethodException | ClassCastException e) {
+            LOG.log(System.Logger.Level.WARNING, "The HTTP listener of this WildFly is not as expected, so requests that cannot be parsed"
+                + " get a 400 without a body", e);
         } catch (ReflectiveOperationException | RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "requests that cannot be parsed get a 400 without a body", e);
         }

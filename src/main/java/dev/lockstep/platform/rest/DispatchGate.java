@@ -2,9 +2,11 @@ package dev.lockstep.platform.rest;
 
 import jakarta.servlet.AsyncContext;
 import java.lang.reflect.Field;
+import java.lang.reflect.InaccessibleObjectException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -16,23 +18,35 @@ final class DispatchGate {
     /** Not a thread of the container: Payara remembers which thread has dispatched, and would mistake it in a later dispatch. */
     private static final Executor SOON = CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS, Runnable::run);
 
+    private static final String OF_PAYARA = "org.apache.catalina.connector.";
+    private static final String FLAG = "delayAsyncDispatchAndComplete";
+    private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
+
     private DispatchGate() {
     }
 
     /** Completes at once on other servers. */
     static CompletableFuture<Boolean> whenOpen(AsyncContext context) {
+        return context.getClass().getName().startsWith(OF_PAYARA) ? whenFlagIsDown(context) : CompletableFuture.completedFuture(true);
+    }
+
+    static CompletableFuture<Boolean> whenFlagIsDown(Object context) {
         CompletableFuture<Boolean> open = new CompletableFuture<>();
         try {
-            Field isReturning = context.getClass().getDeclaredField("delayAsyncDispatchAndComplete");
+            Field isReturning = context.getClass().getDeclaredField(FLAG);
             isReturning.setAccessible(true);
             poll(isReturning, context, open);
-        } catch (NoSuchFieldException otherServer) {
+        } catch (NoSuchFieldException | InaccessibleObjectException e) {
+            if (HAS_WARNED.compareAndSet(false, true)) {
+                System.getLogger(DispatchGate.class.getName()).log(System.Logger.Level.WARNING, "This version of Payara has no accessible "
+                    + context.getClass().getSimpleName() + "." + FLAG + ". A request that has waited for a lock may get no response", e);
+            }
             open.complete(true);
         }
         return open;
     }
 
-    private static void poll(Field isReturning, AsyncContext context, CompletableFuture<Boolean> open) {
+    private static void poll(Field isReturning, Object context, CompletableFuture<Boolean> open) {
         SOON.execute(() -> {
             try {
                 if (isReturning.getBoolean(context)) {
