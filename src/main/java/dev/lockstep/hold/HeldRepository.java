@@ -27,7 +27,7 @@ import org.postgresql.PGConnection;
 @ApplicationScoped
 public class HeldRepository extends PipelineRepository {
     /** {@code reset all} also undoes the isolation level that the pool has set, and Lockstep's statements need that level. */
-    private static final List<String> RESET_SESSION =
+    static final List<String> RESET_SESSION =
         List.of("reset role", "reset all", "set default_transaction_isolation = 'read committed'", "discard temp");
 
     /** Set after the claim. Without it PostgreSQL would free the cursor's lock as soon as a statement of the handler fails. */
