@@ -20,8 +20,8 @@ final class ClientDriver implements Driver, AutoCloseable {
     @Override
     public List<Variant> variants() {
         Variant plain = Variant.of(Trait.TRANSACTIONAL, Trait.RESULTS);
-        return Variant.onBothQueues(Variant.of(), plain, plain.with(Trait.PREFETCH), plain.with(Trait.SHARED),
-            plain.with(Trait.PREFETCH, Trait.SHARED));
+        return Variant.onBothQueues(Variant.of(), plain, plain.with(Trait.PREFETCH), plain.with(Trait.UNUSED_LIST_OPTION),
+            plain.with(Trait.PREFETCH, Trait.UNUSED_LIST_OPTION));
     }
 
     @Override

@@ -51,7 +51,7 @@ public final class SpringDriver implements Driver, AutoCloseable {
     @Override
     public List<Variant> variants() {
         Variant plain = Variant.of(Trait.TRANSACTIONAL, Trait.RESULTS, Trait.CALLBACKS);
-        Variant quick = plain.with(Trait.PREFETCH, Trait.SHARED);
+        Variant quick = plain.with(Trait.PREFETCH, Trait.UNUSED_LIST_OPTION);
         return Variant.onBothQueues(Variant.of(Trait.RESULTS),
             plain.with(Trait.PREFETCH), quick, plain.with(Trait.JPA), quick.with(Trait.JPA));
     }
@@ -59,7 +59,7 @@ public final class SpringDriver implements Driver, AutoCloseable {
     @Override
     public AutoCloseable start(Variant variant, Settings settings) {
         Listener declared = listener(!variant.has(Trait.TRANSACTIONAL) ? "regular"
-            : (variant.has(Trait.JPA) ? "jpa" : "jdbc") + (variant.has(Trait.SHARED) ? "Shared" : ""));
+            : (variant.has(Trait.JPA) ? "jpa" : "jdbc") + (variant.has(Trait.UNUSED_LIST_OPTION) ? "Shared" : ""));
         Subscription subscription = settings.subscription(variant).observer(declared.subscription().observer());
         return new Listener(declared.name(), subscription, declared.transactions(), declared.handler(), declared.interceptors())
             .start(context.getBean(LockstepClient.class));
