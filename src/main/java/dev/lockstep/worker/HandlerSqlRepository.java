@@ -4,6 +4,7 @@ import dev.lockstep.platform.database.PipelineRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -13,6 +14,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.hibernate.Session;
+import org.postgresql.PGConnection;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
 
 /** Runs the SQL of handlers on the connection of their transaction. */
 @ApplicationScoped
@@ -52,10 +56,18 @@ public class HandlerSqlRepository extends PipelineRepository {
         });
     }
 
+    /** A statement would begin another transaction, which has no guard against the handler's own commit. */
+    private static void requireOpenTransaction(Connection connection) throws SQLException {
+        if (connection.unwrap(PGConnection.class) instanceof BaseConnection driver && driver.getTransactionState() == TransactionState.IDLE) {
+            throw new IllegalStateException("the handler has ended its transaction with a commit or a rollback of its own");
+        }
+    }
+
     /** Throws an exception that does not mark the transaction for rollback, so that the handler can catch it. */
     private <T> T run(String sql, Object[] parameters, Work<T> work) {
         return entities.unwrap(Session.class).doReturningWork(connection -> {
             try (PreparedStatement statement = connection.prepareStatement(sql)) {
+                requireOpenTransaction(connection);
                 for (int i = 0; i < parameters.length; i++) {
                     statement.setObject(i + 1, parameters[i]);
                 }

@@ -1,12 +1,12 @@
 package dev.lockstep.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.internal.ListAdapter;
 import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.testing.Json;
 import dev.lockstep.worker.spi.HandlerContext;
 import dev.lockstep.worker.spi.HandlerRegistration;
 import dev.lockstep.worker.spi.HandlerResult;
+import dev.lockstep.worker.spi.ListAdapter;
 import dev.lockstep.worker.spi.ListHandler;
 import dev.lockstep.worker.spi.Message;
 import jakarta.transaction.TransactionSynchronizationRegistry;

@@ -1,6 +1,5 @@
 package dev.lockstep.worker.spi;
 
-import dev.lockstep.internal.ListAdapter;
 import dev.lockstep.internal.NoObservers;
 import jakarta.enterprise.concurrent.ContextService;
 import jakarta.enterprise.concurrent.ManagedTask;

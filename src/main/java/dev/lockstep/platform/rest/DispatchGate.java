@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -27,20 +28,25 @@ final class DispatchGate {
 
     /** Completes at once on other servers. */
     static CompletableFuture<Boolean> whenOpen(AsyncContext context) {
-        return context.getClass().getName().startsWith(OF_PAYARA) ? whenFlagIsDown(context) : CompletableFuture.completedFuture(true);
+        return context.getClass().getName().startsWith(OF_PAYARA) ? whenFlagIsDown(context, DispatchGate::warnOnce)
+            : CompletableFuture.completedFuture(true);
     }
 
-    static CompletableFuture<Boolean> whenFlagIsDown(Object context) {
+    private static void warnOnce(String text) {
+        if (HAS_WARNED.compareAndSet(false, true)) {
+            System.getLogger(DispatchGate.class.getName()).log(System.Logger.Level.WARNING, text);
+        }
+    }
+
+    static CompletableFuture<Boolean> whenFlagIsDown(Object context, Consumer<String> warning) {
         CompletableFuture<Boolean> open = new CompletableFuture<>();
         try {
             Field isReturning = context.getClass().getDeclaredField(FLAG);
             isReturning.setAccessible(true);
             poll(isReturning, context, open);
         } catch (NoSuchFieldException | InaccessibleObjectException e) {
-            if (HAS_WARNED.compareAndSet(false, true)) {
-                System.getLogger(DispatchGate.class.getName()).log(System.Logger.Level.WARNING, "This version of Payara has no accessible "
-                    + context.getClass().getSimpleName() + "." + FLAG + ". A request that has waited for a lock may get no response", e);
-            }
+            warning.accept("This version of Payara has no accessible " + context.getClass().getSimpleName() + "." + FLAG
+                + ". A request that has waited for a lock may get no response");
             open.complete(true);
         }
         return open;

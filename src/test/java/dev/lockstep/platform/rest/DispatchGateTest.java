@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.logging.Logger;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 class DispatchGateTest {
@@ -19,7 +19,7 @@ class DispatchGateTest {
     @Test
     void opensWhenThePreviousDispatchHasReturned() throws Exception {
         KnownContext context = new KnownContext();
-        CompletableFuture<Boolean> open = DispatchGate.whenFlagIsDown(context);
+        CompletableFuture<Boolean> open = DispatchGate.whenFlagIsDown(context, Assertions::fail);
         assertFalse(open.isDone());
 
         context.delayAsyncDispatchAndComplete = false;
@@ -27,17 +27,10 @@ class DispatchGateTest {
     }
 
     @Test
-    void warnsOnceIfTheFlagHasMoved() {
-        List<String> logged = new ArrayList<>();
-        Logger log = Logger.getLogger(DispatchGate.class.getName());
-        log.setFilter(line -> !logged.add(line.getLevel() + " " + line.getMessage()));
-        try {
-            assertTrue(DispatchGate.whenFlagIsDown(new Object()).isDone());
-            assertTrue(DispatchGate.whenFlagIsDown(new Object()).isDone());
-        } finally {
-            log.setFilter(null);
-        }
-        assertEquals(1, logged.size());
-        assertTrue(logged.get(0).matches("WARN.*Object.delayAsyncDispatchAndComplete.*"), logged::toString);
+    void warnsIfTheFlagHasMoved() {
+        List<String> warnings = new ArrayList<>();
+        assertTrue(DispatchGate.whenFlagIsDown(new Object(), warnings::add).isDone());
+        assertEquals(1, warnings.size());
+        assertTrue(warnings.get(0).contains("Object.delayAsyncDispatchAndComplete"), warnings::toString);
     }
 }
