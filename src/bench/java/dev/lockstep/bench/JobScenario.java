@@ -98,7 +98,8 @@ record JobScenario(String name, Side product, String against, Side other, Durati
             SERVERS.put(target, server);
             Path war = target.resolve("lockstep.war");
             String[] lists = hasLists(war) ? new String[] {ListHandlers.class.getPackageName()} : new String[0];
-            server.with("LOCKSTEP_POOL_MAX", "150").running(LockstepArchive.fileWith(war, JobHandlers.class.getPackageName(), lists)).start();
+            server.with("LOCKSTEP_POOL_MAX", "150")
+                .running(LockstepArchive.fileWith(war, JobHandlers.class.getPackageName(), lists)).start();
         }
         return Bench.of(options, server);
     }

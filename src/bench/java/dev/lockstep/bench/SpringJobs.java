@@ -68,7 +68,8 @@ final class SpringJobs extends HandlerJobs {
     }
 
     static SpringJobs withJpa(Bench bench, String queue, int perList) {
-        return new SpringJobs(bench, queue, 0, application -> application.withJpa().with("jobs-per-list", perList).start(JpaListener.class));
+        return new SpringJobs(bench, queue, 0,
+            application -> application.withJpa().with("jobs-per-list", perList).start(JpaListener.class));
     }
 
     @Override

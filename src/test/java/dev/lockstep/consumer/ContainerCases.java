@@ -51,7 +51,8 @@ public interface ContainerCases extends Cases {
                 .forEach(payload -> step.push(Push.to(run.queue, payload).partition(run.has(Trait.ORDERED) ? "p0" : null)));
             run.retryLimit(0).startWithLists().client.apply(step);
             run.assertCommitted("0@1", "1@1");
-            assertEquals(List.of("[\"no text\"]"), run.client.deadLetters(run.queue, 10, 0).stream().map(dead -> dead.payload().text()).toList());
+            assertEquals(List.of("[\"no text\"]"),
+                run.client.deadLetters(run.queue, 10, 0).stream().map(dead -> dead.payload().text()).toList());
         });
     }
 

@@ -40,7 +40,8 @@ public interface ListCases extends Cases {
             run.startWithLists().push(60, job -> "ok").assertCommitted(firstAttempts(60));
             assertEquals(60, run.calls().size());
             assertTrue(run.largestTransaction() <= Driver.MESSAGES_PER_TRANSACTION);
-            assertTrue(run.database.number("select count(distinct writer) from public.consumer_row where run = ? and job >= 0", run.id) < 30);
+            String transactions = "select count(distinct writer) from public.consumer_row where run = ? and job >= 0";
+            assertTrue(run.database.number(transactions, run.id) < 30);
         });
     }
 

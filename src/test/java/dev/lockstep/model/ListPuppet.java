@@ -61,7 +61,8 @@ final class ListPuppet implements ListHandler<Message> {
         for (Message message : messages) {
             Object call = InsideServer.work(parameter, message, context);
             calls.add(call);
-            HandlerResult own = results.computeIfAbsent(call, any -> script.hasNext() ? resultOf(script.next()) : HandlerResult.completed());
+            HandlerResult own =
+                results.computeIfAbsent(call, any -> script.hasNext() ? resultOf(script.next()) : HandlerResult.completed());
             result = result.equals(HandlerResult.completed()) ? own : result;
         }
         return result;

@@ -199,7 +199,8 @@ class NeighbourIT {
     }
 
     private double oldestCallSeconds() {
-        return broker.http().get("/metrics/prometheus").text().lines().filter(line -> line.startsWith("lockstep_worker_oldest_running_seconds"))
+        return broker.http().get("/metrics/prometheus").text().lines()
+            .filter(line -> line.startsWith("lockstep_worker_oldest_running_seconds"))
             .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ')))).max().orElseThrow();
     }
 
