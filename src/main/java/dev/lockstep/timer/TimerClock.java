@@ -30,7 +30,7 @@ public class TimerClock {
     private static final System.Logger LOG = System.getLogger(TimerClock.class.getName());
 
     @Resource
-    private TimerService ejbTimers;
+    TimerService ejbTimers;
 
     /** What a timeout does, by cell. */
     private final Map<String, Runnable> firings = new ConcurrentHashMap<>();
@@ -46,14 +46,15 @@ public class TimerClock {
     }
 
     /**
-     * Fires at a moment, unless a timeout comes before.
+     * Fires at a moment, unless a timeout comes before. Does nothing before the {@link #start} of the cell, because the job's first run
+     * finds what is due, and sets the next timeout.
      *
      * @param due by {@link System#nanoTime()}
      */
     public synchronized void ringBy(long due) {
         String cell = Cell.current().name();
         Long next = ringsAt.get(cell);
-        if (next != null && next - due <= 0) {
+        if (!firings.containsKey(cell) || next != null && next - due <= 0) {
             return;
         }
         try {
