@@ -11,22 +11,28 @@ import dev.lockstep.platform.security.PayloadCipher;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The statements that append decided messages to their locked partitions. */
 @NullMarked
 final class AppendRepository {
-    /** The partitions are locked. Instants are microseconds since 1970. */
+    /**
+     * The partitions are locked. Instants are microseconds since 1970. It is one update, because a second one makes PostgreSQL check the
+     * foreign key again, and lock the queue after its partition.
+     */
     private static final String GROW = """
         update lockstep.partition p
         set next_offset = a.next_offset, last_created_at = a.last_created_at,
             largest_message = greatest(p.largest_message, a.largest_message),
-            only_group_end = case when ? then a.next_offset else p.only_group_end end
+            only_group_end = case when ? then a.next_offset else p.only_group_end end,
+            expiring_end = case when a.has_ttl then a.next_offset else p.expiring_end end
         from (select i.id, i.next_offset, timestamptz 'epoch' + i.last_created_at * interval '1 microsecond' as last_created_at,
-                  i.largest_message
-              from unnest(?, ?, ?, ?) as i (id, next_offset, last_created_at, largest_message)
+                  i.largest_message, i.has_ttl
+              from unnest(?, ?, ?, ?, ?) as i (id, next_offset, last_created_at, largest_message, has_ttl)
               offset 0) a
         cross join lateral %s newest
         where p.ctid = newest.place""".formatted(Newest.narrow("lockstep.partition", "id", "a.id"));
@@ -54,13 +60,6 @@ final class AppendRepository {
           transaction_id, payload, encrypted, limit_key, trace_id, producer_sub, trace_context, headers, priority, ttl, pushed_at,
           window_from, replay_of, only_group)""";
 
-    /** The partitions are locked, and have grown by messages with a time to live. */
-    private static final String MARK_EXPIRING = """
-        update lockstep.partition p
-        set expiring_end = p.next_offset
-        from unnest(?) as a (id) cross join lateral %s newest
-        where p.ctid = newest.place""".formatted(Newest.narrow("lockstep.partition", "id", "a.id"));
-
     /** The partitions are locked. Retention takes the same lock before it stops checking an empty partition. */
     private static final String EXPECT_EXPIRY = """
         insert into lockstep.retention_due (partition_id, due_at)
@@ -81,11 +80,6 @@ final class AppendRepository {
         if (!decision.appends().isEmpty() && !decision.isAppended()) {
             append(pipeline, tenant, decision, cipher);
         }
-        List<Long> withTtl = decision.appends().stream().filter(append -> append.message().attributes().ttlMillis() != null)
-            .map(append -> append.partition().id()).distinct().toList();
-        if (!withTtl.isEmpty()) {
-            pipeline.update(MARK_EXPIRING, SqlArray.bigints(withTtl));
-        }
         List<Long> expiring = decision.expiring();
         if (!expiring.isEmpty()) {
             pipeline.update(EXPECT_EXPIRY, SqlArray.bigints(expiring));
@@ -98,10 +92,13 @@ final class AppendRepository {
             .map(append -> append.message().storedPayload(tenant, append.messageId(), append.partition().encrypts(), cipher)).toList();
         List<byte[]> texts = payloads.stream().map(StoredPayload::utf8).toList();
         Map<Long, Long> largest = largest(appends, texts);
+        Set<Long> withTtl = appends.stream().filter(append -> append.message().attributes().ttlMillis() != null)
+            .map(append -> append.partition().id()).collect(Collectors.toSet());
         pipeline.update(GROW, appends.get(0).message().attributes().onlyGroup() != null,
             SqlArray.bigints(decision.tails(), Tail::partitionId), SqlArray.bigints(decision.tails(), Tail::nextOffset),
             SqlArray.bigints(decision.tails(), Tail::lastCreatedAt),
-            SqlArray.bigints(decision.tails(), tail -> largest.get(tail.partitionId())));
+            SqlArray.bigints(decision.tails(), tail -> largest.get(tail.partitionId())),
+            SqlArray.booleans(decision.tails(), tail -> withTtl.contains(tail.partitionId())));
         List<NewMessage> messages = appends.stream().map(Append::message).toList();
         boolean areBasic = messages.stream().allMatch(message -> message.attributes().isBasic());
         pipeline.update(areBasic ? APPEND_BASIC : APPEND_ANY, (areBasic ? Written.BASIC : Written.STORED).parameters(messages,

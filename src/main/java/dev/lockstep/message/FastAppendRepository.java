@@ -90,7 +90,7 @@ public class FastAppendRepository extends PipelineRepository {
 
     private static boolean isPlain(NewMessage message) {
         return !message.isDelayed() && message.messageId() == null && message.encryption() == NewMessage.Encryption.AS_QUEUE
-            && message.payload().length() <= MAX_CHARACTERS;
+            && message.attributes().ttlMillis() == null && message.payload().length() <= MAX_CHARACTERS;
     }
 
     private Supplier<PushState> load(Pipeline pipeline, UUID tenant, NewMessage message) {

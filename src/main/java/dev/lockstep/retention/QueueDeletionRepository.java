@@ -44,6 +44,8 @@ public class QueueDeletionRepository extends PipelineRepository {
     // keeps new partitions and registrations out; after the cursors, because a step that holds one may be about to add a partition
     private static final String LOCK_QUEUE = "select id from lockstep.queue where tenant = ? and name = ? for update";
 
+    private static final String TRY_QUEUE = LOCK_QUEUE + " skip locked";
+
     // last: once they are locked, no push is under way
     private static final String LOCK_PARTITIONS = """
         select p.id
@@ -86,14 +88,28 @@ public class QueueDeletionRepository extends PipelineRepository {
     record LockedQueue(long id, List<CursorKey> cursors, List<Long> partitionIds) {
     }
 
+    /**
+     * A transaction that holds a partition may still need its queue, for the check of a foreign key: at a second update of the partition, or
+     * for a dead letter. So this waits for the partitions without the queue, and keeps them if the queue is free then. If it is not, somebody
+     * is adding to the queue and may need a partition next, so it gives them back and waits for the queue first.
+     */
     Optional<LockedQueue> lock(UUID tenant, String name) {
         Pipeline pipeline = new Pipeline();
         AckGateRepository.close(pipeline, tenant, name, null);
         Rows<CursorKey> cursors = pipeline.query(LOCK_CURSORS,
             row -> new CursorKey(row.getLong("partition_id"), row.getString("consumer_group")), tenant, name);
-        Rows<Long> queue = pipeline.query(LOCK_QUEUE, row -> row.getLong("id"), tenant, name);
-        Rows<Long> partitions = pipeline.query(LOCK_PARTITIONS, row -> row.getLong("id"), tenant, name);
+        pipeline.command("savepoint lockstep_partitions");
+        pipeline.query(LOCK_PARTITIONS, row -> true, tenant, name);
+        Rows<Boolean> free = pipeline.query(TRY_QUEUE, row -> true, tenant, name);
         run(pipeline);
+        Pipeline rest = new Pipeline();
+        if (free.count() == 0) {
+            rest.command("rollback to savepoint lockstep_partitions");
+        }
+        rest.command("release savepoint lockstep_partitions");
+        Rows<Long> queue = rest.query(LOCK_QUEUE, row -> row.getLong("id"), tenant, name);
+        Rows<Long> partitions = rest.query(LOCK_PARTITIONS, row -> row.getLong("id"), tenant, name);
+        run(rest);
         return queue.first().map(id -> new LockedQueue(id, cursors.list(), partitions.list()));
     }
 

@@ -20,7 +20,8 @@
  * <p>Locks: partitions only, in the order of their ids, skipping locked ones. A partition that stays locked gets a transaction of its own
  * that waits for it. Cursors are moved only if nothing locks them. So no transaction ever waits for two locks.
  *
- * <p>The deletion of a queue locks cursors by (partition id, group), then the queue, then partitions by id, as every other writer does. Ids
+ * <p>The deletion of a queue locks cursors by (partition id, group), then the queue and its partitions by id. While the queue is
+ * free, it waits for the partitions first, because their holders may need the queue for a foreign key. Ids
  * of partitions are never used again, so the messages of a deleted queue can be deleted later, in small transactions.
  */
 package dev.lockstep.retention;

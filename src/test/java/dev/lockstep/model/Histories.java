@@ -1,9 +1,11 @@
 package dev.lockstep.model;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.model.History.Consumers;
 import dev.lockstep.testing.Http;
+import dev.lockstep.testing.TestDatabase;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,10 +36,13 @@ final class Histories {
      * @param withRights whether the server asks for tokens, and has rights per queue
      */
     static void compare(Consumers consumers, boolean withFunctions, boolean withRights) throws InterruptedException, ExecutionException {
+        long deadlocks = TestDatabase.deadlocksOfTestServer();
         List<String> failures = failures(consumers, withFunctions, withRights);
         failures.forEach(System.out::println);
         assertTrue(failures.isEmpty(), () -> failures.size() + " histories disagree, and the output has them all. The shortest is "
             + failures.stream().min(Comparator.comparingInt(String::length)).orElseThrow());
+        // a retry hides them from the histories
+        assertEquals(deadlocks, TestDatabase.deadlocksOfTestServer(), "deadlocks; the log of PostgreSQL has their statements");
     }
 
     private static List<String> failures(Consumers consumers, boolean withFunctions, boolean withRights)
