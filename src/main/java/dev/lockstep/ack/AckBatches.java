@@ -3,6 +3,7 @@ package dev.lockstep.ack;
 import dev.lockstep.ack.AckResponses.ItemResponse;
 import dev.lockstep.platform.batch.BatchCommitter;
 import dev.lockstep.platform.batch.Lanes;
+import dev.lockstep.platform.contention.LockWait;
 import dev.lockstep.platform.idempotency.IdempotencyKey;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
 import dev.lockstep.platform.security.CallRights;
@@ -41,6 +42,10 @@ public class AckBatches {
         if (call.acks().isEmpty()) {
             return call.responses(List.of());
         }
+        return LockWait.inLine(call.footprint(), () -> commit(call));
+    }
+
+    private List<ItemResponse> commit(AckCall call) {
         Optional<List<ItemResponse>> responses = call.fitsBatch() ? batches.commit(call) : Optional.empty();
         return responses.orElseGet(() -> calls.commit(call, () -> acks.ack(call)));
     }

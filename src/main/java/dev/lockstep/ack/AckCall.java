@@ -1,6 +1,7 @@
 package dev.lockstep.ack;
 
 import dev.lockstep.ack.AckResponses.ItemResponse;
+import dev.lockstep.platform.contention.Footprint;
 import dev.lockstep.platform.idempotency.IdempotencyKey;
 import dev.lockstep.platform.idempotency.KeyedCall;
 import dev.lockstep.platform.security.CallRights;
@@ -51,6 +52,10 @@ public record AckCall(UUID tenant, CallRights rights, List<Ack> items, List<Ack>
     @Override
     public Collection<?> conflicts() {
         return Stream.concat(acks.stream().flatMap(OpenAcks::conflicts).distinct(), Stream.ofNullable(key).map(IdempotencyKey::text)).toList();
+    }
+
+    Footprint footprint() {
+        return Footprint.of(tenant, List.of(), acks.stream().flatMap(OpenAcks::conflicts).toList());
     }
 
     @Override

@@ -66,14 +66,12 @@ public final class LongLockRepository {
         return Optional.ofNullable(ack.leaseId()).flatMap(LeaseId::parse).map(LeaseId::token).orElse(null);
     }
 
-    /** The rollback gives back the locks, so they need no order, and restores the limit of waits. */
+    /** A probe keeps no locks, so they need no order. */
     private static void probe(Pipeline pipeline, List<CursorKey> cursors, SqlArray tokens, String open, SqlArray messages,
                               Duration patience) {
-        pipeline.command("savepoint lockstep_probe");
-        pipeline.waitAtMost(patience);
-        pipeline.query(CURSORS, row -> true, Cursors.partitions(cursors), Cursors.groups(cursors), tokens);
-        pipeline.query(open, row -> true, Cursors.partitions(cursors), Cursors.groups(cursors), tokens, messages);
-        pipeline.command("rollback to savepoint lockstep_probe");
-        pipeline.command("release savepoint lockstep_probe");
+        pipeline.probe(patience, () -> {
+            pipeline.query(CURSORS, row -> true, Cursors.partitions(cursors), Cursors.groups(cursors), tokens);
+            pipeline.query(open, row -> true, Cursors.partitions(cursors), Cursors.groups(cursors), tokens, messages);
+        });
     }
 }

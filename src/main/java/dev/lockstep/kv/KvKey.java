@@ -1,7 +1,9 @@
 package dev.lockstep.kv;
 
+import dev.lockstep.step.KeyOperation;
 import dev.lockstep.step.KeyOperation.SingleKey;
 import java.util.Comparator;
+import java.util.List;
 
 /** A key in its namespace. The order is that in which the database sorts and locks: by the UTF-8 bytes of both names. */
 public record KvKey(String namespace, String key) implements Comparable<KvKey> {
@@ -12,6 +14,11 @@ public record KvKey(String namespace, String key) implements Comparable<KvKey> {
     /** The key that the operation names. */
     public static KvKey of(SingleKey operation) {
         return new KvKey(operation.namespace(), operation.key());
+    }
+
+    /** The keys that the operations write. */
+    public static List<KvKey> writtenBy(List<KeyOperation> operations) {
+        return operations.stream().filter(KeyOperation.Write.class::isInstance).map(write -> of((KeyOperation.Write) write)).toList();
     }
 
     @Override

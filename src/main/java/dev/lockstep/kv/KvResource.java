@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.contention.Footprint;
+import dev.lockstep.platform.contention.LockWait;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
@@ -170,11 +172,12 @@ public class KvResource {
             requireNotPaused(key);
         }
         Caller caller = currentCaller.get();
+        Footprint keys = Footprint.overwriting(caller.tenant(), KvKey.writtenBy(operations));
         try {
-            return KvRoutes.ok(calls.commit(key, () -> {
+            return KvRoutes.ok(LockWait.inLine(keys, () -> calls.commit(key, () -> {
                 List<KeyResult> results = service.apply(caller, operations);
                 return form.apply(IntStream.range(0, results.size()).mapToObj(i -> KvResponse.of(operations.get(i), results.get(i))).toList());
-            }));
+            })));
         } catch (StepRefusedException e) {
             return KvRoutes.ok(Failed.of(operations, e.precondition()));
         }

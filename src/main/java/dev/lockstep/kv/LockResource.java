@@ -6,6 +6,8 @@ import dev.lockstep.kv.LockOperations.Operation;
 import dev.lockstep.kv.LockOperations.Result;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.contention.Footprint;
+import dev.lockstep.platform.contention.LockWait;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
@@ -41,6 +43,9 @@ public class LockResource {
     record Results(List<Result> results) {
     }
 
+    private record LockName(String name) {
+    }
+
     @Inject
     private LockService service;
     @Inject
@@ -59,13 +64,19 @@ public class LockResource {
             switches.require(Switch.KV);
             List<Operation> operations = parse(KvRoutes.operations(body), KvLimits.ofRoutes(settings));
             Caller caller = currentCaller.get();
-            List<Result> results = new ArrayList<>();
-            for (Operation operation : operations) {
-                int index = results.size();
-                results.add(transactions.retry(() -> service.apply(caller, index, operation)));
-            }
-            return KvRoutes.ok(new Results(results));
+            List<LockName> changed =
+                operations.stream().filter(operation -> operation.action() != Action.GET).map(operation -> new LockName(operation.name())).toList();
+            return KvRoutes.ok(LockWait.inLine(Footprint.overwriting(caller.tenant(), changed), () -> applyEach(caller, operations)));
         });
+    }
+
+    private Results applyEach(Caller caller, List<Operation> operations) {
+        List<Result> results = new ArrayList<>();
+        for (Operation operation : operations) {
+            int index = results.size();
+            results.add(transactions.retry(() -> service.apply(caller, index, operation)));
+        }
+        return new Results(results);
     }
 
     /** @throws Refusal for the first operation that is invalid */

@@ -5,6 +5,7 @@ import dev.lockstep.platform.batch.BatchCommitter;
 import dev.lockstep.platform.batch.Lanes;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.contention.LockWait;
 import dev.lockstep.platform.idempotency.IdempotencyKey;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
 import dev.lockstep.platform.security.Caller;
@@ -45,6 +46,10 @@ public class PushBatches {
      */
     public List<ItemResponse> push(Caller caller, TraceContext trace, List<Push> items, IdempotencyKey key) {
         PushCall call = PushCall.of(caller, trace, items, settings.number(Setting.ENTRY_MAX_BYTES)).with(key);
+        return LockWait.inLine(call.footprint(), () -> commit(call));
+    }
+
+    private List<ItemResponse> commit(PushCall call) {
         Optional<List<ItemResponse>> responses = call.fitsBatch() && known.holdsAllOf(call.tenant(), call.fitting())
             ? batches.commit(call) : Optional.empty();
         return responses.orElseGet(() -> alone(call));

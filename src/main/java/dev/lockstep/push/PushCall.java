@@ -3,6 +3,7 @@ package dev.lockstep.push;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.message.PartitionName;
 import dev.lockstep.message.PushDecision.Result;
+import dev.lockstep.platform.contention.Footprint;
 import dev.lockstep.platform.idempotency.IdempotencyKey;
 import dev.lockstep.platform.idempotency.KeyedCall;
 import dev.lockstep.platform.security.Caller;
@@ -68,6 +69,10 @@ public record PushCall(UUID tenant, List<NewMessage> messages, Set<PartitionName
     @Override
     public Collection<?> locks() {
         return Stream.concat(fitting().stream().map(NewMessage::target), Stream.ofNullable(key).map(IdempotencyKey::text)).toList();
+    }
+
+    Footprint footprint() {
+        return Footprint.of(tenant, List.of(), fitting().stream().map(NewMessage::target).toList());
     }
 
     @Override

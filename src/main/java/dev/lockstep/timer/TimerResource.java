@@ -6,6 +6,8 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.contention.Footprint;
+import dev.lockstep.platform.contention.LockWait;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.LimitRefusal;
@@ -48,6 +50,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /** The timers routes (contract section D.1). */
 @Path("/api/v1/timers")
@@ -145,14 +148,18 @@ public class TimerResource {
                 calls.check(key, () -> switches.require(Switch.TIMERS_SCHEDULE));
             }
             warnings.add(caller.get().tenant(), timers, List.of());
-            return Response.ok(calls.commit(key, () -> new Results(service.apply(caller.get(), timers).stream().map(TimerResponse::of).toList())))
-                .build();
+            return Response.ok(commit(key, timers.stream().map(timer -> new TimerKey(timer.queue(), timer.timerKey())).toList(),
+                () -> new Results(service.apply(caller.get(), timers).stream().map(TimerResponse::of).toList()))).build();
         } catch (LimitRefusal refusal) {
             return ErrorResponse.of(refusal.code(), refusal.getMessage());
         } catch (Refusal refusal) {
             return refusal.code() == ErrorCode.FORBIDDEN ? ErrorResponse.of(refusal.code(), refusal.getMessage())
                 : ErrorResponse.response(refusal.code(), Error.of(refusal));
         }
+    }
+
+    private <R> R commit(IdempotencyKey key, List<TimerKey> changed, Supplier<R> change) {
+        return LockWait.inLine(Footprint.overwriting(caller.get().tenant(), changed), () -> calls.commit(key, change));
     }
 
     private IdempotencyKey idempotencyKey(byte[] body) {
@@ -194,7 +201,7 @@ public class TimerResource {
             Duration delay = requests.readKnown(body, Move.class).delay(TimerParser.Limits.of(settings).maxDelayMillis());
             IdempotencyKey idempotencyKey = idempotencyKey(body);
             calls.check(idempotencyKey, () -> switches.require(Switch.TIMERS_SCHEDULE));
-            return Response.ok(calls.commit(idempotencyKey, () -> TimerResponse.of(service.move(caller.get(), key, delay)))).build();
+            return Response.ok(commit(idempotencyKey, List.of(key), () -> TimerResponse.of(service.move(caller.get(), key, delay)))).build();
         } catch (Refusal refusal) {
             return ErrorResponse.response(refusal.code(), Error.of(refusal));
         }
@@ -209,7 +216,7 @@ public class TimerResource {
     public TimerResponse cancel(@Context UriInfo uri, @QueryParam("txn") String txn) {
         TimerKey key = permitted(Right.OPERATE, uri);
         List<Timer> cancel = List.of(new Timer.Cancel(key.queue(), key.timerKey(), txn));
-        return calls.commit(idempotencyKey(null), () -> TimerResponse.of(service.apply(caller.get(), cancel).get(0)));
+        return commit(idempotencyKey(null), List.of(key), () -> TimerResponse.of(service.apply(caller.get(), cancel).get(0)));
     }
 
     /** Reads a timer. */

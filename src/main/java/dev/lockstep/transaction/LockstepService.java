@@ -2,7 +2,6 @@ package dev.lockstep.transaction;
 
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.contention.LockWaits;
-import dev.lockstep.platform.database.Planner;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.platform.security.Caller;
@@ -18,6 +17,7 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.List;
 import java.util.function.Function;
 
 /** Steps of Java code in the same server. A step joins the caller's transaction, or gets its own. */
@@ -33,7 +33,7 @@ public class LockstepService implements Lockstep {
     @Inject
     private StepBatches batches;
     @Inject
-    private Planner planner;
+    private JoinedSteps joined;
     @Inject
     private StepRules rules;
     @Inject
@@ -85,10 +85,7 @@ public class LockstepService implements Lockstep {
             case Status.STATUS_NO_TRANSACTION -> commit(call);
             case Status.STATUS_MARKED_ROLLBACK -> throw new StepFailedException(ErrorCode.RETRY.wireName(),
                 "the transaction that the step is to join is marked for rollback", true, false, null);
-            default -> {
-                planner.share();
-                yield steps.apply(call);
-            }
+            default -> joined.run(List.of(call), () -> steps.apply(call));
         };
     }
 

@@ -2,6 +2,7 @@ package dev.lockstep.transaction;
 
 import dev.lockstep.platform.batch.BatchCommitter;
 import dev.lockstep.platform.batch.Lanes;
+import dev.lockstep.platform.contention.LockWait;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
 import dev.lockstep.pop.PopCall;
@@ -48,15 +49,19 @@ public class StepBatches {
      */
     public Outcome commit(StepCall call) {
         try {
-            Optional<Outcome> outcome = call.fitsBatch() && known.holdsAllOf(call.tenant(), call.messages()) ? batches.commit(call)
-                : Optional.empty();
-            return outcome.isPresent() ? outcome.get().tell() : commitAlone(call);
+            return LockWait.inLine(call.footprint(), () -> commitInTurn(call));
         } catch (StepRefusedException e) {
             if (history.isOn()) {
                 record(call, e);
             }
             throw e;
         }
+    }
+
+    private Outcome commitInTurn(StepCall call) {
+        Optional<Outcome> outcome = call.fitsBatch() && known.holdsAllOf(call.tenant(), call.messages()) ? batches.commit(call)
+            : Optional.empty();
+        return outcome.isPresent() ? outcome.get().tell() : commitAlone(call);
     }
 
     /** The transaction of the step has rolled back, so this needs another. */

@@ -2,9 +2,11 @@ package dev.lockstep.transaction;
 
 import dev.lockstep.ack.OpenAcks;
 import dev.lockstep.append.Origin;
+import dev.lockstep.cursor.CursorLockRepository.NamedCursor;
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.kv.KvKey;
 import dev.lockstep.message.NewMessage;
+import dev.lockstep.platform.contention.Footprint;
 import dev.lockstep.platform.idempotency.IdempotencyKey;
 import dev.lockstep.platform.idempotency.KeyedCall;
 import dev.lockstep.platform.security.CallRights;
@@ -16,6 +18,7 @@ import dev.lockstep.step.KeyOperation;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.Timer;
+import dev.lockstep.timer.TimerKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -41,9 +44,6 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
     /** A batch does not make a larger step cheaper. */
     static final int MAX_BATCHED_PARTS = 40;
     static final int MAX_BATCHED_CHARACTERS = 65_536;
-
-    private record TimerName(String queue, String timerKey) {
-    }
 
     /** @param trace the trace that the pushed messages continue, or null */
     public static StepCall of(Caller caller, Step step, TraceContext trace) {
@@ -184,8 +184,7 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
     public List<Object> conflicts() {
         List<Object> conflicts = new ArrayList<>(NewMessage.conflicts(messages));
         acks.stream().flatMap(OpenAcks::conflicts).forEach(conflicts::add);
-        step.keys().stream().filter(KeyOperation.Write.class::isInstance).forEach(write -> conflicts.add(KvKey.of((KeyOperation.Write) write)));
-        step.timers().forEach(timer -> conflicts.add(new TimerName(timer.queue(), timer.timerKey())));
+        conflicts.addAll(keysAndTimers());
         if (pop != null) {
             conflicts.addAll(pop.cursors());
         }
@@ -204,6 +203,24 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
             locks.addAll(pop.call().locks());
         }
         return locks;
+    }
+
+    Footprint footprint() {
+        List<Object> overwritten = keysAndTimers();
+        step.positions().forEach(position -> overwritten.add(new NamedCursor(position.queue(), position.partition(), position.consumerGroup())));
+        List<Object> others = new ArrayList<>();
+        messages.forEach(message -> others.add(message.target()));
+        acks.stream().flatMap(OpenAcks::conflicts).forEach(others::add);
+        if (pop != null) {
+            others.add(List.of(pop.target(), pop.request().group()));
+        }
+        return Footprint.of(tenant(), overwritten, others);
+    }
+
+    private List<Object> keysAndTimers() {
+        List<Object> written = new ArrayList<>(KvKey.writtenBy(step.keys()));
+        step.timers().forEach(timer -> written.add(new TimerKey(timer.queue(), timer.timerKey())));
+        return written;
     }
 
     /** Without the popped messages. */

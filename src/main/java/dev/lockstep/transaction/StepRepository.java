@@ -31,6 +31,7 @@ import dev.lockstep.timer.TimerRepository;
 import dev.lockstep.timer.TimerState;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -161,6 +162,16 @@ public class StepRepository extends PipelineRepository {
         Supplier<TimerState> due = cancels ? loadTimers(pipeline, tenant, allTimers) : first;
         run(pipeline);
         return new State(keys.get(), due.get(), held.get(), List.of(), partitions);
+    }
+
+    /** Sets the {@code lock_timeout} for the rest of the transaction, and returns the former one. Zero is no limit. */
+    Duration replaceLockTimeout(Duration limit) {
+        Pipeline pipeline = new Pipeline();
+        Rows<Long> former = pipeline.call("select (extract(epoch from current_setting('lock_timeout')::interval) * 1000)::bigint",
+            row -> row.getLong(1));
+        pipeline.waitAtMost(limit);
+        run(pipeline);
+        return Duration.ofMillis(former.list().get(0));
     }
 
     static <T> List<T> all(List<StepCall> calls, Function<StepCall, List<T>> part) {

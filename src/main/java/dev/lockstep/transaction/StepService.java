@@ -34,6 +34,7 @@ import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -108,6 +109,11 @@ public class StepService {
     /** Only takes the locks of a step. Steps that together have all its parts must follow in the same transaction. */
     public void lock(StepCall call) {
         steps.lock(call);
+    }
+
+    /** Sets the {@code lock_timeout} for the rest of the current transaction, and returns the former one. */
+    public Duration replaceLockTimeout(Duration limit) {
+        return steps.replaceLockTimeout(limit);
     }
 
     /**

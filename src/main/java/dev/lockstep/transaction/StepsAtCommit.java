@@ -37,6 +37,8 @@ public class StepsAtCommit {
     @Inject
     private StepService steps;
     @Inject
+    private JoinedSteps joined;
+    @Inject
     private Detours detours;
     @Inject
     private Planner planner;
@@ -67,10 +69,12 @@ public class StepsAtCommit {
 
     private void applyAtCommit() {
         try {
-            if (!Boolean.TRUE.equals(transaction.getResource(WITH_HANDLER))) {
-                List<StepCall> calls = fewest(take());
-                lockTogether(calls);
-                calls.forEach(steps::apply);
+            if (!Boolean.TRUE.equals(transaction.getResource(WITH_HANDLER)) && !waiting().isEmpty()) {
+                joined.run(waiting(), () -> {
+                    List<StepCall> calls = fewest(take());
+                    lockTogether(calls);
+                    return calls.stream().map(steps::apply).toList();
+                });
             }
         } catch (RuntimeException e) {
             throw StepFailures.ofJoined(e);

@@ -8,6 +8,7 @@ import dev.lockstep.message.MemberHeader;
 import dev.lockstep.message.PartitionRights;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.connection.ClientConnection;
+import dev.lockstep.platform.contention.LockWait;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.LimitRefusal;
@@ -159,7 +160,8 @@ public class TransactionResource {
 
     private Response commitAndPop(StepCall call, StepPop asked) {
         try {
-            return ok(commitWith(asked, call));
+            // the preparation of the pop may wait for a lock too
+            return ok(LockWait.inLine(call.with(asked).footprint(), () -> commitWith(asked, call)));
         } catch (RepeatedCallException e) {
             // what the first call popped may have been released since
             PopResponse next = commitWith(asked, StepCall.of(call.caller(), new Step(), null)).pop();

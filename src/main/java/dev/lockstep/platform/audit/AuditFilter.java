@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.connection.ClientAddress;
+import dev.lockstep.platform.contention.Footprint;
 import dev.lockstep.platform.contention.LockWait;
+import dev.lockstep.platform.contention.LockWaits;
 import dev.lockstep.platform.contention.PostponedException;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
@@ -21,12 +23,14 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
+import jakarta.ws.rs.container.ResourceInfo;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.UriInfo;
 import jakarta.ws.rs.ext.Provider;
 import jakarta.ws.rs.ext.ReaderInterceptor;
 import jakarta.ws.rs.ext.ReaderInterceptorContext;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -58,13 +62,33 @@ public class AuditFilter implements ContainerRequestFilter, ContainerResponseFil
     private CurrentCaller caller;
     @Inject
     private Settings settings;
+    @Inject
+    private LockWaits lockWaits;
     @Context
     private HttpServletRequest servletRequest;
+    @Context
+    private ResourceInfo resource;
 
     /** The servlet's request is at hand only now: a switch answers the pops that wait, and RESTEasy then forgets the request of this thread. */
     @Override
     public void filter(ContainerRequestContext request) {
         request.setProperty(ADDRESS, ClientAddress.of(servletRequest, settings));
+        Class<?> route = resource.getResourceClass();
+        lockWaits.beginChange(() -> Footprint.overwriting(caller.get().tenant(), List.of(List.of(route, target(request)))));
+    }
+
+    /** What the request changes, so that changes of the same thing keep their order. */
+    private static Set<String> target(ContainerRequestContext request) {
+        UriInfo uri = request.getUriInfo();
+        Set<String> names = new HashSet<>();
+        uri.getPathParameters(false).values().forEach(names::addAll);
+        NAMES.forEach(name -> names.addAll(uri.getQueryParameters().getOrDefault(name, List.of())));
+        addNames(names, body(request));
+        return names;
+    }
+
+    private static JsonNode body(ContainerRequestContext request) {
+        return request.getProperty(BODY) instanceof byte[] bytes ? withoutPayload(bytes) : NullNode.instance;
     }
 
     @Override
@@ -81,13 +105,14 @@ public class AuditFilter implements ContainerRequestFilter, ContainerResponseFil
         if (status == PostponedException.STATUS || status >= 400 && status < 500 && !isPartlyDone) {
             return;
         }
+        LockWait.endChange();
         // by the response, because any body may have a field of this name
         if (JSON.valueToTree(response.getEntity()).path("dryRun").asBoolean()) {
             return;
         }
         UriInfo uri = request.getUriInfo();
         String query = uri.getRequestUri().getRawQuery();
-        JsonNode body = request.getProperty(BODY) instanceof byte[] bytes ? withoutPayload(bytes) : NullNode.instance;
+        JsonNode body = body(request);
         String action = cut(request.getMethod() + " " + uri.getRequestUri().getRawPath());
         String detail = cut((query == null ? "" : "?" + query + " ") + (body.isNull() ? "" : body));
         Caller by = caller.get();

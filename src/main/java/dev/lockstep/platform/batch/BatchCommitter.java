@@ -61,7 +61,7 @@ public final class BatchCommitter<C extends BatchedCall, R> {
         if (lanes.isInTransaction()) {
             throw new IllegalStateException("this thread has an open transaction, so it cannot take part in a batch");
         }
-        if (LockWait.isRetry()) {
+        if (LockWait.hasMetLock()) {
             return Optional.empty();
         }
         CallQueue<C, R> queue = queues.get(Math.floorMod(call.kind().hashCode(), QUEUES));

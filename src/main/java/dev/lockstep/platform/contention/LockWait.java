@@ -1,7 +1,5 @@
 package dev.lockstep.platform.contention;
 
-import dev.lockstep.platform.contention.LockWaitQueue.Place;
-import dev.lockstep.platform.contention.LockWaitQueue.WakeReason;
 import dev.lockstep.platform.database.DatabaseException;
 import dev.lockstep.platform.database.DatabaseFailure;
 import java.time.Duration;
@@ -28,8 +26,13 @@ public final class LockWait {
     private final LockWaitQueue queue;
     private final boolean isGet;
     private Mode mode;
+    /** What the transactions outside of {@link #inLine} lock. */
+    private Supplier<Footprint> otherRows;
     private byte @Nullable [] body;
     private @Nullable Place place;
+    /** Whether {@link #inLine} has taken the place. Then the end of a transaction does not give it up. */
+    private boolean isPlaceOfWrite;
+    private boolean isInLine;
     private WakeReason wakeReason = WakeReason.RETRY;
     private boolean isPostponed;
     private boolean hasCommitted;
@@ -38,10 +41,11 @@ public final class LockWait {
     private boolean isShort;
     private @Nullable Duration timeout;
 
-    LockWait(LockWaitQueue queue, Mode mode, boolean isGet) {
+    LockWait(LockWaitQueue queue, Mode mode, boolean isGet, Footprint footprint) {
         this.queue = queue;
         this.mode = mode;
         this.isGet = isGet;
+        this.otherRows = () -> footprint;
     }
 
     public static @Nullable LockWait current() {
@@ -59,6 +63,26 @@ public final class LockWait {
         return call == null || call.isAttempting ? transaction.get() : call.run(transaction, isRepeatable);
     }
 
+    /**
+     * Runs the transactions of a write, or its batch, when its turn has come in the {@link Lines} of its rows. Must not be called inside a
+     * transaction.
+     *
+     * @throws PostponedException if the whole request has to run again
+     */
+    public static <T> T inLine(Footprint footprint, Supplier<T> write) {
+        LockWait call = CURRENT.get();
+        return call == null || call.isInLine ? write.get() : call.runInLine(footprint, write);
+    }
+
+    /** Says that the request has made its change. What it writes from now on waits in no line. */
+    public static void endChange() {
+        LockWait call = CURRENT.get();
+        if (call != null) {
+            call.otherRows = () -> Footprint.UNKNOWN;
+            call.leave(false);
+        }
+    }
+
     /** The {@code lock_timeout} for the current transaction; null for that of the session. */
     public static @Nullable Duration timeout() {
         LockWait call = CURRENT.get();
@@ -71,15 +95,23 @@ public final class LockWait {
         return call != null && call.isAttempting && call.isShort;
     }
 
-    /** Whether the call has met a held lock. A batch would meet it again. */
+    /** Whether the call has waited in the queue, so that a request may be running once more. */
     public static boolean isRetry() {
-        return !waited().isZero();
+        LockWait call = CURRENT.get();
+        return call != null && call.place != null && call.place.waits > 0;
     }
 
-    /** The time since the first attempt that met a held lock; zero if none has. */
+    /** Whether the call has met a held lock. A batch would meet it again. */
+    public static boolean hasMetLock() {
+        LockWait call = CURRENT.get();
+        return call != null && call.place != null && call.place.hasMetLock;
+    }
+
+    /** The time since the call has taken its place; zero if it has not waited in the queue. */
     public static Duration waited() {
         LockWait call = CURRENT.get();
-        return call == null || call.place == null ? Duration.ZERO : call.place.waited();
+        return call == null || call.place == null || call.place.waits == 0 ? Duration.ZERO
+            : Duration.ofNanos(call.queue.now() - call.place.since);
     }
 
     /** A GET locks no entities. */
@@ -94,10 +126,10 @@ public final class LockWait {
         return call != null && call.hasCommitted;
     }
 
-    /** Says that a statement has run into a timeout of its own. If that is the longer one, the failure is final. */
-    public static void exceeded(Duration own) {
+    /** Says that a statement has run into a timeout of its own, and not into that of the call. The failure is then final. */
+    public static void exceededOwnTimeout() {
         LockWait call = CURRENT.get();
-        if (call != null && call.timeout != null && own.compareTo(call.timeout) > 0) {
+        if (call != null) {
             call.isShort = false;
         }
     }
@@ -151,6 +183,10 @@ public final class LockWait {
         leave(false);
     }
 
+    void beginChange(Supplier<Footprint> rows) {
+        otherRows = rows;
+    }
+
     <T> T during(Supplier<T> call) {
         keepThread();
         LockWait outer = CURRENT.get();
@@ -163,35 +199,88 @@ public final class LockWait {
         }
     }
 
+    private <T> T runInLine(Footprint footprint, Supplier<T> write) {
+        if (place != null && !place.footprint.equals(footprint)) {
+            leave(true);
+        }
+        isInLine = true;
+        isPlaceOfWrite = true;
+        try {
+            return holdingPlace(false, () -> {
+                takeTurn(() -> footprint);
+                return write.get();
+            });
+        } finally {
+            isInLine = false;
+        }
+    }
+
     private <T> T run(Supplier<T> transaction, boolean isRepeatable) {
         // a request that runs again needs its place for the transaction that it was postponed at
-        boolean keepsPlace = isRepeatable && place != null;
-        boolean gotLocks = false;
+        boolean keepsPlace = isPlaceOfWrite || isRepeatable && (place != null || otherRows.get().isExact());
         boolean postpones = false;
         try {
-            T result = repeat(transaction);
-            gotLocks = true;
+            T result = holdingPlace(keepsPlace, () -> repeat(transaction));
             hasCommitted |= !isRepeatable;
             return result;
-        } catch (RuntimeException e) {
-            postpones = e instanceof PostponedException;
-            gotLocks = !isTimeout(e);
+        } catch (PostponedException e) {
+            postpones = true;
             throw e;
         } finally {
-            if (!postpones && !keepsPlace) {
-                leave(gotLocks);
-            }
             if (!postpones && !isRepeatable) {
                 keepThread();
             }
         }
     }
 
+    /** Gives up the place afterwards, unless the call keeps it or is postponed. */
+    private <T> T holdingPlace(boolean keepsPlace, Supplier<T> work) {
+        boolean gotLocks = false;
+        boolean postpones = false;
+        try {
+            T result = work.get();
+            gotLocks = true;
+            return result;
+        } catch (RuntimeException e) {
+            postpones = e instanceof PostponedException;
+            gotLocks = !isTimeout(e) && wakeReason != WakeReason.REFUSED;
+            throw e;
+        } finally {
+            if (!postpones && !keepsPlace) {
+                leave(gotLocks);
+            }
+        }
+    }
+
+    /** Takes a place unless the call has one, and returns it once the call may go on. */
+    private Place takeTurn(Supplier<Footprint> footprint) {
+        Place own = place;
+        if (own == null) {
+            own = queue.enter(footprint.get());
+            place = own;
+            if (!queue.awaitTurnBriefly(own)) {
+                waitInQueue(own);
+            }
+        }
+        return switch (wakeReason) {
+            case PERMIT, RETRY -> own;
+            case EXPIRED -> throw expiry();
+            case REFUSED -> throw DatabaseException.tooManyWaits();
+        };
+    }
+
+    private void waitInQueue(Place own) {
+        if (mode == Mode.POSTPONE) {
+            throw new PostponedException();
+        }
+        wakeReason = queue.await(own, mode == Mode.BLOCK_REQUEST, 0).join();
+    }
+
     private <T> T repeat(Supplier<T> transaction) {
-        while (wakeReason == WakeReason.RETRY || wakeReason == WakeReason.PERMIT) {
-            long start = queue.now();
+        while (true) {
+            Place own = takeTurn(otherRows);
             try {
-                return attempt(transaction);
+                return attempt(own, transaction);
             } catch (RuntimeException e) {
                 if (!DatabaseFailure.isLockTimeout(e)) {
                     throw e;
@@ -203,23 +292,19 @@ public final class LockWait {
                     throw e;
                 }
             }
-            Place own = place == null ? queue.placeFrom(start) : place;
-            place = own;
-            if (mode == Mode.POSTPONE) {
-                throw new PostponedException();
-            }
-            wakeReason = queue.await(own, mode == Mode.BLOCK_REQUEST, 0).join();
+            queue.noteLock(own);
+            waitInQueue(own);
         }
-        throw wakeReason == WakeReason.EXPIRED ? expiry() : DatabaseException.tooManyWaits();
     }
 
-    private <T> T attempt(Supplier<T> transaction) {
-        boolean hasAcquired = wakeReason != WakeReason.PERMIT && queue.tryAcquire();
+    /** A permit that the call has waited for stays with its place. */
+    private <T> T attempt(Place own, Supplier<T> transaction) {
+        boolean hasAcquired = wakeReason != WakeReason.PERMIT && queue.tryAcquire(own);
         boolean gotLocks = true;
         try {
             isAttempting = true;
             isShort = wakeReason != WakeReason.PERMIT && !hasAcquired;
-            timeout = isShort ? queue.shortTimeout() : timeLeft();
+            timeout = isShort ? queue.shortTimeout(own) : timeLeft();
             return transaction.get();
         } catch (RuntimeException e) {
             gotLocks = !isTimeout(e);
@@ -228,7 +313,7 @@ public final class LockWait {
             isAttempting = false;
             timeout = null;
             if (hasAcquired) {
-                queue.release(gotLocks);
+                queue.release(own, gotLocks);
             }
         }
     }
@@ -251,6 +336,7 @@ public final class LockWait {
 
     private void leave(boolean gotLocks) {
         Place own = place;
+        isPlaceOfWrite = false;
         if (own != null) {
             place = null;
             wakeReason = WakeReason.RETRY;

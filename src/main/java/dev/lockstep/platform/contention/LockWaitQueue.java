@@ -6,28 +6,29 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The permits to wait in the database, and the calls that wait for one. The oldest call gets the next permit. Its lock may be free long
- * before that, so a few calls at a time also try again without a permit.
+ * The permits to wait in the database, and the calls that wait for one or for their turn in the {@link Lines}. Of the calls that need a
+ * row, one at most has a permit. The oldest call that follows no other gets the next one. Its lock may be free long before that, so a few
+ * such calls at a time also try again without a permit.
  */
 @NullMarked
 final class LockWaitQueue {
-    /** Longer than the waits at a row that is merely busy. The queue is stalled if no permit has come back for so long. */
+    /** Longer than the waits at a row that is merely busy. The permits, or a line, are stalled if they have not moved for so long. */
     static final Duration USUAL_TIMEOUT = Duration.ofMillis(250);
     static final Duration STALLED_TIMEOUT = Duration.ofMillis(10);
+    /** Longer than a slow commit. */
+    private static final long STUCK_NANOS = Duration.ofSeconds(1).toNanos();
     private static final long FIRST_PAUSE_NANOS = Duration.ofMillis(20).toNanos();
     private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(2).toNanos();
-
-    /** Why a call leaves the queue. */
-    enum WakeReason { PERMIT, RETRY, EXPIRED, REFUSED }
 
     /**
      * The most that waiting may take.
@@ -38,35 +39,15 @@ final class LockWaitQueue {
     record Limits(int permits, int calls, int threads, long bytes, Duration time) {
     }
 
-    /** A call's place, which it keeps over its attempts. */
-    final class Place {
-        private final long number = numbers.incrementAndGet();
-        private final long since;
-        private CompletableFuture<WakeReason> wakeReason = new CompletableFuture<>();
-        private long queuedAt;
-        private int attempts;
-        private boolean holdsThread;
-        private long bytes;
-        private boolean hasPermit;
-
-        private Place(long since) {
-            this.since = since;
-        }
-
-        Duration waited() {
-            return Duration.ofNanos(now() - since);
-        }
-    }
-
     private final Limits limits;
     private final LongSupplier clock;
     private final Executor nextTick;
-    private final AtomicLong numbers = new AtomicLong();
-    private final NavigableSet<Place> queued =
-        new TreeSet<>(Comparator.<Place>comparingLong(place -> place.since).thenComparingLong(place -> place.number));
+    private final Lines lines = new Lines();
+    private final NavigableSet<Place> queued = new TreeSet<>(Lines.BY_ARRIVAL);
     private final Set<Place> retrying = new HashSet<>();
     /** Calls are woken outside the monitor. */
     private final List<Runnable> wakeUps = new ArrayList<>();
+    private long arrivals;
     private int freePermits;
     private int threads;
     private long bytes;
@@ -94,28 +75,67 @@ final class LockWaitQueue {
         return queued.size() + retrying.size();
     }
 
-    /** Passes no waiting call, because a permit is free only while none waits. */
-    synchronized boolean tryAcquire() {
-        if (freePermits == 0) {
-            return false;
-        }
-        freePermits--;
-        movedAt = now();
-        return true;
+    /** Puts a call at the end of its lines. It must {@link #leave}. */
+    synchronized Place enter(Footprint footprint) {
+        Place place = new Place(++arrivals, now(), footprint);
+        lines.add(place);
+        return place;
     }
 
-    /** Returns the permit of {@link #tryAcquire}. */
-    void release(boolean gotLocks) {
-        change(() -> takeBack(gotLocks));
+    /**
+     * Whether the call follows no other. Behind calls that are running it waits briefly in its thread, which costs less than to be queued.
+     * Behind a queued call it does not, because that one may need the thread.
+     */
+    boolean awaitTurnBriefly(Place place) {
+        CompletableFuture<Boolean> timeout = null;
+        try {
+            while (true) {
+                Optional<Place> ahead;
+                synchronized (this) {
+                    ahead = lines.ahead(place);
+                    if (ahead.isEmpty() || lines.hasDelayed(place) || timeout != null && timeout.isDone()) {
+                        return ahead.isEmpty();
+                    }
+                }
+                if (timeout == null) {
+                    timeout = new CompletableFuture<Boolean>().completeOnTimeout(true, USUAL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+                }
+                CompletableFuture.anyOf(ahead.get().left, timeout).join();
+            }
+        } finally {
+            if (timeout != null) {
+                timeout.complete(false);
+            }
+        }
+    }
+
+    /** Whether the call has a permit now. It passes no waiting call, because a permit is free only while none of them may have it. */
+    synchronized boolean tryAcquire(Place place) {
+        if (!place.hasPermit && mayHavePermit(place)) {
+            movedAt = now();
+            grant(place);
+        }
+        return place.hasPermit;
+    }
+
+    /** Returns the call's permit, if it has one. */
+    void release(Place place, boolean gotLocks) {
+        change(() -> {
+            if (takeBack(place, gotLocks) || lines.hasDelayed(place)) {
+                advance();
+            }
+        });
     }
 
     /** How long a transaction without a permit waits for a lock. */
-    synchronized Duration shortTimeout() {
-        return isStalled() ? STALLED_TIMEOUT : USUAL_TIMEOUT;
+    synchronized Duration shortTimeout(Place place) {
+        boolean isStalled = freePermits == 0 && isStalled() || lines.isStillSince(place, now() - USUAL_TIMEOUT.toNanos());
+        return isStalled ? STALLED_TIMEOUT : USUAL_TIMEOUT;
     }
 
-    Place placeFrom(long since) {
-        return new Place(since);
+    /** Says that an attempt of the call has run into its short timeout. */
+    synchronized void noteLock(Place place) {
+        lines.noteLock(place);
     }
 
     /** Queues a call. Beyond a limit the oldest is refused, so that one held row cannot shut out the calls that want others. */
@@ -125,16 +145,19 @@ final class LockWaitQueue {
             retrying.remove(place);
             place.wakeReason = wakeReason;
             place.queuedAt = now();
-            place.attempts++;
             place.holdsThread = holdsThread;
             place.bytes = bodyBytes;
+            place.isFollowing = !place.hasMetLock || lines.ahead(place).isPresent();
+            lines.noteQueued(place);
+            lines.holdUpIfStuck(place, now() - STUCK_NANOS);
             queued.add(place);
             threads += holdsThread ? 1 : 0;
             bytes += bodyBytes;
             if (isClosed) {
                 wake(place, WakeReason.EXPIRED);
+            } else {
+                advance(place);
             }
-            grantPermits();
             refuseExcess();
             keepTicking();
         });
@@ -144,13 +167,19 @@ final class LockWaitQueue {
     /** Gives up a place, and its permit if it has one. May be repeated. */
     void leave(Place place, boolean gotLocks) {
         change(() -> {
+            if (place.hasLeft) {
+                return;
+            }
+            place.hasLeft = true;
             dequeue(place);
             retrying.remove(place);
-            if (place.hasPermit) {
-                place.hasPermit = false;
-                takeBack(gotLocks);
+            boolean concernsOthers = takeBack(place, gotLocks) || !queued.isEmpty() && lines.hasDelayed(place);
+            lines.remove(place, gotLocks, now());
+            if (concernsOthers) {
+                advance();
             }
         });
+        place.left.complete(null);
     }
 
     /** Ends all waits, and later ones at once. */
@@ -175,19 +204,45 @@ final class LockWaitQueue {
         return now() - movedAt >= USUAL_TIMEOUT.toNanos();
     }
 
-    private void takeBack(boolean gotLocks) {
+    private boolean mayHavePermit(Place place) {
+        return freePermits > 0 && !lines.hasPermit(place);
+    }
+
+    private void grant(Place place) {
+        freePermits--;
+        lines.setPermit(place, true);
+    }
+
+    /** Returns whether that was the only permit to be had. */
+    private boolean takeBack(Place place, boolean gotLocks) {
+        if (!place.hasPermit) {
+            return false;
+        }
         if (gotLocks) {
             movedAt = now();
         }
-        freePermits++;
-        grantPermits();
+        lines.setPermit(place, false);
+        return ++freePermits == 1;
     }
 
-    private void grantPermits() {
-        while (freePermits > 0 && !queued.isEmpty()) {
-            freePermits--;
-            queued.first().hasPermit = true;
-            wake(queued.first(), WakeReason.PERMIT);
+    private void advance() {
+        for (Place place = queued.isEmpty() ? null : queued.first(); place != null; place = queued.higher(place)) {
+            advance(place);
+        }
+    }
+
+    /** Wakes a queued call if it can have a permit, or if its turn has just come. */
+    private void advance(Place place) {
+        boolean wasFollowing = place.isFollowing;
+        place.isFollowing = wasFollowing && lines.ahead(place).isPresent();
+        if (place.isFollowing) {
+            return;
+        }
+        if (place.hasMetLock && mayHavePermit(place)) {
+            grant(place);
+            wake(place, WakeReason.PERMIT);
+        } else if (wasFollowing) {
+            wake(place, WakeReason.RETRY);
         }
     }
 
@@ -214,19 +269,21 @@ final class LockWaitQueue {
     private void tick() {
         isTicking = false;
         keepTicking();
-        while (!queued.isEmpty() && queued.first().waited().compareTo(limits.time()) >= 0) {
+        long now = now();
+        while (!queued.isEmpty() && now - queued.first().since >= limits.time().toNanos()) {
             wake(queued.first(), WakeReason.EXPIRED);
         }
-        List<Place> due = queued.stream().filter(this::isDue).sorted(Comparator.comparingInt(place -> place.attempts))
+        queued.forEach(place -> lines.holdUpIfStuck(place, now - STUCK_NANOS));
+        List<Place> due = queued.stream().filter(this::isDue).sorted(Comparator.comparingInt(place -> place.waits))
             .limit(Math.max(1, limits.permits() / 2) - retrying.size()).toList();
         retrying.addAll(due);
         due.forEach(place -> wake(place, WakeReason.RETRY));
     }
 
-    /** A queue that moves will soon have a permit for the call. */
+    /** While all permits are taken and come back in turn, there will soon be one for the call. */
     private boolean isDue(Place place) {
-        long pause = isStalled() ? Math.max(FIRST_PAUSE_NANOS, place.queuedAt - place.since) : MAX_PAUSE_NANOS;
-        return now() - place.queuedAt >= Math.min(pause, MAX_PAUSE_NANOS);
+        long pause = freePermits == 0 && !isStalled() ? MAX_PAUSE_NANOS : Math.max(FIRST_PAUSE_NANOS, place.queuedAt - place.since);
+        return !place.isFollowing && now() - place.queuedAt >= Math.min(pause, MAX_PAUSE_NANOS);
     }
 
     private void wake(Place place, WakeReason why) {

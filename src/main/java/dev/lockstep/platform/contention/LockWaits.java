@@ -14,9 +14,15 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public class LockWaits {
     private static final int MAX_CALLS = 1000;
     private static final int SHARE_OF_POOLS = 4;
+    private static final int SHARE_FOR_JOINED_CALLS = 2;
     private static final int SHARE_OF_HEAP = 8;
     private static final long TICK_MILLIS = 20;
 
@@ -40,51 +47,83 @@ public class LockWaits {
     private Metrics metrics;
 
     /** Created by the first call, because a server that is starting does not report the size of its pool. */
-    private volatile @Nullable LockWaitQueue queue;
+    private volatile @Nullable Waits waits;
+
+    private record Waits(LockWaitQueue queue, JoinedCalls joined) {
+    }
 
     void start(@Observes @Initialized(ApplicationScoped.class) Object started) {
-        metrics.gauge("lockstep.lock.waits", "Calls that wait for a lock without a connection", () -> queue == null ? 0 : queue().size());
+        metrics.gauge("lockstep.lock.waits", "Calls that wait for a lock outside the database",
+            () -> waits == null ? 0 : queue().size() + waits().joined().waiting());
     }
 
     void stop(@Observes @Priority(Interceptor.Priority.APPLICATION) @BeforeDestroyed(ApplicationScoped.class) Object stopping) {
-        if (queue != null) {
+        if (waits != null) {
             queue().close();
         }
     }
 
     /** For the HTTP request of this thread, until {@link LockWait#detach}. A request that runs again has its state already. */
-    public void beginRequest(boolean isGet) {
+    public void beginRequest(boolean isGet, String path) {
         if (LockWait.current() == null) {
-            new LockWait(queue(), Mode.POSTPONE, isGet).attach();
+            new LockWait(queue(), Mode.POSTPONE, isGet, Footprint.ofPath(path)).attach();
         }
+    }
+
+    /** The same for a request whose transactions all change these rows, until {@link LockWait#endChange}. */
+    public void beginChange(Supplier<Footprint> rows) {
+        beginRequest(false, "");
+        Objects.requireNonNull(LockWait.current()).beginChange(rows);
     }
 
     /** Runs a call of Java code that has no transaction. It waits in the caller's thread. */
     public <T> T inCallersThread(Supplier<T> call) {
-        return new LockWait(queue(), Mode.BLOCK_CALLER, false).during(call);
+        return new LockWait(queue(), Mode.BLOCK_CALLER, false, Footprint.UNKNOWN).during(call);
     }
 
     /** Runs a call that is repeated anyway. Instead of joining the queue, it fails. */
     public <T> T withoutQueueing(Supplier<T> call) {
-        return new LockWait(queue(), Mode.FAIL, false).during(call);
+        return new LockWait(queue(), Mode.FAIL, false, Footprint.UNKNOWN).during(call);
+    }
+
+    /**
+     * Runs writes inside the transaction of an application ({@link JoinedCalls}).
+     *
+     * @param mayHoldRows whether that transaction has written rows of Lockstep before
+     * @param work is given the {@code lock_timeout} that it has to set, if any
+     */
+    public <T> T inCallersTransaction(List<Footprint> writes, boolean mayHoldRows, Function<Optional<Duration>, T> work) {
+        Set<Object> rows = writes.stream().flatMap(write -> write.rows().stream()).collect(Collectors.toSet());
+        return waits().joined().run(rows, mayHoldRows, work);
     }
 
     private LockWaitQueue queue() {
-        LockWaitQueue known = queue;
+        return waits().queue();
+    }
+
+    private Waits waits() {
+        Waits known = waits;
         return known == null ? create() : known;
     }
 
-    private synchronized LockWaitQueue create() {
-        LockWaitQueue known = queue;
+    private synchronized Waits create() {
+        Waits known = waits;
         if (known == null) {
             int connections = pool.use().map(ConnectionPool.Use::max).orElseGet(() -> (int) settings.number(Setting.POOL_MAX));
             int threads = (int) settings.number(Setting.HTTP_THREADS);
-            long millis = Math.min(LockWait.SESSION_TIMEOUT.toMillis(), settings.number(Setting.STATEMENT_TIMEOUT_MS));
-            known = new LockWaitQueue(new LockWaitQueue.Limits(Math.max(1, Math.min(connections, threads) / SHARE_OF_POOLS), MAX_CALLS,
-                threads / SHARE_OF_POOLS, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP, Duration.ofMillis(millis)),
+            Duration time = Duration.ofMillis(Math.min(LockWait.SESSION_TIMEOUT.toMillis(), settings.number(Setting.STATEMENT_TIMEOUT_MS)));
+            LockWaitQueue queue = new LockWaitQueue(new LockWaitQueue.Limits(Math.max(1, Math.min(connections, threads) / SHARE_OF_POOLS),
+                MAX_CALLS, threads / SHARE_OF_POOLS, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP, time),
                 System::nanoTime, CompletableFuture.delayedExecutor(TICK_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
-            queue = known;
+            known = new Waits(queue, new JoinedCalls(Math.max(1, connections / SHARE_FOR_JOINED_CALLS), time,
+                callers -> hasRoom(connections, callers), System::nanoTime));
+            waits = known;
         }
         return known;
+    }
+
+    /** If the server does not report the use of its pool, each caller is taken to have a connection. */
+    private boolean hasRoom(int connections, int callers) {
+        return pool.use().map(ConnectionPool.Use::available).orElse(connections - callers) >= Math.max(1, connections / SHARE_OF_POOLS);
     }
 }

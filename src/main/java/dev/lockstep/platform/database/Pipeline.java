@@ -1,9 +1,11 @@
 package dev.lockstep.platform.database;
 
+import dev.lockstep.platform.contention.LockWait;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.sql.Types;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,6 +25,7 @@ import java.util.List;
  */
 public final class Pipeline {
     private static final String READ_ONLY_SERVER = "25006";
+    private static final String UNDO_PROBE = "rollback to savepoint lockstep_probe";
 
     private final Planner.Mode planning;
     private final List<Object> parameters = new ArrayList<>();
@@ -30,7 +33,7 @@ public final class Pipeline {
     private boolean isFollowed;
     private boolean readsTables;
     private boolean setsIsolationLevel;
-    private Duration lockTimeout = Duration.ZERO;
+    private boolean hasProbe;
 
     private record Result<T>(String sql, Object[] values, Rows<T> rows, RowReader<T> reader) {
         void take(PreparedStatement statement) throws SQLException {
@@ -83,17 +86,24 @@ public final class Pipeline {
     public void waitAtMost(Duration limit) {
         // Citus passes this on to its workers, but not set_config
         update("set local lock_timeout = " + limit.toMillis());
-        lockTimeout = limit;
+    }
+
+    /**
+     * Adds statements that find out whether locks are free, and keep none. If they wait for longer than the patience, the call fails as
+     * {@link DatabaseFailure#LOCKED} and is not tried again. The statements behind them have the former limit.
+     */
+    public void probe(Duration patience, Runnable addStatements) {
+        command("savepoint lockstep_probe");
+        waitAtMost(patience);
+        addStatements.run();
+        command(UNDO_PROBE);
+        command("release savepoint lockstep_probe");
+        hasProbe = true;
     }
 
     /** Puts {@link IsolationLevel#SET} in front of all statements, also of the planner's. */
     void setIsolationLevel() {
         setsIsolationLevel = true;
-    }
-
-    /** What {@link #waitAtMost} has set, or zero. */
-    Duration lockTimeout() {
-        return lockTimeout;
     }
 
     /** For a transaction that all nodes wait for: the database ends it if this node sends nothing for ten seconds. */
@@ -146,6 +156,7 @@ public final class Pipeline {
         parameters.addAll(0, first.parameters);
         results.addAll(0, first.results);
         readsTables |= first.readsTables;
+        hasProbe |= first.hasProbe;
     }
 
     /** Divides the statements, with what the planner needs around them, into queries of JPA: several in one only if none returns rows. */
@@ -214,7 +225,20 @@ public final class Pipeline {
             if (READ_ONLY_SERVER.equals(e.getSQLState())) {
                 drop(connection);
             }
+            if (hasProbe && LockWait.isShort() && DatabaseFailure.isLockTimeout(e) && endedInProbe(connection)) {
+                LockWait.exceededOwnTimeout();
+            }
             throw new DatabaseException(e);
+        }
+    }
+
+    /** The error does not say which statement has failed, but the savepoint exists only during the probe. */
+    private static boolean endedInProbe(Connection connection) {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(UNDO_PROBE);
+            return true;
+        } catch (SQLException noSavepoint) {
+            return false;
         }
     }
 

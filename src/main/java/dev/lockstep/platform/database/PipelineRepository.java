@@ -116,14 +116,10 @@ public abstract class PipelineRepository {
             limit.waitAtMost(LockWait.timeout());
             pipeline.startWith(limit);
         }
-        long start = System.nanoTime();
         try {
             unguarded.unwrap(Session.class).doWork(connection -> pipeline.runOn(connection, schema, planner));
         } catch (DatabaseException e) {
             FullDisk.note(e);
-            if (System.nanoTime() - start >= pipeline.lockTimeout().toNanos()) {
-                LockWait.exceeded(pipeline.lockTimeout());
-            }
             throw e;
         }
     }

@@ -80,6 +80,14 @@ public class Planner {
         }
     }
 
+    /**
+     * Returns {@code column = value} for a join that must look up each row by the index that begins with this column. With a plain equality,
+     * PostgreSQL also considers reading that whole index in order, and does so if its statistics say that the table is empty.
+     */
+    public static String lookUp(String column, String value) {
+        return column + " = any (array[" + value + "])";
+    }
+
     /** Says that from here on the current transaction also runs SQL of an application. */
     public void share() {
         transaction.putResource(Planner.class, SHARED);
@@ -90,7 +98,8 @@ public class Planner {
         return makesSettings() && transaction.getResource(Planner.class) == SHARED;
     }
 
-    boolean isShared() {
+    /** Whether the current transaction also runs SQL of an application. */
+    public boolean isShared() {
         return transaction.getResource(Planner.class) == SHARED || isBorrowed();
     }
 

@@ -94,7 +94,7 @@ public class InputFilter implements ContainerRequestFilter, ContainerResponseFil
     public void filter(ContainerRequestContext request) {
         Route route = routes.computeIfAbsent(resource.getResourceMethod(), Route::of);
         if (route.isOwn()) {
-            lockWaits.beginRequest(HttpMethod.GET.equals(request.getMethod()));
+            lockWaits.beginRequest(HttpMethod.GET.equals(request.getMethod()), CurrentRequest.http().getRequestURI());
         }
         UriInfo uri = request.getUriInfo();
         request.setProperty(CALL, new Call(route, Warnings.begin(route.destructive(), route.destructive() == null ? Map.of() : path(uri))));

@@ -36,8 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ArquillianTest
 @RunAsClient
 class HeldRowsIT {
-    /** A quarter of the pool. */
-    private static final int PERMITS = 8;
+    /** Of the calls that need one row. */
+    private static final int IN_DATABASE = 1;
     /** More than may wait in the database and in their threads together. */
     private static final int CALLS = 28;
     private static final String OF_QUEUE = "lockstep.partition p join lockstep.queue q on q.id = p.queue_id and q.name = ?";
@@ -149,13 +149,14 @@ class HeldRowsIT {
         broker.push(name, "p", "first", 0);
         Map<String, String> slow = Map.of(SlowDispatches.HEADER, "yes");
         try (Connection holder = hold(PARTITION, name)) {
-            List<CompletableFuture<Response>> calls = IntStream.range(0, PERMITS + 2).mapToObj(i ->
-                http.sendAsync("POST", "/api/v1/push", Map.of("items", List.of(Broker.item(name, "p", null, i))), slow)).toList();
+            // each has a partition of its own too, so none follows another, and all try again and again
+            List<CompletableFuture<Response>> calls = IntStream.range(0, 10).mapToObj(i -> http.sendAsync("POST", "/api/v1/push",
+                Map.of("items", List.of(Broker.item(name, "p", null, i), Broker.item(name, "p" + i, null, i))), slow)).toList();
             await(() -> Integer.parseInt(http.send("GET", "/api/v1/me", null, slow).header(SlowDispatches.HEADER)) > 0);
             holder.rollback();
 
             await(() -> calls.stream().allMatch(CompletableFuture::isDone));
-            assertEquals(Map.of(201, PERMITS + 2L), statuses(calls.stream().map(CompletableFuture::join).toList()));
+            assertEquals(Map.of(201, 10L), statuses(calls.stream().map(CompletableFuture::join).toList()));
         }
     }
 
@@ -174,7 +175,7 @@ class HeldRowsIT {
     void aCallThatHasCommittedAPartDoesNotRunAgain() throws SQLException {
         long token = http.post("/api/v1/locks", List.of(acquire(name))).json().at("/results/0/token").asLong();
 
-        List<Response> calls = whileHeld("select from lockstep.kv where starts_with(key, ?) for update", PERMITS + 4,
+        List<Response> calls = whileHeld("select from lockstep.kv where starts_with(key, ?) for update", 12,
             i -> post("locks", List.of(acquire(i + name), Map.of("op", "release", "name", name, "token", token))));
 
         calls.forEach(call -> assertTrue(call.json().at("/results/0/acquired").asBoolean(), call::text));
@@ -187,9 +188,9 @@ class HeldRowsIT {
         broker.push(other, "p", "first", 0);
         try (Connection holder = hold(PARTITION, name); Connection brief = hold(PARTITION, other)) {
             List<CompletableFuture<Response>> calls = IntStream.range(0, CALLS).mapToObj(i -> push(name, i)).toList();
-            awaitQueued(CALLS - PERMITS);
+            awaitQueued(CALLS - IN_DATABASE);
             CompletableFuture<Response> last = push(other, 0);
-            awaitQueued(CALLS - PERMITS + 1);
+            await(() -> database.number("select count(*) from pg_locks where not granted") > IN_DATABASE);
 
             brief.rollback();
 
@@ -206,11 +207,11 @@ class HeldRowsIT {
         broker.push(name, "p", "first", 0);
         try (Connection holder = hold(PARTITION, name)) {
             Http many = http.overNewConnections();
-            List<Response> pushes = IntStream.range(0, PERMITS + 1000 + 3)
+            List<Response> pushes = IntStream.range(0, IN_DATABASE + 1000 + 3)
                 .mapToObj(i -> many.sendAsync("POST", "/api/v1/push", Map.of("items", List.of(Broker.item(name, "p", "t" + i, i)))))
                 .toList().stream().map(CompletableFuture::join).toList();
 
-            assertEquals(Map.of(429, 3L, 503, PERMITS + 1000L), statuses(pushes));
+            assertEquals(Map.of(429, 3L, 503, IN_DATABASE + 1000L), statuses(pushes));
             pushes.forEach(push -> assertEquals("1", push.header("Retry-After")));
             holder.rollback();
         }
@@ -243,9 +244,9 @@ class HeldRowsIT {
     private List<Response> whileHeld(String lock, int count, IntFunction<CompletableFuture<Response>> call) throws SQLException {
         try (Connection holder = hold(lock, name)) {
             List<CompletableFuture<Response>> calls = IntStream.range(0, count).mapToObj(call).toList();
-            awaitQueued(count - PERMITS);
+            awaitQueued(count - IN_DATABASE);
             await(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() "
-                + "and (wait_event_type = 'Lock' or wait_event = 'PgSleep')") <= PERMITS);
+                + "and (wait_event_type = 'Lock' or wait_event = 'PgSleep')") <= IN_DATABASE);
 
             assertEquals(201, broker.push(Broker.unique("other"), "p", "t", 0).status());
             assertEquals(200, http.get("/health").status());

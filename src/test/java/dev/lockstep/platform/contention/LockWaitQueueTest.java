@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.platform.contention.LockWaitQueue.Place;
-import dev.lockstep.platform.contention.LockWaitQueue.WakeReason;
 import dev.lockstep.platform.database.DatabaseException;
 import dev.lockstep.platform.database.DatabaseFailure;
 import java.time.Duration;
@@ -27,10 +25,11 @@ class LockWaitQueueTest {
     private long now;
     private final LockWaitQueue queue =
         new LockWaitQueue(new LockWaitQueue.Limits(1, 4, 2, 300, Duration.ofSeconds(10)), () -> now, ticks::add);
+    private final Place holder = queue.enter(Footprint.UNKNOWN);
 
     @BeforeEach
     void takeThePermit() {
-        assertTrue(queue.tryAcquire());
+        assertTrue(queue.tryAcquire(holder));
     }
 
     @AfterEach
@@ -40,30 +39,30 @@ class LockWaitQueueTest {
 
     @Test
     void theOldestCallGetsThePermitAndReturnsItOnce() {
-        Place older = queue.placeFrom(-2);
-        Place newer = queue.placeFrom(-1);
+        Place older = timedOut();
+        Place newer = timedOut();
         CompletableFuture<WakeReason> second = queue.await(newer, false, 0);
         CompletableFuture<WakeReason> first = queue.await(older, false, 0);
 
-        queue.release(true);
+        queue.release(holder, true);
         assertEquals(WakeReason.PERMIT, first.getNow(null));
         assertFalse(second.isDone());
         queue.leave(older, true);
         queue.leave(older, true);
         assertEquals(WakeReason.PERMIT, second.getNow(null));
-        assertFalse(queue.tryAcquire());
+        assertFalse(queue.tryAcquire(holder));
         queue.leave(newer, true);
-        assertTrue(queue.tryAcquire());
+        assertTrue(queue.tryAcquire(holder));
     }
 
     @ParameterizedTest
     @CsvSource({"4, false, 0", "2, true, 0", "3, false, 100"})
     void refusesTheOldestCallBeyondEachLimit(int most, boolean holdsThread, long bytes) {
         List<CompletableFuture<WakeReason>> calls =
-            Stream.generate(() -> queue.await(queue.placeFrom(now), holdsThread, bytes)).limit(most).toList();
+            Stream.generate(() -> queue.await(timedOut(), holdsThread, bytes)).limit(most).toList();
         assertFalse(calls.stream().anyMatch(CompletableFuture::isDone));
 
-        assertFalse(queue.await(queue.placeFrom(now), holdsThread, bytes).isDone());
+        assertFalse(queue.await(timedOut(), holdsThread, bytes).isDone());
 
         assertEquals(WakeReason.REFUSED, calls.get(0).getNow(null));
         assertEquals(most, queue.size());
@@ -71,14 +70,14 @@ class LockWaitQueueTest {
 
     @Test
     void onlyAFewCallsTryAgainAndTheOthersEndAtTheirDeadline() {
-        CompletableFuture<WakeReason> first = queue.await(queue.placeFrom(now), false, 0);
-        CompletableFuture<WakeReason> second = queue.await(queue.placeFrom(now), false, 0);
+        CompletableFuture<WakeReason> first = queue.await(timedOut(), false, 0);
+        CompletableFuture<WakeReason> second = queue.await(timedOut(), false, 0);
 
         tickAt(249);
-        assertEquals(LockWaitQueue.USUAL_TIMEOUT, queue.shortTimeout());
+        assertEquals(LockWaitQueue.USUAL_TIMEOUT, queue.shortTimeout(holder));
         assertFalse(first.isDone());
         tickAt(250);
-        assertEquals(LockWaitQueue.STALLED_TIMEOUT, queue.shortTimeout());
+        assertEquals(LockWaitQueue.STALLED_TIMEOUT, queue.shortTimeout(holder));
         assertEquals(WakeReason.RETRY, first.getNow(null));
         tickAt(9999);
         assertFalse(second.isDone());
@@ -88,17 +87,17 @@ class LockWaitQueueTest {
 
     @Test
     void aStopEndsAllWaits() {
-        CompletableFuture<WakeReason> earlier = queue.await(queue.placeFrom(now), false, 0);
+        CompletableFuture<WakeReason> earlier = queue.await(timedOut(), false, 0);
 
         queue.close();
 
         assertEquals(WakeReason.EXPIRED, earlier.getNow(null));
-        assertEquals(WakeReason.EXPIRED, queue.await(queue.placeFrom(now), false, 0).getNow(null));
+        assertEquals(WakeReason.EXPIRED, queue.await(timedOut(), false, 0).getNow(null));
     }
 
     @Test
     void aTransactionWithAPermitSetsNoTimeout() {
-        queue.release(true);
+        queue.release(holder, true);
         request();
 
         assertNull(LockWait.around(LockWait::timeout, false));
@@ -108,12 +107,12 @@ class LockWaitQueueTest {
     void aLatePermitLastsForTheRestOfTheDeadline() {
         CompletableFuture<Void> turn = postponedRequest();
         now = Duration.ofSeconds(7).toNanos();
-        queue.release(true);
+        queue.release(holder, true);
 
         assertTrue(turn.isDone());
         LockWait.around(() -> "a check of rights", true);
         assertEquals(Duration.ofSeconds(3), LockWait.around(LockWait::timeout, false));
-        assertTrue(queue.tryAcquire());
+        assertTrue(queue.tryAcquire(holder));
     }
 
     @Test
@@ -131,13 +130,19 @@ class LockWaitQueueTest {
         request();
 
         assertThrows(DatabaseException.class, () -> LockWait.around(() -> {
-            LockWait.exceeded(Duration.ofSeconds(1));
+            LockWait.exceededOwnTimeout();
             throw DatabaseException.lockTimeout();
         }, false));
     }
 
+    private Place timedOut() {
+        Place place = queue.enter(Footprint.UNKNOWN);
+        queue.noteLock(place);
+        return place;
+    }
+
     private LockWait request() {
-        LockWait call = new LockWait(queue, LockWait.Mode.POSTPONE, false);
+        LockWait call = new LockWait(queue, LockWait.Mode.POSTPONE, false, Footprint.UNKNOWN);
         call.attach();
         return call;
     }
