@@ -3455,6 +3455,7 @@ components:
         transactionId: {type: string}
         partitionId: {type: string, description: As the pop returned it}
         leaseId: {type: [string, 'null'], description: From the pop; an ack without one applies even if another worker holds the message}
+        offset: {type: [integer, 'null'], format: int64, minimum: 0, description: From the pop; tells messages with the same transactionId apart}
         delayMs: {type: [integer, 'null'], format: int64, minimum: 0, maximum: 9007199254740, description: How long the message waits after a failed or retry ack}
         status:
           type: string

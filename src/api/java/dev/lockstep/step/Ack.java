@@ -1,9 +1,13 @@
 package dev.lockstep.step;
 
 import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Objects;
+import java.util.OptionalLong;
 
 /**
- * What to do with a message that was popped.
+ * What to do with a message that was popped. If a pop has several messages with one transactionId in a partition, the acks that come with
+ * them also have their {@linkplain #offset(long) offsets}. The methods that return another ack keep the offset.
  *
  * @param transactionId the message's transactionId
  * @param partitionId the message's partition
@@ -20,6 +24,9 @@ public record Ack(String transactionId, long partitionId, String consumerGroup, 
     public static final String QUEUE_MODE = "__QUEUE_MODE__";
     /** The longest delay, about 285 years. */
     public static final Duration MAX_DELAY = Duration.ofMillis(9_007_199_254_740L);
+
+    // A released record cannot get another component, so the field leaseId holds the offset too, behind a NUL that no lease has.
+    private static final int OFFSET_DIGITS = 16;
 
     /** What becomes of the message. If several acks name one message, the last status in this order counts. */
     public enum Status {
@@ -82,6 +89,46 @@ public record Ack(String transactionId, long partitionId, String consumerGroup, 
 
     /** The same ack under a lease. */
     public Ack lease(String id) {
-        return new Ack(transactionId, partitionId, consumerGroup, id, status, error, delay);
+        Ack leased = new Ack(transactionId, partitionId, consumerGroup, id, status, error, delay);
+        return hasOffset() ? leased.offset(offset().getAsLong()) : leased;
+    }
+
+    /**
+     * The same ack for the message at this offset, and for no other with its transactionId. It is rejected if that message has another
+     * transactionId. Without an offset, the acks of one transactionId in a step mean its unsettled messages in the order of their offsets.
+     *
+     * @throws IllegalArgumentException if the offset is negative
+     */
+    public Ack offset(long offset) {
+        if (offset < 0) {
+            throw new IllegalArgumentException("the offset of an ack is 0 or more, not " + offset);
+        }
+        return new Ack(transactionId, partitionId, consumerGroup,
+            Objects.toString(leaseId(), "") + '\0' + HexFormat.of().toHexDigits(offset), status, error, delay);
+    }
+
+    /** The offset of the message; empty if the ack names only its transactionId. */
+    public OptionalLong offset() {
+        return hasOffset() ? OptionalLong.of(HexFormat.fromHexDigitsToLong(leaseId, leaseId.indexOf('\0') + 1, leaseId.length()))
+            : OptionalLong.empty();
+    }
+
+    /** The lease of the pop, or null. */
+    @Override
+    public String leaseId() {
+        return !hasOffset() ? leaseId : leaseId.charAt(0) == '\0' ? null : leaseId.substring(0, leaseId.indexOf('\0'));
+    }
+
+    private boolean hasOffset() {
+        int mark = leaseId == null ? -1 : leaseId.indexOf('\0');
+        return mark >= 0 && mark == leaseId.length() - 1 - OFFSET_DIGITS
+            && leaseId.substring(mark + 1).chars().allMatch(HexFormat::isHexDigit) && leaseId.charAt(mark + 1) < '8';
+    }
+
+    @Override
+    public String toString() {
+        return "Ack[transactionId=" + transactionId + ", partitionId=" + partitionId + ", consumerGroup=" + consumerGroup + ", leaseId="
+            + leaseId() + ", status=" + status + ", error=" + error + ", delay=" + delay
+            + (hasOffset() ? ", offset=" + offset().getAsLong() : "") + "]";
     }
 }

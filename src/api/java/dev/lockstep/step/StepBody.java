@@ -37,6 +37,7 @@ public final class StepBody {
         ObjectNode node = NODES.objectNode().put("type", "ack").put("transactionId", ack.transactionId())
             .put("partitionId", Long.toString(ack.partitionId())).put("leaseId", ack.leaseId()).put("error", ack.error())
             .put("status", ack.status() == Ack.Status.DEAD_LETTER ? "dlq" : lower(ack.status()));
+        ack.offset().ifPresent(offset -> node.put("offset", offset));
         if (ack.delay() != null) {
             node.put("delayMs", ack.delay().toMillis());
         }

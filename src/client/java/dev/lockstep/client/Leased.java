@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 record Leased(ReceivedMessage received, @Nullable String receipt, int failures, long ttlMillis, Lease lease) {
-    static Leased of(JsonNode popped, long ttlMillis, Lease lease) {
-        ReceivedMessage received = StepJson.received(popped);
+    static Leased of(ReceivedMessage received, JsonNode popped, long ttlMillis, Lease lease) {
         // a server before 1.2.0 does not tell failures from other deliveries
         return new Leased(received, popped.path("receipt").textValue(), popped.path("failedAttempts").asInt(received.attempt() - 1),
             ttlMillis, lease);

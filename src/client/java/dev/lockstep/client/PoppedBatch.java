@@ -38,14 +38,15 @@ record PoppedBatch(Lease lease, List<Leased> messages, @Nullable Prefetch prefet
         Prefetch prefetch = mark.isMissingNode() ? null
             : new Prefetch(mark.path("ordered").asBoolean(), mark.path("allowed").asBoolean(), mark.path("backlog").asLong());
         Lease lease = new Lease(context, all.get(0).path("leaseId").asText(), all.size(), prefetch != null && prefetch.ordered());
-        List<Leased> messages =
-            IntStream.range(0, all.size()).mapToObj(i -> Leased.of(all.get(i), mark.path("ttlMs").path(i).asLong(), lease)).toList();
+        List<ReceivedMessage> received = StepJson.receivedAll(all);
+        List<Leased> messages = IntStream.range(0, all.size())
+            .mapToObj(i -> Leased.of(received.get(i), all.get(i), mark.path("ttlMs").path(i).asLong(), lease)).toList();
         return Optional.of(new PoppedBatch(lease, messages, prefetch));
     }
 
     /**
      * Splits the messages into runs, each of which one thread handles in order. A run has the messages of an ordered partition. On a work
-     * queue it has those with the same transactionId, because the server applies a failed ack to the oldest message with that id.
+     * queue it has those with the same transactionId, because servers of earlier releases apply an ack to the oldest of them.
      */
     List<List<Leased>> runs() {
         Map<Object, List<Leased>> runs = new LinkedHashMap<>();

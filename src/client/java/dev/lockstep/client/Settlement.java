@@ -98,7 +98,7 @@ final class Settlement {
      * so it is sent at once or never. Returns whether it has counted.
      */
     boolean settleWithoutLease(Ack outcome) {
-        Step step = new Step().ack(outcome.lease(null));
+        Step step = new Step().ack(outcome.lease(null).offset(received.message().offset()));
         try {
             noteDeadLetter(step, submission(context.calls().with(Duration.ZERO), step).commit());
             return true;

@@ -2,6 +2,7 @@ package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.internal.PoppedAcks;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.KeyOperation;
 import dev.lockstep.step.KeyResult;
@@ -101,6 +102,12 @@ final class StepJson {
         Message message = message(popped);
         return new ReceivedMessage(message, popped.path("deliveryAttempt").asInt(),
             Ack.of(message.transactionId(), message.partitionId(), text(popped, "consumerGroup"), text(popped, "leaseId")));
+    }
+
+    /** The messages of a pop that may have several. */
+    static List<ReceivedMessage> receivedAll(JsonNode messages) {
+        return PoppedAcks.pair(stream(messages).map(StepJson::received).toList(), ReceivedMessage::ack, one -> one.message().offset(),
+            (one, ack) -> new ReceivedMessage(one.message(), one.attempt(), ack));
     }
 
     static Stream<JsonNode> stream(JsonNode array) {

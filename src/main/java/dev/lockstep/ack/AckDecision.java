@@ -199,8 +199,9 @@ public final class AckDecision {
     private void settle(CursorKey key, List<Integer> indexes, CursorState cursor, AckedPartition partition) {
         Map<Integer, Long> offsets = new LinkedHashMap<>();
         TreeMap<Long, Ack.Status> statuses = new TreeMap<>();
+        AckResolver<Long> resolver = new AckResolver<>(ack -> offsetsInWindow(ack, cursor, partition));
         for (int index : indexes) {
-            Long offset = offsetInWindow(acks.get(index), cursor, partition);
+            Long offset = resolver.resolve(acks.get(index)).orElse(null);
             if (offset != null) {
                 offsets.put(index, offset);
                 statuses.merge(offset, acks.get(index).status(), (a, b) -> a.compareTo(b) >= 0 ? a : b);
@@ -242,19 +243,18 @@ public final class AckDecision {
     }
 
     /**
-     * The lowest offset after the cursor that the ack can mean; inside the leased batch, if there is a lease, live or not. Without one it
-     * cannot mean a replayed message, which has the transactionId of the first one: the ack may be a late one of that, and would skip all
-     * messages between the two. On a work queue it would skip them too, so there it can only mean the next message, unless
+     * The offsets after the cursor that the ack can mean; inside the leased batch, if there is a lease, live or not. Without one it needs
+     * an offset to mean a replayed message, which has the transactionId of the first one: the ack may be a late one of that, and would skip
+     * all messages between the two. On a work queue it would skip them too, so there it can only mean the next message, unless
      * a lease from the time when the queue had order is still live.
      */
-    private Long offsetInWindow(Ack ack, CursorState cursor, AckedPartition partition) {
+    private List<Long> offsetsInWindow(Ack ack, CursorState cursor, AckedPartition partition) {
         long low = Math.max(cursor.committed() + 1, partition.logStart());
         boolean coversBatch = cursor.lease() != null && (partition.isOrdered() || cursor.lease().isLive(state.now()));
         long high = coversBatch ? cursor.lease().end() : partition.isOrdered() ? partition.nextOffset() - 1 : low;
-        return state.found(ack).stream().filter(message -> cursor.lease() != null || !message.onlyGroup())
+        return state.found(ack).stream().filter(message -> cursor.lease() != null || !message.onlyGroup() || ack.offset().isPresent())
             .map(FoundMessage::offset).filter(offset -> low <= offset && offset <= high)
-            .filter(offset -> cursor.lease() == null || !cursor.lease().isGap(offset))
-            .findFirst().orElse(null);
+            .filter(offset -> cursor.lease() == null || !cursor.lease().isGap(offset)).toList();
     }
 
     /** For an offset, the error of an ack of its message, or else of another one of the set. Null if none of these statuses has one. */

@@ -23,7 +23,7 @@ public final class AckParser {
 
     /** The fields of an ack. */
     public static final KnownNames FIELDS = KnownNames.of("field of an ack", "transactionId", "partitionId", "consumerGroup", "leaseId",
-            "status", "error", "delayMs")
+            "status", "error", "delayMs", "offset")
         .advising("use status", "success", "ok", "failed", "requeue")
         .advising("use error", "reason", "errorMessage");
     /** For an ack that was refused and names no group. */
@@ -93,8 +93,18 @@ public final class AckParser {
         }
         String transactionId = text(item, "transactionId", where);
         Long partitionId = partitionId(text(item, "partitionId", where));
-        return new Ack(transactionId, partitionId == null ? NO_PARTITION : partitionId, group, text(item, "leaseId", where),
+        Ack ack = new Ack(transactionId, partitionId == null ? NO_PARTITION : partitionId, group, text(item, "leaseId", where),
             status(text(item, "status", where), index), text(item, "error", where), delay(item, where, ErrorCode.BAD_BODY));
+        return withOffset(ack, item, where, ErrorCode.BAD_BODY);
+    }
+
+    /** Adds the field {@code offset} to an ack, if its JSON has it. */
+    public static Ack withOffset(Ack ack, JsonValue json, String where, ErrorCode ifInvalid) {
+        JsonValue value = json.fieldOrNull("offset");
+        if (value != null && (!value.isLong() || value.asLong() < 0)) {
+            throw new Refusal(ifInvalid, where + ": offset must be an integer from 0, as the pop returned it");
+        }
+        return value == null ? ack : ack.offset(value.asLong());
     }
 
     /** The field {@code delayMs} of an ack; null without it. */

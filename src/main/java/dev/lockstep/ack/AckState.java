@@ -11,9 +11,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,11 +84,11 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
      * What acks have found.
      *
      * @param open their open messages, lowest offset first
-     * @param settled the messages that a shared cursor has handed out and that are not open any more
+     * @param settled the offsets of the messages that a shared cursor has handed out and that are not open any more
      * @param limited the partitions whose open messages hold others back: by {@code maxLeased}, or because the queue is ordered again
      */
-    public record Found(Map<MessageKey, List<Open>> open, Set<MessageKey> settled, Set<Long> limited) {
-        static final Found NOTHING = new Found(Map.of(), Set.of(), Set.of());
+    public record Found(Map<MessageKey, List<Open>> open, Map<MessageKey, Set<Long>> settled, Set<Long> limited) {
+        static final Found NOTHING = new Found(Map.of(), Map.of(), Set.of());
     }
 
     /** Whether the cursors of all these acks exist and are locked. */
@@ -107,15 +109,6 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
         return LeaseId.isOfOpenMessages(ack.leaseId()) || cursor != null && cursor.isShared();
     }
 
-    /** The same for an ack that means the message at this offset, and no other with its transactionId. */
-    public AckState meaning(Ack ack, long offset) {
-        Map<MessageKey, List<Open>> meant = new HashMap<>(open.open());
-        meant.computeIfPresent(MessageKey.of(ack), (key, all) -> all.stream().filter(one -> one.offset() == offset).toList());
-        Map<MessageKey, List<FoundMessage>> only = new HashMap<>(found);
-        only.computeIfPresent(MessageKey.of(ack), (key, all) -> all.stream().filter(one -> one.offset() == offset).toList());
-        return new AckState(now, cursors, partitions, only, new Found(meant, open.settled(), open.limited()));
-    }
-
     /** The offsets that acks without a lease may mean although their group has not got them, by cursor. */
     Map<CursorKey, Set<Long>> undelivered(List<Ack> acks) {
         Map<CursorKey, Set<Long>> offsets = new HashMap<>();
@@ -130,7 +123,21 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
         return offsets;
     }
 
-    /** The same, but no ack of this cursor means one of these offsets. */
+    /** The unsettled offsets that acks may mean beside the last message of a lease, which has the same transactionId; by cursor. */
+    Map<CursorKey, Set<Long>> repeatedAtEndOfLease(List<Ack> acks) {
+        Map<CursorKey, Set<Long>> offsets = new HashMap<>();
+        for (Ack ack : acks) {
+            CursorState cursor = cursors.get(CursorKey.of(ack));
+            List<FoundMessage> all = cursor == null || cursor.lease() == null ? List.of() : found(ack);
+            if (all.size() > 1 && all.stream().anyMatch(message -> message.offset() == cursor.lease().end())) {
+                all.stream().map(FoundMessage::offset).filter(offset -> cursor.committed() < offset && offset < cursor.lease().end())
+                    .forEach(offset -> offsets.computeIfAbsent(CursorKey.of(ack), key -> new HashSet<>()).add(offset));
+            }
+        }
+        return offsets;
+    }
+
+    /** The same state, but no ack of this cursor means one of these offsets. */
     AckState without(CursorKey cursor, Set<Long> offsets) {
         if (offsets.isEmpty()) {
             return this;
@@ -145,8 +152,27 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
         return new AckState(now, cursors, partitions, found, messages);
     }
 
+    /** The messages that the ack names, lowest offset first. */
     List<FoundMessage> found(Ack ack) {
-        return found.getOrDefault(MessageKey.of(ack), List.of());
+        return named(ack, found, FoundMessage::offset);
+    }
+
+    /** Those of them that are open. */
+    List<Open> open(Ack ack) {
+        return named(ack, open.open(), Open::offset);
+    }
+
+    /** Whether the ack names messages of a work queue, and all of them are settled. */
+    boolean isSettled(Ack ack) {
+        Set<Long> settled = open.settled().getOrDefault(MessageKey.of(ack), Set.of());
+        List<FoundMessage> named = found(ack);
+        return !named.isEmpty() && named.stream().allMatch(message -> settled.contains(message.offset()));
+    }
+
+    private static <M> List<M> named(Ack ack, Map<MessageKey, List<M>> messages, ToLongFunction<M> offsetOf) {
+        List<M> all = messages.getOrDefault(MessageKey.of(ack), List.of());
+        OptionalLong offset = ack.offset();
+        return offset.isEmpty() ? all : all.stream().filter(one -> offsetOf.applyAsLong(one) == offset.getAsLong()).toList();
     }
 
     /**

@@ -140,7 +140,7 @@ public class CursorRepository extends PipelineRepository {
         acks.forEach(ack -> mayFail.merge(MessageKey.of(ack), ack.status() != Ack.Status.COMPLETED, Boolean::logicalOr));
         Supplier<List<FoundRow>> found = find(pipeline, mayFail);
         return () -> {
-            AckState state = withinFilters(state(now, locked, partitions, found.get()), acks);
+            AckState state = withoutConflated(withinFilters(state(now, locked, partitions, found.get()), acks), acks);
             List<Ack> all = acks.stream().filter(state::isOfOpenMessage).toList();
             return state.with(all.size() == ofOpen.size() ? open.get() : lockOpen(all));
         };
@@ -152,6 +152,18 @@ public class CursorRepository extends PipelineRepository {
         for (Map.Entry<CursorKey, Set<Long>> one : loaded.undelivered(acks).entrySet()) {
             CursorKey cursor = one.getKey();
             state = state.without(cursor, next.outsideFilter(loaded.partitions().get(cursor.partitionId()), cursor.group(), one.getValue()));
+        }
+        return state;
+    }
+
+    /** A conflating group gets only the last message of its lease. An ack that meant an earlier one would leave that message unsettled. */
+    private AckState withoutConflated(AckState loaded, List<Ack> acks) {
+        AckState state = loaded;
+        for (Map.Entry<CursorKey, Set<Long>> one : loaded.repeatedAtEndOfLease(acks).entrySet()) {
+            CursorKey cursor = one.getKey();
+            if (next.isConflating(loaded.partitions().get(cursor.partitionId()).queueId(), cursor.group())) {
+                state = state.without(cursor, one.getValue());
+            }
         }
         return state;
     }

@@ -56,6 +56,12 @@ public class NextMessageRepository extends PipelineRepository {
         return select(IS_DRAINED, row -> true, cursor.partitionId(), cursor.group()).count() > 0;
     }
 
+    /** Whether the group gets only the newest message of a partition. */
+    boolean isConflating(long queueId, String group) {
+        return select("select from lockstep.consumer_group where queue_id = ? and name = ? and conflation", row -> true, queueId, group)
+            .count() > 0;
+    }
+
     /** Those of the offsets that the group never gets because of its filter. */
     Set<Long> outsideFilter(AckState.AckedPartition partition, String group, Set<Long> offsets) {
         Set<Long> outside = new HashSet<>();

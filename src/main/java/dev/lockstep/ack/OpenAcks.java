@@ -61,8 +61,8 @@ public final class OpenAcks {
     }
 
     /**
-     * Decides acks of one cursor and one lease, and returns a result for each. If messages share a transactionId, each ack means the next
-     * of them. Of several acks of one message the last status in the order of {@link Ack.Status} counts.
+     * Decides acks of one cursor and one lease, and returns a result for each. Of several acks of one message the last status in the
+     * order of {@link Ack.Status} counts.
      */
     List<Result> decide(List<Ack> acks, @Nullable UUID token, RetryPolicy policy) {
         // an ack without a lease comes from whoever has a message, so it does not mean a twin that waits for its retry
@@ -73,10 +73,10 @@ public final class OpenAcks {
     private List<Result> decide(List<Ack> acks, BiPredicate<Ack, Open> mayMean, Comparator<Open> preference, RetryPolicy policy) {
         Map<Open, Ack> counting = new LinkedHashMap<>();
         List<Optional<Open>> meant = new ArrayList<>();
+        AckResolver<Open> resolver = new AckResolver<>(ack -> state.open(ack).stream()
+            .filter(open -> !decided.contains(open) && mayMean.test(ack, open)).sorted(preference).toList());
         for (Ack ack : acks) {
-            List<Open> own = state.open().open().getOrDefault(MessageKey.of(ack), List.of()).stream()
-                .filter(open -> !decided.contains(open) && mayMean.test(ack, open)).sorted(preference).toList();
-            Optional<Open> message = own.stream().filter(open -> !counting.containsKey(open)).findFirst().or(own.stream()::findFirst);
+            Optional<Open> message = resolver.resolve(ack);
             message.ifPresent(open -> counting.merge(open, ack, BinaryOperator.maxBy(Comparator.comparing(Ack::status))));
             meant.add(message);
         }
@@ -119,9 +119,9 @@ public final class OpenAcks {
 
     /** A settled message leaves no trace of its lease, so an ack that agrees with what became of it counts as a repetition. */
     private Result withoutMessage(Ack ack, RetryPolicy policy) {
-        boolean isSettled = state.open().settled().contains(MessageKey.of(ack));
+        boolean isSettled = state.isSettled(ack);
         boolean completes = ack.status() == Ack.Status.COMPLETED;
-        if (ack.leaseId() == null) {
+        if (ack.leaseId() == null || (ack.offset().isPresent() && state.found(ack).isEmpty())) {
             return new Result(ack, isSettled && completes ? Outcome.NOOP : Outcome.STALE, false, false, false);
         }
         boolean isDead = state.found(ack).stream().anyMatch(FoundMessage::deadLettered);

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -46,7 +47,7 @@ public final class OpenMessageRepository {
         .formatted(ACKED, OpenMessageWriteRepository.SAME);
 
     private static final String FACTS = """
-        select a.partition_id, a.consumer_group, a.transaction_id, c.scanned is not null and %s as is_settled,
+        select a.partition_id, a.consumer_group, a.transaction_id, a.message_offset, c.scanned is not null and %s as is_settled,
             (select q.max_leased > 0 or q.ordered from %s p join lockstep.queue q on q.id = p.queue_id) as is_limited
         from %s cross join lateral %s c""".formatted(SharedCursors.hasSettled("c", "a"),
             Newest.of("lockstep.partition", "id", "a.partition_id"), ACKED, Cursors.NEWEST);
@@ -59,23 +60,25 @@ public final class OpenMessageRepository {
         if (acks.isEmpty()) {
             return () -> AckState.Found.NOTHING;
         }
-        Object[] acked = {SqlArray.bigints(acks, Ack::partitionId), SqlArray.texts(acks, Ack::consumerGroup),
-            SqlArray.texts(acks, Ack::transactionId),
-            SqlArray.uuids(acks, ack -> Optional.ofNullable(ack.leaseId()).flatMap(LeaseId::parse).map(LeaseId::token).orElse(null))};
+        // each row finds all messages with its transactionId
+        Set<List<Object>> seen = new HashSet<>();
+        List<Ack> rows = acks.stream().filter(ack -> seen.add(List.of(MessageKey.of(ack), Objects.toString(ack.leaseId(), "")))).toList();
+        Object[] acked = {SqlArray.bigints(rows, Ack::partitionId), SqlArray.texts(rows, Ack::consumerGroup),
+            SqlArray.texts(rows, Ack::transactionId),
+            SqlArray.uuids(rows, ack -> Optional.ofNullable(ack.leaseId()).flatMap(LeaseId::parse).map(LeaseId::token).orElse(null))};
         Map<MessageKey, List<Open>> open = new HashMap<>();
-        Map<MessageKey, Boolean> settled = new HashMap<>();
+        Map<MessageKey, Set<Long>> settled = new HashMap<>();
         Set<Long> limited = new HashSet<>();
         pipeline.query(LOCK, row -> open.computeIfAbsent(key(row), any -> new ArrayList<>()).add(new Open(key(row).cursor(),
             row.getLong("message_offset"), Columns.uuid(row, "lease_id"), Columns.instant(row, "due_at"), row.getLong("failures"),
             row.getBoolean("was_delivered"))), acked);
         pipeline.query(FACTS, row -> {
-            settled.merge(key(row), row.getBoolean("is_settled"), Boolean::logicalAnd);
+            if (row.getBoolean("is_settled")) {
+                settled.computeIfAbsent(key(row), any -> new HashSet<>()).add(row.getLong("message_offset"));
+            }
             return row.getBoolean("is_limited") && limited.add(row.getLong("partition_id"));
         }, acked);
-        return () -> {
-            settled.values().removeIf(all -> !all);
-            return new AckState.Found(open, settled.keySet(), limited);
-        };
+        return () -> new AckState.Found(open, settled, limited);
     }
 
     private static MessageKey key(ResultSet row) throws SQLException {

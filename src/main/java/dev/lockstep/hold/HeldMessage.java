@@ -199,7 +199,7 @@ public sealed interface HeldMessage {
 
     /** The ack that completes it. A step applies it to this message's offset alone. */
     default Ack ack() {
-        return Ack.of(message().transactionId(), partitionId(), group(), token().toString());
+        return Ack.of(message().transactionId(), partitionId(), group(), token().toString()).offset(message().offset());
     }
 
     /** A leased message in a transaction of this session. */

@@ -3,6 +3,7 @@ package dev.lockstep.pull;
 import dev.lockstep.claim.PoppedMessage;
 import dev.lockstep.group.GroupService;
 import dev.lockstep.group.GroupTraitsRepository;
+import dev.lockstep.internal.PoppedAcks;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.cell.Cell;
@@ -96,8 +97,8 @@ public class QueuesService implements Queues {
 
     @Override
     public List<Leased> popMany(String queue, String group, int leaseSeconds, int most) {
-        return call(queue, group, () -> pulls.pop(Caller.ANONYMOUS, queue, group, most, leaseSeconds).stream().map(QueuesService::leased)
-            .toList());
+        return call(queue, group, () -> PoppedAcks.pair(pulls.pop(Caller.ANONYMOUS, queue, group, most, leaseSeconds), QueuesService::ack,
+            PoppedMessage::offset, QueuesService::leased));
     }
 
     @Override
@@ -137,10 +138,17 @@ public class QueuesService implements Queues {
     }
 
     private static Leased leased(PoppedMessage message) {
+        return leased(message, ack(message));
+    }
+
+    private static Leased leased(PoppedMessage message, Ack ack) {
         Head head = new Head(message.id(), message.queue(), message.partition(), message.offset(), message.createdAt(),
             MessageHeaders.ofText(message.headers()));
-        return new Leased(head, message.data(), message.deliveryAttempt(), Ack.of(message.transactionId(),
-            Long.parseLong(message.partitionId()), message.consumerGroup(), message.leaseId()));
+        return new Leased(head, message.data(), message.deliveryAttempt(), ack);
+    }
+
+    private static Ack ack(PoppedMessage message) {
+        return Ack.of(message.transactionId(), Long.parseLong(message.partitionId()), message.consumerGroup(), message.leaseId());
     }
 
     private <T> T call(String queue, String partitionOrGroup, Supplier<T> work) {

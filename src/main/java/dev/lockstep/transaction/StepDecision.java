@@ -3,11 +3,9 @@ package dev.lockstep.transaction;
 import dev.lockstep.ack.AckDecision;
 import dev.lockstep.ack.AckOutcomes;
 import dev.lockstep.ack.AckOutcomes.Outcome;
-import dev.lockstep.ack.AckState;
 import dev.lockstep.ack.CursorChanges;
 import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.CursorState;
-import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.kv.KvDecision;
 import dev.lockstep.kv.KvKey;
 import dev.lockstep.message.NewMessage;
@@ -57,9 +55,7 @@ record StepDecision(StepCall call, CursorChanges cursors, AckDecision acks, KvDe
         CursorChanges cursors = cursors(call, state);
         AckDecision acks = null;
         if (!call.acks().isEmpty()) {
-            HeldMessage meant = call.handler() == null ? null : call.handler().acked();
-            AckState loaded = meant == null ? state.cursors() : state.cursors().meaning(meant.ack(), meant.message().offset());
-            acks = AckDecision.of(call.tenant(), call.acks(), loaded, cursors)
+            acks = AckDecision.of(call.tenant(), call.acks(), state.cursors(), cursors)
                 .withDetail(call.handler() == null ? null : call.handler().detail());
             requireAccepted(acks);
         }

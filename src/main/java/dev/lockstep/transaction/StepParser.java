@@ -267,11 +267,12 @@ public final class StepParser {
         JsonValue group = element.field("consumerGroup");
         String status = text(element, "status", where);
         requireText(status, "status", where);
+        String lease = text(element, "leaseId", where);
+        requireText(lease, "leaseId", where);
         Ack ack = new Ack(text(element, "transactionId", where), partitionId(element, where), group == null ? null : group.stringOrNull(),
-            text(element, "leaseId", where), AckParser.status(status, index), text(element, "error", where),
-            AckParser.delay(element, where, ErrorCode.BAD_REQUEST));
+            lease, AckParser.status(status, index), text(element, "error", where), AckParser.delay(element, where, ErrorCode.BAD_REQUEST));
         check(ack, where);
-        return ack;
+        return AckParser.withOffset(ack, element, where, ErrorCode.BAD_REQUEST);
     }
 
     /** A number that is too large for a partition id names no partition, which is found out later. */

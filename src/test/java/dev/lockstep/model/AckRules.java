@@ -16,16 +16,18 @@ record AckRules(Reader reader) {
     /**
      * An ack under a live lease must succeed, and one under another lease changes nothing. One that names no lease is for whoever has the
      * message. If nobody has it, the ack may be refused, and a failure may be ignored.
+     *
+     * @param offset null if the ack names only the id
      */
-    void ack(String id, String lease, Ack ack, boolean success) {
+    void ack(String id, Long offset, String lease, Ack ack, boolean success) {
         reader.mayShare();
-        List<Task> named = reader.tasks(task -> task.message.id().equals(id));
+        List<Task> named = reader.tasks(task -> task.message.id().equals(id) && (offset == null || offset == task.offset()));
         List<Task> held = named.stream().filter(reader::isLeased).filter(task -> lease == null || task.hasLease(lease)).toList();
         if (!held.isEmpty()) {
             require(success, "the ack of %s is refused", held);
             settle(oneOf(held), ack);
         } else if (success && !named.isEmpty()) {
-            boolean mayRepeatTwin = Collections.frequency(reader.partition.ids, id) > named.size();
+            boolean mayRepeatTwin = offset == null && Collections.frequency(reader.partition.ids, id) > named.size();
             if (lease != null || !reader.shared && reader.isLeased()) {
                 require(mayRepeatTwin, "the ack of %s is accepted without its lease", named);
             } else if (ack.status() == Status.COMPLETED ? !(mayRepeatTwin && reader.queue.either())

@@ -5,31 +5,29 @@ import static dev.lockstep.model.ServedQueue.fields;
 import static dev.lockstep.model.ServedQueue.ok;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.model.History.Feature;
-import dev.lockstep.step.Bundle;
-import dev.lockstep.testing.Json;
+import dev.lockstep.model.Pusher.Way;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 
 /** The steps of histories. Each draws its arguments, calls the server, logs a line, and tells the model what was asked and answered. */
 enum Action {
-    PUSH(14, history -> push(history, Way.HTTP)),
+    PUSH(14, history -> Pusher.push(history, Way.HTTP)),
     POP(12, history -> history.popper.pop()),
     ACK(14, history -> history.popper.ack()),
     WORK(10, Action::work),
     TIME(8, history -> history.pass(history.dice.of(1, 1, 1, 2, 3))),
     POP_ANYWHERE(2, history -> history.popper.popAnywhere()),
     ACK_BATCH(4, history -> history.popper.ackBatch()),
-    SQL_PUSH(3, history -> push(history, Way.SQL)),
-    CROWDED_PUSH(3, history -> push(history, Way.CROWD)),
+    SQL_PUSH(3, history -> Pusher.push(history, Way.SQL)),
+    CROWDED_PUSH(3, history -> Pusher.push(history, Way.CROWD)),
+    STEP_PUSH(2, history -> Pusher.push(history, Way.STEP)),
+    TIMER_PUSH(1, history -> Pusher.push(history, Way.TIMER)),
     SQL_ACK(6, history -> history.popper.ackInSql()),
     EXTEND(2, history -> history.popper.extend()),
     DEPTH(4, Action::depth),
@@ -50,10 +48,8 @@ enum Action {
     BACKOFF(2, Action::backoff),
     RETRY_LIMIT(1, Action::retryLimit),
     MAX_DELIVERIES(2, Action::maxDeliveries),
+    DEDUP_WINDOW(2, Action::dedupWindow),
     DELAYED_PROCESSING(2, Action::delayedProcessing);
-
-    /** How a push is made. In a crowd, a handler makes it beside other senders. */
-    private enum Way { HTTP, SQL, CROWD }
 
     /** How often it is drawn, compared with the others. */
     final int weight;
@@ -89,56 +85,6 @@ enum Action {
         } else {
             new HandlerRun(history, history.anyGroup()).work();
         }
-    }
-
-    private static void push(History history, Way way) {
-        List<Message> messages = new ArrayList<>();
-        List<Map<String, Object>> items = new ArrayList<>();
-        Map<Integer, String> bundles = new TreeMap<>();
-        Dice dice = history.dice;
-        long now = history.model().now;
-        for (int count = dice.of(1, 1, 2, 3); count > 0; count--) {
-            int number = history.nextNumber();
-            int kind = dice.of(0, 0, 1, 2);
-            String partition = dice.among(history.partitions);
-            String id = anyId(history, partition, number, messages);
-            Long delay = history.features.contains(Feature.DELAYS) && dice.percent(30) ? dice.duration() : null;
-            Long ttl = history.features.contains(Feature.EXPIRY) && dice.percent(40) ? dice.duration() : null;
-            Integer priority = history.features.contains(Feature.PRIORITIES) && dice.percent(50) ? dice.of(0, 3, 4, 5, 9) : null;
-            String bundle = history.waiter.bundleOfPush();
-            bundles.put(number, bundle);
-            messages.add(new Message(number, partition, -1, id, id, kind, priority == null ? Message.USUAL_PRIORITY : priority,
-                delay == null ? now : now + delay, ttl == null ? Message.NEVER : now + ttl, false, Set.of()));
-            items.add(fields("queue", history.queue.name, "partition", partition.equals(Model.DEFAULT) ? null : partition,
-                "transactionId", id, "payload", Map.of("number", number, "kind", kind),
-                "headers", fields("kind", Integer.toString(kind), Bundle.HEADER, bundle),
-                "priority", priority, "delayMs", delay == null ? null : delay * 60_000, "ttlMs", ttl == null ? null : ttl * 60_000));
-            history.log("push %s/%s%s %s", partition, id, way == Way.HTTP ? "" : " in " + way,
-                fields("kind", kind, "priority", priority, "delay", delay, "ttl", ttl, "bundle", bundle));
-        }
-        history.tell(model -> bundles.forEach(model.bundles::mark));
-        if (way != Way.HTTP) {
-            if (way == Way.SQL) {
-                history.queue.pushInSql(items);
-            } else {
-                history.queue.inside("relay", "items", Json.write(items));
-            }
-            history.tell(model -> messages.forEach(one -> model.push(one, null)));
-            return;
-        }
-        JsonNode results = ok(history.queue.post("push", Map.of("items", items)));
-        history.tell(model -> messages.forEach(one -> model.push(one, results.get(messages.indexOf(one)).path("status").asText())));
-    }
-
-    /** A new transactionId, or one of the last ones of the partition. */
-    private static String anyId(History history, String partition, int number, List<Message> ofThisPush) {
-        Model.Partition known = history.model().partitions.get(partition);
-        List<String> ids = known == null ? List.of() : known.ids.subList(Math.max(0, known.ids.size() - 2), known.ids.size());
-        String id = ids.isEmpty() || !history.features.contains(Feature.REPEATED_IDS) || history.dice.percent(75) ? null
-            : history.dice.among(ids);
-        // an id that one push has twice is a duplicate even without a window
-        return id == null || id.startsWith("dlq:") || ofThisPush.stream().anyMatch(other -> other.id().equals(id))
-            ? history.dice.of("a", "a", "b") + number : id;
     }
 
     private static void depth(History history) {
@@ -281,6 +227,14 @@ enum Action {
         configure(history, "maxDeliveries", most, model -> {
             model.maxDeliveries = most;
             model.readers().forEach(reader -> reader.open.values().forEach(task -> task.sureCrashes = 0));
+        });
+    }
+
+    private static void dedupWindow(History history) {
+        long minutes = history.dice.dedupWindow();
+        configure(history, "dedupWindowSeconds", minutes * 60, model -> {
+            model.hasChangedWindow |= minutes != model.dedupWindow;
+            model.dedupWindow = minutes;
         });
     }
 

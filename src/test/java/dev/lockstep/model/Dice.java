@@ -33,4 +33,9 @@ final class Dice {
     long duration() {
         return of(30L, 30L, 90L, 150L);
     }
+
+    /** Minutes: none, a window that passes in a history, or one that does not. None ends on the hour after a {@link #duration}. */
+    long dedupWindow() {
+        return of(0L, 0L, 0L, 100L, 100L, 1_000_000L);
+    }
 }

@@ -106,9 +106,9 @@ final class History {
             List.of(Model.NO_GROUP, Model.PLAIN, Model.FILTERED));
         Filter filter = dice.of(Filter.values());
         boolean ordered = dice.percent(40);
-        boolean deduplicates = dice.percent(40);
+        long dedupWindow = dice.dedupWindow();
         int retryLimit = dice.below(3);
-        Map<String, Object> options = fields("ordered", ordered, "dedupWindowSeconds", deduplicates ? 100_000_000 : 0,
+        Map<String, Object> options = fields("ordered", ordered, "dedupWindowSeconds", dedupWindow * 60,
             "retryLimit", retryLimit);
         log("configure %s; the groups are %s, the filter is %s", options, groups, filter.where);
         ok(queue.configure(options));
@@ -121,7 +121,7 @@ final class History {
             model.lateGroup = queue.lateGroup;
             model.filter = filter;
             model.ordered = ordered;
-            model.deduplicates = deduplicates;
+            model.dedupWindow = dedupWindow;
             model.retryLimit = retryLimit;
         });
         Action.PUSH.run(this);

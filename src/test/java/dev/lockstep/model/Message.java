@@ -6,7 +6,7 @@ import java.util.Set;
  * A message as the model knows it. Times are minutes since the history began.
  *
  * @param number tells it from all other pushes; a replay keeps it
- * @param id the transactionId, which several messages have if deduplication is off
+ * @param id the transactionId, which several messages may have
  * @param firstId the transactionId of the push, which filters also see in a replay
  * @param kind what filters look at
  * @param createdAt when it was appended; while it is delayed, when it is due

@@ -29,7 +29,9 @@ final class Model {
 
     long now;
     boolean ordered = true;
-    boolean deduplicates;
+    /** 0 turns deduplication off. */
+    long dedupWindow;
+    boolean hasChangedWindow;
     boolean backsOff;
     int retryLimit;
     int maxDeliveries;
@@ -50,7 +52,12 @@ final class Model {
         final Map<String, Reader> readers = new TreeMap<>();
         /** Of all messages that it ever took. */
         final List<String> ids = new ArrayList<>();
+        /** For each id, the newest message that makes a push of it a duplicate. A replay for one group does not. */
+        final Map<String, Original> originals = new TreeMap<>();
         long end;
+    }
+
+    private record Original(long offset, long windowStart) {
     }
 
     Model(List<Boolean> choices) {
@@ -95,7 +102,7 @@ final class Model {
     /** The filter judges a message at its push, also a delayed one. A push in SQL has no status. */
     void push(Message message, String status) {
         Partition partition = partitions.computeIfAbsent(message.partition(), this::newPartition);
-        boolean isDuplicate = deduplicates && partition.ids.contains(message.id());
+        boolean isDuplicate = isDuplicate(message, partition);
         require(status == null || status.equals(isDuplicate ? "duplicate" : "queued"), "the push of %s is %s", message.id(), status);
         if (!isDuplicate) {
             partition.ids.add(message.id());
@@ -105,6 +112,14 @@ final class Model {
                 append(message.sentTo(receivers(message)));
             }
         }
+    }
+
+    /** The id of a deleted message is kept for the window that the queue had then, so a longer window may not find it. */
+    private boolean isDuplicate(Message message, Partition partition) {
+        Original original = partition.originals.get(message.id());
+        boolean waits = delayed.stream().anyMatch(one -> one.partition().equals(message.partition()) && one.id().equals(message.id()));
+        return dedupWindow > 0 && (waits || original != null && original.windowStart() + dedupWindow > now
+            && (!hasChangedWindow || partition.stored.containsKey(original.offset()) || either()));
     }
 
     private Partition newPartition(String name) {
@@ -130,6 +145,12 @@ final class Model {
 
     private void append(Message message) {
         Partition partition = partitions.get(message.partition());
+        partition.originals.put(message.id(), new Original(partition.end, message.isReplay() ? now : Math.min(message.createdAt(), now)));
+        store(message);
+    }
+
+    private void store(Message message) {
+        Partition partition = partitions.get(message.partition());
         Message stored = message.appended(partition.end++, now);
         partition.stored.put(stored.offset(), stored);
         partition.readers.values().forEach(reader -> reader.add(stored));
@@ -139,7 +160,11 @@ final class Model {
     void replay(Letters.Place place, boolean onlyFailedGroup, String newId) {
         Message again = letters.remove(place).replayed(newId);
         partitions.get(again.partition()).ids.add(newId);
-        append(again.sentTo(onlyFailedGroup ? Set.of(place.group()) : receivers(again)));
+        if (onlyFailedGroup) {
+            store(again.sentTo(Set.of(place.group())));
+        } else {
+            append(again.sentTo(receivers(again)));
+        }
         bundles.replay(partitions.get(again.partition()).stored.lastEntry().getValue(), onlyFailedGroup);
     }
 
@@ -227,7 +252,7 @@ final class Model {
     @Override
     public String toString() {
         return "at minute " + now + ", dead letters " + letters + ", " + work.size() + " committed by handlers, timers " + bundles
-            + ", delayed " + delayed + partitions.values().stream().map(one -> ", stored " + one.stored.keySet() + " of " + one.ids.size())
+            + ", delayed " + delayed + partitions.values().stream().map(one -> ", stored " + one.stored.keySet() + " of " + one.ids)
                 .collect(Collectors.joining())
             + readers().map(reader -> "\n" + reader).collect(Collectors.joining());
     }

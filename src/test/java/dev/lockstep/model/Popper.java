@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.model.Ack.Status;
 import dev.lockstep.model.Task.Lease;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -156,7 +157,8 @@ final class Popper {
         Got got = delivery.got();
         String group = delivery.group();
         boolean withLease = wantsLease || !history.judge.isSure(model -> model.reader(group, got.partition()).isUnambiguous(got.id()));
-        Map<String, Object> body = body(delivery, ack, withLease);
+        Long offset = history.dice.percent(50) ? got.offset() : null;
+        Map<String, Object> body = body(delivery, ack, withLease, offset != null);
         boolean inStep = history.dice.percent(25);
         if (inStep) {
             body.put("type", "ack");
@@ -165,33 +167,36 @@ final class Popper {
             : ok(history.queue.post("ack", body)).get(0);
         boolean success = result.path("success").asBoolean();
         String lease = withLease ? delivery.lease().name() : null;
-        history.log("%s: %s %s %s, %s -> %s", group, inStep ? "step that acks" : "ack", got, ack, withLease ? lease : "no lease",
-            success ? "success" : "refused");
-        history.tell(model -> model.reader(group, got.partition()).acks.ack(got.id(), lease, ack, success));
+        history.log("%s: %s %s by %s %s, %s -> %s", group, inStep ? "step that acks" : "ack", got, offset == null ? "id" : "offset", ack,
+            withLease ? lease : "no lease", success ? "success" : "refused");
+        history.tell(model -> model.reader(group, got.partition()).acks.ack(got.id(), offset, lease, ack, success));
     }
 
-    private Map<String, Object> body(Delivery delivery, Ack ack, boolean withLease) {
+    private Map<String, Object> body(Delivery delivery, Ack ack, boolean withLease, boolean withOffset) {
         return fields("transactionId", delivery.got().id(), "partitionId", history.queue.partitionId(delivery.got().partition()),
             "consumerGroup", named(delivery.group()), "leaseId", withLease ? delivery.leaseId() : null,
             "status", ack.status().name().toLowerCase(Locale.ROOT), "error", ack.error().isEmpty() ? null : ack.error(),
-            "delayMs", ack.delay() == null ? null : ack.delay() * 60_000);
+            "delayMs", ack.delay() == null ? null : ack.delay() * 60_000, "offset", withOffset ? delivery.got().offset() : null);
     }
 
-    /** Pops a batch, and acks it in one call. */
+    /** Pops a batch, and acks it in one call: with offsets and in any order, or without them and in their order. */
     void ackBatch() {
         String group = history.anyGroup();
         String partition = history.anyPartition();
         List<Delivery> popped = pop(group, partition, history.dice.of(2, 3, 5), false);
-        if (popped.isEmpty() || popped.stream().map(one -> one.got().id()).distinct().count() < popped.size()) {
+        if (popped.isEmpty()) {
             return;
         }
         Ack signal = anyAck();
         SortedMap<Long, Ack> acks = new TreeMap<>();
         Ack dead = new Ack(Status.DLQ, null, "bad");
         popped.forEach(one -> acks.put(one.got().offset(), history.dice.of(Ack.COMPLETED, signal, signal, dead)));
-        JsonNode results = ok(history.queue.post("ack/batch", fields("consumerGroup", named(group),
-            "acknowledgments", popped.stream().map(one -> body(one, acks.get(one.got().offset()), true)).toList())));
-        history.log("%s: ack the offsets %s in one call", group, acks);
+        boolean withOffsets = history.dice.percent(50);
+        List<Map<String, Object>> bodies = new ArrayList<>();
+        popped.stream().sorted(Comparator.comparingLong(one -> one.got().offset())).forEach(one -> bodies.add(
+            withOffsets ? history.dice.below(bodies.size() + 1) : bodies.size(), body(one, acks.get(one.got().offset()), true, withOffsets)));
+        JsonNode results = ok(history.queue.post("ack/batch", fields("consumerGroup", named(group), "acknowledgments", bodies)));
+        history.log("%s: ack the offsets %s in one call, by %s", group, acks, withOffsets ? "offset" : "id");
         results.forEach(result -> require(result.path("success").asBoolean(), "an ack is refused: %s", result));
         history.tell(model -> model.reader(group, partition).acks.ackAll(acks));
     }

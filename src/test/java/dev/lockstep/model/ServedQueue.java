@@ -17,6 +17,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -162,6 +163,14 @@ final class ServedQueue implements AutoCloseable {
             sql.commit();
         }
         await(() -> column("select id from lockstep.intake where queue_id = " + id).isEmpty());
+    }
+
+    /** Sets a timer for an item of a push over HTTP, and waits until it has fired. */
+    void pushByTimer(Map<String, Object> item) {
+        ok(post("timers", Map.of("operations", List.of(fields("op", "schedule", "queue", name, "partition", item.get("partition"),
+            "timerKey", "push", "delayMs", 0, "txn", item.get("transactionId"), "headers", item.get("headers"),
+            "payload", Base64.getEncoder().encodeToString(Json.write(item.get("payload")).getBytes(StandardCharsets.UTF_8)))))));
+        await(() -> column("select timer_key from lockstep.timer where queue_name = ?", name).isEmpty());
     }
 
     /** Returns the SQLSTATE. */
