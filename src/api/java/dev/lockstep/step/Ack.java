@@ -1,5 +1,6 @@
 package dev.lockstep.step;
 
+import dev.lockstep.internal.WireText;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Objects;
@@ -50,8 +51,7 @@ public record Ack(String transactionId, long partitionId, String consumerGroup, 
         consumerGroup = consumerGroup == null || consumerGroup.isEmpty() ? QUEUE_MODE : consumerGroup;
         leaseId = leaseId == null || leaseId.isEmpty() ? null : leaseId;
         status = status == null ? Status.COMPLETED : status;
-        // the database stores no NUL
-        error = error == null ? null : error.replace('\0', '\uFFFD');
+        error = error == null ? null : WireText.storable(error);
         if (delay != null && (delay.isNegative() || delay.compareTo(MAX_DELAY) > 0)) {
             throw new IllegalArgumentException("the delay of an ack is 0 to " + MAX_DELAY.toMillis() + " ms, not " + delay);
         }

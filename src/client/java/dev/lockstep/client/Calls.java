@@ -1,5 +1,7 @@
 package dev.lockstep.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.internal.WireText;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -18,6 +20,8 @@ import java.util.function.Supplier;
 /** The HTTP calls of a client. They go to one of its servers, and to the next one when that fails. */
 final class Calls {
     private static final Set<Integer> UNAVAILABLE = Set.of(502, 503, 504);
+    private static final String AUTHENTICATOR_ADVICE = ". Before Java 24, an HttpClient with an Authenticator does not send the header"
+        + " Authorization, which has the token (JDK-8326949). Use an HttpClient without an Authenticator, or Java 24 or later";
 
     private final Transport http;
     private final List<String> servers;
@@ -92,7 +96,8 @@ final class Calls {
     HttpResponse<String> send(String method, String path, String body, Map<String, String> headers, Duration wait)
             throws IOException, InterruptedException {
         int server = current.get();
-        HttpRequest.Builder request = request(server, path, wait).method(method, HttpRequest.BodyPublishers.ofString(body));
+        HttpRequest.Builder request = request(server, path, wait)
+            .method(method, HttpRequest.BodyPublishers.ofString(WireText.encodableJson(body)));
         headers.forEach(request::header);
         try {
             HttpResponse<String> response = http.send(request.build());
@@ -106,6 +111,12 @@ final class Calls {
         }
     }
 
+    /** What to add to the error of a response; empty unless the JDK may have dropped the token. */
+    String adviceOn(int status, JsonNode body) {
+        boolean isTokenMissing = status == 401 && body.path("error").asText().equals("Authentication required");
+        return isTokenMissing && http.hasAuthenticator() ? AUTHENTICATOR_ADVICE : "";
+    }
+
     /** Calls that fail together move on by one server. */
     private void leave(int server) {
         current.compareAndSet(server, (server + 1) % servers.size());
@@ -113,7 +124,7 @@ final class Calls {
 
     /** A name for a path or a query. */
     static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+        return URLEncoder.encode(WireText.requireUnicode(text), StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     /** A new {@code Idempotency-Key}. */
@@ -125,10 +136,9 @@ final class Calls {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(servers.get(server) + path)).timeout(timeout.plus(wait))
             .header("Content-Type", "application/json");
         String bearer = token.get();
-        try {
-            return bearer == null ? request : request.header("Authorization", "Bearer " + bearer.strip());
-        } catch (IllegalArgumentException quotesTheToken) {
+        if (bearer != null && !WireText.isPrintableAscii(bearer.strip())) {
             throw new IllegalArgumentException("the token has a character that an HTTP header cannot hold");
         }
+        return bearer == null ? request : request.header("Authorization", "Bearer " + bearer.strip());
     }
 }

@@ -86,12 +86,13 @@ final class RepeatableCalls {
         throw Objects.requireNonNull(failure);
     }
 
-    private static JsonNode read(HttpResponse<String> response) {
+    private JsonNode read(HttpResponse<String> response) {
         int status = response.statusCode();
         JsonNode body = ResponseJson.read(response.body());
         if (status != 204 && (status >= 300 || body.isMissingNode())) {
             throw new CallFailedException(status, body.path("code").asText(body.path("reason").asText("http_" + status)),
-                body.path("detail").asText(body.path("error").asText("something other than Lockstep answered " + status)), null);
+                body.path("detail").asText(body.path("error").asText("something other than Lockstep answered " + status))
+                    + calls.adviceOn(status, body), null);
         }
         body.path("warnings").forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning.asText()));
         return body;

@@ -1,6 +1,7 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.internal.WireText;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepBody;
@@ -244,7 +245,8 @@ final class SqlFunctions {
         requireTransaction(connection);
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             for (int i = 0; i < arguments.length; i++) {
-                statement.setString(i + 1, arguments[i]);
+                String argument = arguments[i];
+                statement.setString(i + 1, argument == null ? null : WireText.requireUnicode(argument));
             }
             statement.execute();
             ResultSet result = statement.getResultSet();

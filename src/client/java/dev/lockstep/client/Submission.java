@@ -2,6 +2,7 @@ package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.internal.WireText;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
@@ -29,14 +30,20 @@ final class Submission {
      * Sends nothing yet.
      *
      * @param key the {@code Idempotency-Key}; null if the step writes nothing
+     * @throws StepRefusedException if the server would reject the key
      */
     Submission(Calls calls, Step step, ObjectNode body, @Nullable String key, @Nullable String traceparent) {
+        if (key != null && !WireText.isIdempotencyKey(key)) {
+            throw new StepRefusedException("bad_request", WireText.KEY_RULE);
+        }
         this.calls = calls;
         this.step = step;
         this.body = body.toString();
         this.key = key;
         Optional.ofNullable(key).ifPresent(value -> headers.put("Idempotency-Key", value));
-        Optional.ofNullable(traceparent).ifPresent(value -> headers.put("traceparent", value));
+        // the server ignores an invalid trace context, too
+        Optional.ofNullable(traceparent).map(String::strip).filter(WireText::isPrintableAscii)
+            .ifPresent(value -> headers.put("traceparent", value));
     }
 
     Step step() {
@@ -72,12 +79,13 @@ final class Submission {
         if (unknown != null && answer.code().equals(MissingRight.CODE)) {
             throw failure(MissingRight.CODE, answer.message(), true, unknown);
         }
+        String message = answer.message() + calls.adviceOn(answer.status(), answer.body());
         // a refused token or route says nothing of an earlier call
         if (answer.isRefusal() && (unknown == null || answer.isAboutStep())) {
             throw answer.code().equals(QueueFullException.CODE) ? new QueueFullException(answer.message())
-                : new StepRefusedException(answer.code(), answer.message(), StepJson.precondition(step, answer.body()));
+                : new StepRefusedException(answer.code(), message, StepJson.precondition(step, answer.body()));
         }
-        throw failure(answer.code(), answer.message(), answer.isUnknown(), null);
+        throw failure(answer.code(), message, answer.isUnknown(), null);
     }
 
     private StepAnswer answer() {

@@ -79,6 +79,10 @@ final class Transport {
         this.current = Client.of(factory.get());
     }
 
+    boolean hasAuthenticator() {
+        return current.http().authenticator().isPresent();
+    }
+
     /** Sends a request that has a timeout. */
     HttpResponse<String> send(HttpRequest request) throws IOException, InterruptedException {
         Client known = current;

@@ -70,6 +70,15 @@ class ConnectionPushIT {
             List.of(new Json(message.payload()).compact(), message.partition(), message.transactionId(), message.headers()));
     }
 
+    /** The driver would send a question mark, so that different ids became duplicates. */
+    @Test
+    void halfOfASurrogatePairIsRejected() {
+        Push push = Push.to(queue.name(), 1);
+        for (Push invalid : List.of(push.transactionId("t\ud83d"), push.partition("p\ud83d"), push.header("h", "\ude00"))) {
+            assertThrows(IllegalArgumentException.class, () -> client.push(connection, invalid));
+        }
+    }
+
     @Test
     void carriesPriorityDelayAndTimeToLive() throws SQLException {
         client.push(connection, Push.to(queue.name(), "usual").ttl(Duration.ofHours(1)));

@@ -1,0 +1,66 @@
+package dev.lockstep.internal;
+
+import java.util.function.IntFunction;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** Rules for text that leaves the JVM. The JDK silently writes {@code ?} for what it cannot encode, which makes different names equal. */
+@NullMarked
+public final class WireText {
+    /** Why an idempotency key is rejected. */
+    public static final String KEY_RULE = "Idempotency-Key must be one text of 1 to 255 visible ASCII characters, without spaces";
+    /** The quotes that the standard puts around a key do not count. */
+    private static final Pattern KEY = Pattern.compile("[!-~]{1,255}|\"[!#-~]{1,255}\"");
+
+    private WireText() {
+    }
+
+    /** Whether the server accepts this value of the header {@code Idempotency-Key}. */
+    public static boolean isIdempotencyKey(String key) {
+        return KEY.matcher(key).matches();
+    }
+
+    /** Whether an HTTP header carries these characters unchanged. */
+    public static boolean isPrintableAscii(String text) {
+        return text.chars().allMatch(c -> c >= ' ' && c <= '~');
+    }
+
+    /** Throws an {@link IllegalArgumentException} if the text has half of a surrogate pair. */
+    public static String requireUnicode(String text) {
+        return replaceLoneSurrogates(text, half -> {
+            throw new IllegalArgumentException("half of a surrogate pair is not Unicode text");
+        });
+    }
+
+    /** For text that only describes something: replaces what the database cannot store with U+FFFD. */
+    public static String storable(String text) {
+        return replaceLoneSurrogates(text, half -> "\uFFFD").replace('\0', '\uFFFD');
+    }
+
+    /** Writes each half of a surrogate pair in JSON as an escape, so that the server sees it. */
+    public static String encodableJson(String json) {
+        return replaceLoneSurrogates(json, half -> "\\u" + Integer.toHexString(half));
+    }
+
+    private static String replaceLoneSurrogates(String text, IntFunction<String> replacement) {
+        if (!hasSurrogate(text)) {
+            return text;
+        }
+        StringBuilder replaced = new StringBuilder();
+        text.codePoints().forEach(c -> replaced.append(isSurrogate(c) ? replacement.apply(c) : Character.toString(c)));
+        return replaced.toString();
+    }
+
+    private static boolean hasSurrogate(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (isSurrogate(text.charAt(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isSurrogate(int codePoint) {
+        return codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE;
+    }
+}
