@@ -98,6 +98,14 @@ public record Candidate(long partitionId, String partition, long queueId, String
         return lease != null && lease.start() <= offset && offset <= lease.end() ? 1 : 0;
     }
 
+    /**
+     * The failures that count for a claim that starts here. If one call has completed a message and failed the next, no claim has started
+     * at the failed one yet.
+     */
+    int failuresAt(long offset) {
+        return offset == nextRead || (attemptOffset != null && attemptOffset == offset) ? failures : 0;
+    }
+
     /** What its next messages count for when the group gets them. The queue has limits. */
     public Limits.Key limitKey(String group) {
         return Objects.requireNonNull(limits()).key(queueId, partition, limitValue, group);

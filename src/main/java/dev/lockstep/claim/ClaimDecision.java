@@ -379,7 +379,7 @@ public final class ClaimDecision {
         int attempt = request.autoAck() || !again ? 1 : candidate.attemptCount() + 1;
         if (request.perPartition() > 0) {
             // the messages of a lease share their attempts
-            messages = Math.min(messages, attempt > 1 ? 1 : request.perPartition());
+            messages = Math.min(messages, attempt > 1 || candidate.failuresAt(start) > 0 ? 1 : request.perPartition());
         }
         Claim all = new Claim(candidate, start, last, first, attempt, leaseSeconds(candidate));
         if (candidate.filter() != null && !candidate.window().matches().contains(all.deliverFrom())) {

@@ -62,7 +62,7 @@ public final class Claims {
                 long previous = -1;
                 for (MessageRow row : byPartition.get(claim.partitionId())) {
                     messages.add(row.popped(claim.candidate().queue(), claim.candidate().partition(), claim.attempt(),
-                        claim.attempt() > 1 ? claim.candidate().failures() : 0, leaseId, request.group(), previous));
+                        claim.candidate().failuresAt(claim.start()), leaseId, request.group(), previous));
                     previous = row.offset();
                 }
             }
