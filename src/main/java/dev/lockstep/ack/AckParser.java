@@ -43,7 +43,7 @@ public final class AckParser {
     public static List<Ack> parse(byte[] body) {
         JsonValue root;
         try {
-            root = JsonBody.parse(body, BODY_DEPTH, ErrorCode.BAD_BODY);
+            root = JsonBody.parse(body, BODY_DEPTH, ErrorCode.BAD_BODY, "error", "acknowledgments/*/error");
         } catch (Refusal e) {
             throw e.code() == ErrorCode.BAD_BODY ? bad(e.getMessage()) : e;
         }

@@ -2,6 +2,7 @@ package dev.lockstep.ack;
 
 import dev.lockstep.ack.AckOutcomes.Retried;
 import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.internal.WireText;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -66,7 +67,7 @@ public class FailureRepository extends PipelineRepository {
     }
 
     private static String cut(String error) {
-        return error == null || error.length() <= MAX_ERROR ? error : error.substring(0, MAX_ERROR);
+        return error == null || error.length() <= MAX_ERROR ? error : WireText.storable(error.substring(0, MAX_ERROR));
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Destructive;
+import dev.lockstep.platform.json.Descriptive;
 import dev.lockstep.platform.json.RequestReader;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
@@ -71,7 +72,8 @@ public class PartitionResource {
     }
 
     /** @param consumerGroup null for queue mode */
-    record SkipRequest(String consumerGroup, @NotNull(message = "transactionId (string) is required") String transactionId, String reason) {
+    record SkipRequest(String consumerGroup, @NotNull(message = "transactionId (string) is required") String transactionId,
+                       @Descriptive String reason) {
     }
 
     /** @param released how many messages are delivered again */

@@ -4,6 +4,7 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.json.Descriptive;
 import dev.lockstep.platform.json.WireTime;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.validation.constraints.NotNull;
@@ -81,7 +82,7 @@ public class PauseRepository extends PipelineRepository {
      * @param reason for others who look at it; may be null
      */
     record Request(@NotNull(message = "queue (string) is required") String queue, String consumerGroup, String partition, String until,
-                   String reason) {
+                   @Descriptive String reason) {
         /** @throws Refusal bad_request if the text is not an instant */
         Instant end() {
             return until == null ? null : WireTime.inMicroseconds(WireTime.read("until", until));

@@ -10,6 +10,7 @@ import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Destructive;
+import dev.lockstep.platform.json.Descriptive;
 import dev.lockstep.platform.json.RequestReader;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.AccessLevel;
@@ -85,7 +86,7 @@ public class PullResource {
 
     public record JoinBody(@NotEmpty(message = NO_QUEUE) String queue,
             @NotEmpty(message = "consumerGroup is required") String consumerGroup, @Nullable String expiryHeader,
-            @Nullable String description) {
+            @Descriptive @Nullable String description) {
     }
 
     public record ReleaseBody(@Nullable String consumerGroup, @NotNull(message = "leaseId is required") String leaseId,

@@ -207,7 +207,7 @@ public final class StreamParser {
     }
 
     private static JsonValue object(byte[] body, KnownNames fields) {
-        JsonValue root = JsonBody.parse(body, BODY_DEPTH, ErrorCode.BAD_BODY);
+        JsonValue root = JsonBody.parse(body, BODY_DEPTH, ErrorCode.BAD_BODY, "ack/error");
         if (!root.is(Kind.OBJECT)) {
             throw bad("the body must be an object");
         }

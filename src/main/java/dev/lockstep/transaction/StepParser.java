@@ -52,7 +52,7 @@ public final class StepParser {
     }
 
     static JsonValue body(byte[] body) {
-        JsonValue root = JsonBody.parse(body, BODY_DEPTH, ErrorCode.BAD_REQUEST);
+        JsonValue root = JsonBody.parse(body, BODY_DEPTH, ErrorCode.BAD_REQUEST, "operations/*/error");
         if (!root.is(Kind.OBJECT)) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "the body must be an object");
         }

@@ -31,6 +31,11 @@ class AckTest {
     }
 
     @Test
+    void anErrorCanBeStored() {
+        assertEquals("\ufffd \ud83d\ude00 \ufffd", plain.failed("\0 \ud83d\ude00 \ud83d").error());
+    }
+
+    @Test
     void anOffsetIsNotNegative() {
         assertThrows(IllegalArgumentException.class, () -> plain.offset(-1));
     }

@@ -10,7 +10,8 @@ import dev.lockstep.platform.json.JsonValue.Reader;
 import dev.lockstep.step.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.regex.Pattern;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Parses a request body in one pass, down to a given depth. Deeper values are checked and kept as text, so payloads never become trees.
@@ -19,8 +20,6 @@ import java.util.regex.Pattern;
 public final class JsonBody {
     private static final String EMPTY = "the body is empty";
     private static final String TOO_DEEP = "the body nests more than " + Json.MAX_DEPTH + " levels of arrays and objects";
-    // the parser's messages name its own features together with the position
-    private static final Pattern PARSERS_SOURCE = Pattern.compile("\\[Source: [^;\\]]*; (line: \\d+, column: \\d+)\\]");
 
     private JsonBody() {
     }
@@ -29,15 +28,28 @@ public final class JsonBody {
      * Parses a body that consists of one value.
      *
      * @param depth the levels of arrays and objects to parse now; deeper ones are parsed on access
+     * @param descriptions the paths of strings that only describe something, such as {@code ack/error}; {@code *} stands for each element
+     *     of an array. Half of a surrogate pair is replaced there instead of refused: JavaScript leaves one when it shortens a text
      * @throws Refusal with {@code onFailure} if the body is not JSON or contains invalid text
      * @throws LimitRefusal if the body has more elements than a call may have
      */
-    public static JsonValue parse(byte[] body, int depth, ErrorCode onFailure) {
+    public static JsonValue parse(byte[] body, int depth, ErrorCode onFailure, String... descriptions) {
         // the parser would fail on an empty array while it looks for a byte order mark
         String fault = body.length == 0 ? EMPTY : JsonText.fault(body);
+        if (JsonText.LONE_SURROGATE.equals(fault) && descriptions.length > 0) {
+            JsonValue copy = read(body.clone(), depth, onFailure);
+            Stream.of(descriptions).forEach(path -> copy.replaceLoneSurrogates(List.of(path.split("/"))));
+            if (JsonText.fault(copy.body()) == null) {
+                return copy;
+            }
+        }
         if (fault != null) {
             throw new Refusal(onFailure, fault);
         }
+        return read(body, depth, onFailure);
+    }
+
+    private static JsonValue read(byte[] body, int depth, ErrorCode onFailure) {
         try (JsonParser parser = JsonText.FACTORY.createParser(body)) {
             if (parser.nextToken() == null) {
                 throw new Refusal(onFailure, EMPTY);
@@ -52,8 +64,7 @@ public final class JsonBody {
             throw new Refusal(onFailure, TOO_DEEP);
         } catch (JsonProcessingException e) {
             throw new Refusal(onFailure, "%s (line %d, column %d)"
-                .formatted(PARSERS_SOURCE.matcher(e.getOriginalMessage()).replaceAll("$1"),
-                e.getLocation().getLineNr(), e.getLocation().getColumnNr()));
+                .formatted(SyntaxErrors.forClient(e.getOriginalMessage()), e.getLocation().getLineNr(), e.getLocation().getColumnNr()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -29,6 +29,9 @@ public final class JsonText {
     /** Why the binary format of Queen's newer clients is refused. */
     public static final String NO_BINARY = "binary bodies are not supported: turn the client's option binaryPush off";
 
+    static final String LONE_SURROGATE = "a string holds half of a surrogate pair, which is no Unicode text";
+    private static final byte[] REPLACEMENT = "\\ufffd".getBytes(StandardCharsets.US_ASCII);
+
     private JsonText() {
     }
 
@@ -55,7 +58,7 @@ public final class JsonText {
         if (!ascii && !isUtf8(body)) {
             return otherFormat(body, "the body is not UTF-8");
         }
-        return escapes && hasLoneSurrogate(body) ? "a string holds half of a surrogate pair, which is no Unicode text" : null;
+        return escapes && nextLoneSurrogate(body, 0, body.length) >= 0 ? LONE_SURROGATE : null;
     }
 
     /** Names what the first bytes show the body to be. */
@@ -80,9 +83,17 @@ public final class JsonText {
         return !result.isError();
     }
 
-    private static boolean hasLoneSurrogate(byte[] body) {
-        int i = 0;
-        while (i < body.length) {
+    /** Overwrites each half of a surrogate pair in a part of the body with U+FFFD, whose escape is as long. */
+    static void replaceLoneSurrogates(byte[] body, int start, int end) {
+        for (int at = nextLoneSurrogate(body, start, end); at >= 0; at = nextLoneSurrogate(body, at, end)) {
+            System.arraycopy(REPLACEMENT, 0, body, at, REPLACEMENT.length);
+        }
+    }
+
+    /** The position of its escape, or -1. */
+    private static int nextLoneSurrogate(byte[] body, int start, int end) {
+        int i = start;
+        while (i < end) {
             if (body[i] != '\\') {
                 i++;
                 continue;
@@ -94,11 +105,11 @@ public final class JsonText {
             }
             int next = escapedUnit(body, i + 6);
             if (!Character.isHighSurrogate((char) unit) || next < 0 || !Character.isLowSurrogate((char) next)) {
-                return true;
+                return i;
             }
             i += 12;
         }
-        return false;
+        return -1;
     }
 
     /** The UTF-16 code unit of a {@code \}{@code uXXXX} at this position, or -1 if there is none. */

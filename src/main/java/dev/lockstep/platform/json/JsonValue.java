@@ -226,6 +226,24 @@ public final class JsonValue {
         return value == null || value.is(Kind.NULL) ? null : value;
     }
 
+    /** The whole body that this value is part of. */
+    byte[] body() {
+        return body;
+    }
+
+    /** Replaces halves of surrogate pairs in the strings at a path, in the body itself. {@code *} stands for each element of an array. */
+    void replaceLoneSurrogates(List<String> path) {
+        if (path.isEmpty()) {
+            if (kind == Kind.STRING) {
+                JsonText.replaceLoneSurrogates(body, start, end);
+            }
+        } else if (kind == Kind.ARRAY && path.get(0).equals("*")) {
+            elements().forEach(element -> element.replaceLoneSurrogates(path.subList(1, path.size())));
+        } else if (kind == Kind.OBJECT && field(path.get(0)) != null) {
+            field(path.get(0)).replaceLoneSurrogates(path.subList(1, path.size()));
+        }
+    }
+
     private JsonValue expanded() {
         return expand(body, start, end);
     }

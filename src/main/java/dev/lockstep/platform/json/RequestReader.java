@@ -84,12 +84,14 @@ public class RequestReader {
 
     /** @param depth 2 counts the elements of lists: Jackson would fill the heap with them */
     private <T> T read(byte[] body, ObjectReader reader, Class<T> type, int depth, String... otherFields) {
-        JsonValue object = JsonBody.parse(body, depth, ErrorCode.BAD_REQUEST);
+        RecordComponent[] fields = type.getRecordComponents();
+        JsonValue object = JsonBody.parse(body, depth, ErrorCode.BAD_REQUEST,
+            Stream.of(fields).filter(field -> field.isAnnotationPresent(Descriptive.class)).map(RecordComponent::getName).toArray(String[]::new));
         if (!object.is(JsonValue.Kind.OBJECT)) {
             throw refusal("the body must be a JSON object");
         }
-        T request = bind(body, reader, type);
-        KnownNames.of("field of this call's body", Stream.of(type.getRecordComponents()).map(RecordComponent::getName).toList())
+        T request = bind(object.body(), reader, type);
+        KnownNames.of("field of this call's body", Stream.of(fields).map(RecordComponent::getName).toList())
             .and(otherFields).check(object);
         validator.validate(request).stream()
             .min(Comparator.comparing((ConstraintViolation<T> violation) -> violation.getPropertyPath().toString())

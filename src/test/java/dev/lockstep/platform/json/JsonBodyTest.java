@@ -44,6 +44,14 @@ class JsonBodyTest {
     }
 
     @ParameterizedTest
+    @CsvSource(quoteCharacter = '`', delimiter = '|', value = {"[NaN]|'NaN' is not a number", "[-Infinity]|'-Infinity' is not a number",
+        "[1] // c|no comments", "/* c */ 1|no comments", "[+1]|plus signs", "[1,\u001e2]|code 30"})
+    void saysWhatIsWrongAndNamesNoFeatureOfTheParser(String text, String cause) {
+        String refusal = refusal(utf8(text));
+        assertTrue(refusal.contains(cause) && !refusal.matches("(?si).*(enabl|feature|ALLOW_).*"), refusal);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"", " ", "\n\r\t  "})
     void refusesAnEmptyBody(String text) {
         assertEquals("the body is empty", refusal(utf8(text)));
