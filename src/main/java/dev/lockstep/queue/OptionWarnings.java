@@ -7,9 +7,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Tells the caller of configure which of its options do nothing, and what to use instead. */
+/** Tells the caller of configure which of its options do nothing or contradict each other, and what to use instead. */
 @NullMarked
 final class OptionWarnings {
     /** The options, and what other brokers call them. */
@@ -57,5 +58,25 @@ final class OptionWarnings {
         if (named.contains("dlqAfterMaxRetries") && !Objects.equals(values.get("dlqAfterMaxRetries"), values.get("deadLetterQueue"))) {
             Warnings.add("dlqAfterMaxRetries has no effect: use deadLetterQueue");
         }
+        ofDeletionBeforeDelivery(named, values, "maxWaitTimeSeconds");
+        if (Boolean.TRUE.equals(values.get("retentionEnabled"))) {
+            ofDeletionBeforeDelivery(named, values, "retentionSeconds", "retentionEnabled");
+        }
+    }
+
+    /** Warns of each option that holds all messages back until they are old enough to be deleted. */
+    private static void ofDeletionBeforeDelivery(Set<String> named, Map<String, Object> values, String deletion, String... switches) {
+        long age = seconds(values, deletion);
+        boolean isDeletionNamed = named.contains(deletion) || Stream.of(switches).anyMatch(named::contains);
+        for (String delay : List.of("delayedProcessing", "windowBuffer")) {
+            if (age > 0 && seconds(values, delay) >= age && (isDeletionNamed || named.contains(delay))) {
+                Warnings.add("%s (%d) is not less than %s (%d), so messages can be deleted before they are delivered"
+                    .formatted(delay, seconds(values, delay), deletion, age));
+            }
+        }
+    }
+
+    private static long seconds(Map<String, Object> values, String option) {
+        return (Long) Objects.requireNonNull(values.get(option));
     }
 }

@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OptionWarningsTest {
     private static List<String> warnings(String json) {
@@ -36,6 +38,28 @@ class OptionWarningsTest {
         assertEquals(List.of(), warnings("{'retryBackoff':null}"));
         assertEquals(List.of("retryBackoff is now the default of this server, which waits; for no wait set initialMs to 0"),
             warnings("{'retryBackoff':null}", waiting));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"delayedProcessing,retentionSeconds", "delayedProcessing,maxWaitTimeSeconds", "windowBuffer,retentionSeconds",
+        "windowBuffer,maxWaitTimeSeconds"})
+    void saysThatMessagesAreDeletedBeforeTheirDelivery(String delay, String deletion) {
+        QueueOptions retaining = QueueOptions.configured().with(Map.of("retentionEnabled", true));
+        List<String> warning = List.of(
+            delay + " (8) is not less than " + deletion + " (8), so messages can be deleted before they are delivered");
+        assertEquals(List.of(), warnings("{'%s':7,'%s':8}".formatted(delay, deletion), retaining));
+        assertEquals(List.of(), warnings("{'%s':8,'%s':0}".formatted(delay, deletion), retaining));
+        assertEquals(warning, warnings("{'%s':8,'%s':8}".formatted(delay, deletion), retaining));
+        assertEquals(warning, warnings("{'%s':8}".formatted(delay), retaining.with(Map.of(deletion, 8L))));
+        assertEquals(warning, warnings("{'%s':8}".formatted(deletion), retaining.with(Map.of(delay, 8L))));
+    }
+
+    @Test
+    void retentionDeletesUndeliveredMessagesOnlyOnceItIsEnabled() {
+        QueueOptions stored = QueueOptions.configured().with(Map.of("retentionSeconds", 8L, "delayedProcessing", 20L));
+        assertEquals(List.of(), warnings("{'delayedProcessing':30}", stored));
+        assertEquals(List.of("delayedProcessing (20) is not less than retentionSeconds (8), so messages can be deleted before they are"
+            + " delivered"), warnings("{'retentionEnabled':true}", stored));
     }
 
     @Test
