@@ -163,7 +163,7 @@ paths:
       summary: Reads partitions from an offset
       description: >-
         Without a lease and without a consumer group. At most 1024 entries and 10,000 messages. An entry returns at least one message, also if
-        it is larger than `maxBytes`.
+        it is larger than the entry's `maxBytes`, unless the `maxBytes` of the whole response is reached.
       requestBody: {$ref: '#/components/requestBodies/Fetch'}
       responses:
         '200': {$ref: '#/components/responses/Fetched'}
@@ -1708,6 +1708,7 @@ components:
                     maxBytes: {type: integer, default: 1048576, minimum: 1, maximum: 8388608, description: Of payloads}
               maxWaitMs: {type: integer, default: 0, minimum: 0, maximum: 30000, description: How long to wait for minBytes}
               minBytes: {type: integer, default: 1, minimum: 0}
+              maxBytes: {type: integer, format: int64, minimum: 0, description: Of the whole response. Its first message is returned even if it is larger}
           example: {entries: [{queue: orders, partition: customer-123, offset: 0}]}
     FetchOffsets:
       required: true

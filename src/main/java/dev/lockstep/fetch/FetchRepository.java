@@ -1,8 +1,10 @@
 package dev.lockstep.fetch;
 
 import dev.lockstep.fetch.FetchRequest.Changed;
+import dev.lockstep.fetch.FetchRequest.Fetch;
 import dev.lockstep.fetch.FetchRequest.Lookup;
 import dev.lockstep.fetch.FetchRequest.Read;
+import dev.lockstep.fetch.ResponseLimit.Size;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.PayloadRows;
@@ -18,6 +20,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 
@@ -31,11 +34,9 @@ public class FetchRepository extends PipelineRepository {
         left join lockstep.queue q on q.tenant = ? and q.name = asked.queue
         left join lateral %s p on true""".formatted(Newest.of("lockstep.partition", "queue_id, name", "q.id, asked.partition"));
 
-    /** The size of a payload is known without reading it. The first message is returned whatever its size. */
-    private static final String READ = """
-        select asked.place, q.id as queue_id, coalesce(p.next_offset, 0) as next_offset, coalesce(p.log_start, 0) as log_start,
-               m.message_offset, m.message_id, m.transaction_id, m.payload, m.headers, m.encrypted, m.created_at
-        from unnest(?, ?, ?, ?) with ordinality as asked (queue, partition, from_offset, bytes, place)
+    /** The size of a payload is known without reading it. The first message of an entry is returned whatever its size. */
+    private static final String MESSAGES = """
+        from unnest(?, ?, ?, ?, ?) with ordinality as asked (queue, partition, from_offset, last_offset, bytes, place)
         """ + PARTITIONS + """
 
         left join lateral (
@@ -43,11 +44,24 @@ public class FetchRepository extends PipelineRepository {
             from (select n.*, sum(octet_length(n.payload) + coalesce(octet_length(n.headers), 0))
                     over (order by n.message_offset rows between unbounded preceding and 1 preceding) as before
                   from lockstep.message n
-                  where n.partition_id = p.id and n.message_offset >= asked.from_offset and asked.from_offset >= p.log_start
+                  where n.partition_id = p.id and n.message_offset between asked.from_offset and asked.last_offset
+                    and asked.from_offset >= p.log_start
                   order by n.message_offset
                   limit ?) s
             where coalesce(s.before, 0) < asked.bytes) m on true
         order by asked.place, m.message_offset""";
+
+    private static final String READ = """
+        select asked.place, q.id as queue_id, coalesce(p.next_offset, 0) as next_offset, coalesce(p.log_start, 0) as log_start,
+               m.message_offset, m.message_id, m.transaction_id, m.payload, m.headers, m.encrypted, m.created_at
+        """ + MESSAGES;
+
+    private static final String SIZES = """
+        select * from (
+            select asked.place, m.message_offset, row_number() over (partition by asked.place order by m.message_offset) as turn,
+                   octet_length(m.payload) + coalesce(octet_length(m.headers), 0) + octet_length(to_json(m.transaction_id)::text) as bytes
+            %s) s
+        where s.message_offset is not null""".formatted(MESSAGES);
 
     private static final String LOOK_UP = """
         select asked.place, q.id as queue_id, coalesce(p.next_offset, 0) as next_offset, coalesce(p.log_start, 0) as log_start,
@@ -119,7 +133,18 @@ public class FetchRepository extends PipelineRepository {
     private PayloadCipher cipher;
 
     /** Reads partitions, at most {@value #MAX_MESSAGES} messages in all. Returns one result for each read, in order. */
-    List<PartitionRead> read(UUID tenant, List<Read> reads) {
+    List<PartitionRead> read(UUID tenant, Fetch fetch) {
+        List<Read> reads = fetch.reads();
+        List<Long> lastOffsets = Collections.nCopies(reads.size(), Long.MAX_VALUE);
+        if (fetch.maxBytes() != FetchRequest.NO_LIMIT) {
+            List<Size> sizes = select(SIZES, row -> new Size(row.getInt("place") - 1, row.getLong("turn"), row.getLong("message_offset"),
+                row.getLong("bytes")), parameters(tenant, reads, lastOffsets)).list();
+            lastOffsets = ResponseLimit.lastOffsets(reads, sizes, fetch.maxBytes());
+        }
+        return read(tenant, reads, lastOffsets);
+    }
+
+    private List<PartitionRead> read(UUID tenant, List<Read> reads, List<Long> lastOffsets) {
         PartitionRead[] results = new PartitionRead[reads.size()];
         Pipeline pipeline = new Pipeline();
         PayloadRows<Void> rows = new PayloadRows<>(pipeline, READ, PayloadRows.MESSAGE, row -> {
@@ -132,11 +157,16 @@ public class FetchRepository extends PipelineRepository {
                 results[place].messages().add(message(row, tenant, reads.get(place)));
             }
             return null;
-        }, SqlArray.texts(reads, Read::queue), SqlArray.texts(reads, Read::partition), SqlArray.bigints(reads, Read::offset),
-            SqlArray.bigints(reads, Read::maxBytes), tenant, Math.max(1, MAX_MESSAGES / Math.max(1, reads.size())));
+        }, parameters(tenant, reads, lastOffsets));
         run(pipeline);
         rows.read(this);
         return Arrays.asList(results);
+    }
+
+    private static Object[] parameters(UUID tenant, List<Read> reads, List<Long> lastOffsets) {
+        return new Object[] {SqlArray.texts(reads, Read::queue), SqlArray.texts(reads, Read::partition), SqlArray.bigints(reads, Read::offset),
+            SqlArray.bigints(lastOffsets), SqlArray.bigints(reads, Read::maxBytes), tenant,
+            Math.max(1, MAX_MESSAGES / Math.max(1, reads.size()))};
     }
 
     private Message message(ResultSet row, UUID tenant, Read read) throws SQLException {

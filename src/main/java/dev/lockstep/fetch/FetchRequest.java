@@ -23,10 +23,11 @@ final class FetchRequest {
     static final int MAX_PARTITIONS = 1000;
     static final long DEFAULT_BYTES = 1 << 20;
     static final long MAX_BYTES = 8 << 20;
+    static final long NO_LIMIT = Long.MAX_VALUE;
     static final long MAX_WAIT_MILLIS = 30_000;
     private static final int BODY_DEPTH = 3;
     private static final KnownNames FIELDS = KnownNames.of("field of this call's body", "entries");
-    private static final KnownNames FETCH_FIELDS = FIELDS.and("maxWaitMs", "minBytes");
+    private static final KnownNames FETCH_FIELDS = FIELDS.and("maxWaitMs", "minBytes", "maxBytes");
     private static final KnownNames READ_FIELDS = KnownNames.of("field of an entry", "queue", "partition", "offset", "maxBytes");
     private static final KnownNames LOOKUP_FIELDS = KnownNames.of("field of an entry", "queue", "partition", "timestamp");
     private static final KnownNames CHANGED_FIELDS = KnownNames.of("field of an entry", "queue", "since", "after", "limit");
@@ -39,8 +40,9 @@ final class FetchRequest {
      * A read of several partitions.
      *
      * @param maxWaitMillis how long to wait for {@code minBytes} of payloads
+     * @param maxBytes of the whole response, or {@link #NO_LIMIT}
      */
-    record Fetch(List<Read> reads, long maxWaitMillis, long minBytes) {
+    record Fetch(List<Read> reads, long maxWaitMillis, long minBytes, long maxBytes) {
     }
 
     /** Looks for the first message that was pushed at an instant or later. */
@@ -64,7 +66,8 @@ final class FetchRequest {
         JsonValue root = object(body, FETCH_FIELDS);
         return new Fetch(entries(root, READ_FIELDS, (entry, at) -> new Read(queue(entry, at), partition(entry, at),
             integer(entry, "offset", at, null), clamp(integer(entry, "maxBytes", at, DEFAULT_BYTES), 1, MAX_BYTES))),
-            clamp(integer(root, "maxWaitMs", "", 0L), 0, MAX_WAIT_MILLIS), clamp(integer(root, "minBytes", "", 1L), 0, MAX_BYTES));
+            clamp(integer(root, "maxWaitMs", "", 0L), 0, MAX_WAIT_MILLIS), clamp(integer(root, "minBytes", "", 1L), 0, MAX_BYTES),
+            integer(root, "maxBytes", "", NO_LIMIT));
     }
 
     static List<Lookup> lookups(byte[] body) {

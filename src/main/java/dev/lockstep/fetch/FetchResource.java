@@ -158,14 +158,22 @@ public class FetchResource {
     }
 
     private Entries<Fetched> read(UUID tenant, Fetch fetch) {
-        List<PartitionRead> found = transactions.call(() -> repository.read(tenant, fetch.reads()));
+        List<PartitionRead> found = transactions.call(() -> repository.read(tenant, fetch));
         return new Entries<>(IntStream.range(0, found.size()).mapToObj(i -> Fetched.of(fetch.reads().get(i), found.get(i))).toList());
     }
 
     /** An error is an answer too: to wait would not change it. */
     private static boolean isEnough(Entries<Fetched> found, Fetch fetch) {
         return found.entries().isEmpty() || found.entries().stream().anyMatch(entry -> entry.error() != null) || found.entries().stream()
-            .flatMap(entry -> entry.records().stream()).mapToLong(message -> message.payload().length()).sum() >= fetch.minBytes();
+            .flatMap(entry -> entry.records().stream()).mapToLong(message -> message.payload().length()).sum() >= fetch.minBytes()
+            || isCutShort(found.entries(), fetch);
+    }
+
+    /** Whether a response with a limit leaves messages out. It may then never reach {@code minBytes}. */
+    private static boolean isCutShort(List<Fetched> entries, Fetch fetch) {
+        return fetch.maxBytes() != FetchRequest.NO_LIMIT && entries.stream().anyMatch(entry -> !entry.records().isEmpty())
+            && IntStream.range(0, entries.size())
+                .anyMatch(i -> fetch.reads().get(i).offset() + entries.get(i).records().size() < entries.get(i).highWatermark());
     }
 
     /** Finds the offset at which a partition reaches an instant. */

@@ -33,8 +33,9 @@ class FetchRequestTest {
 
     @Test
     void absentFieldsHaveDefaults() {
-        assertEquals(new Fetch(List.of(new Read("q", "Default", 3, 1 << 20)), 0, 1), with("{'queue':'q','offset':3}", FetchRequest::fetch));
-        assertEquals(new Fetch(List.of(), 0, 1), FetchRequest.fetch(json("{}")));
+        assertEquals(new Fetch(List.of(new Read("q", "Default", 3, 1 << 20)), 0, 1, FetchRequest.NO_LIMIT),
+            with("{'queue':'q','offset':3}", FetchRequest::fetch));
+        assertEquals(new Fetch(List.of(), 0, 1, FetchRequest.NO_LIMIT), FetchRequest.fetch(json("{}")));
         assertEquals(List.of(new Changed("q", null, null, false, 1000)), with("{'queue':'q'}", FetchRequest::changed));
     }
 
