@@ -8,6 +8,7 @@ import dev.lockstep.platform.database.DatabaseReason;
 import dev.lockstep.platform.database.FullDisk;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.FailureLog;
+import dev.lockstep.platform.error.FaultLog;
 import dev.lockstep.platform.error.Refusal;
 import jakarta.ws.rs.NotAllowedException;
 import jakarta.ws.rs.NotFoundException;
@@ -26,7 +27,7 @@ import jakarta.ws.rs.ext.Provider;
 @Provider
 public class FailureMapper implements ExceptionMapper<Throwable> {
     private static final System.Logger LOG = System.getLogger(FailureMapper.class.getName());
-    private static final FailureLog FAULTS = new FailureLog(LOG, "A request failed");
+    private static final FaultLog FAULTS = new FaultLog(LOG, "A request failed");
     private static final FailureLog DATABASE_FAILURES = new FailureLog(LOG, "A request failed in the database");
 
     @Context

@@ -3,9 +3,11 @@ package dev.lockstep.platform.error;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ResourceBundle;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class FailureLogTest {
@@ -43,5 +45,19 @@ class FailureLogTest {
         assertEquals(1000, failures.count());
         assertEquals(1, lines.lines.size());
         assertTrue(lines.lines.get(0).contains("row 0"), lines.lines.get(0));
+    }
+
+    @Test
+    void oneKindOfFaultDoesNotHideAnother() {
+        Lines lines = new Lines();
+        FaultLog faults = new FaultLog(lines, "it failed");
+        for (int i = 0; i < 100; i++) {
+            faults.add("pop", new IllegalStateException("queue " + i));
+            faults.add("push", new IllegalStateException("queue " + i));
+            for (String state : List.of("22003", "22008")) {
+                faults.add(state, new IllegalStateException(new SQLException("out of range", state)));
+            }
+        }
+        assertEquals(Stream.of("pop", "push", "22003", "22008").map("it failed: %s (1 so far)"::formatted).toList(), lines.lines);
     }
 }

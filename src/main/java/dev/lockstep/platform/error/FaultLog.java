@@ -1,0 +1,46 @@
+package dev.lockstep.platform.error;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Logs unexpected exceptions, each kind at most once a minute. One kind never hides another, because their responses point to the log. */
+@NullMarked
+public final class FaultLog {
+    private static final int MAX_KINDS = 1000;
+    private static final int MAX_CAUSES = 20;
+
+    private final System.Logger log;
+    private final String what;
+    private final Map<List<Object>, FailureLog> kinds = new ConcurrentHashMap<>();
+
+    /** @param what the start of the log line */
+    public FaultLog(System.Logger log, String what) {
+        this.log = log;
+        this.what = what;
+    }
+
+    /** @param where distinguishes this failure from others of its kind */
+    public void add(String where, Throwable thrown) {
+        if (kinds.size() >= MAX_KINDS) {
+            kinds.clear();
+        }
+        kinds.computeIfAbsent(kind(thrown), any -> new FailureLog(log, what)).add(where, thrown);
+    }
+
+    /** What was thrown, and through which of Lockstep's code. Messages do not count, because they contain names and numbers. */
+    private static List<Object> kind(Throwable thrown) {
+        List<Object> kind = new ArrayList<>();
+        Throwable cause = thrown;
+        for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
+            kind.add(cause instanceof SQLException sql ? "SQLSTATE " + sql.getSQLState() : cause.getClass().getName());
+            kind.add(Stream.of(cause.getStackTrace()).filter(frame -> frame.getClassName().startsWith("dev.lockstep.")).toList().hashCode());
+            cause = cause.getCause();
+        }
+        return kind;
+    }
+}
