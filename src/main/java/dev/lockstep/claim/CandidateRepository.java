@@ -96,7 +96,8 @@ public class CandidateRepository extends PipelineRepository {
     /**
      * Reads the candidates: what is in them, what delays them, and where the group starts on those without a cursor. The registration
      * decides that, or the pop if the group is not registered. {@code is_aging} says whether the next message may be removed for its age
-     * before this transaction ends.
+     * before this transaction ends. A position may lie far behind the partition's end, so {@code next_read} stops there, and sums with it
+     * cannot overflow.
      */
     private static final String CANDIDATES = """
         select p.id, p.name, q.id as queue_id, q.name as queue, q.tenant, p.log_start, p.next_offset, p.last_created_at, q.lease_time,
@@ -131,7 +132,7 @@ public class CandidateRepository extends PipelineRepository {
             select lockstep.retention_age(q.retention_enabled, q.retention_seconds, q.completed_retention_seconds,
                                  q.max_wait_time_seconds) as age) r
         cross join lateral (
-            select case when c.partition_id is not null then c.committed + 1
+            select case when c.partition_id is not null then least(c.committed + 1, p.next_offset)
                         when coalesce(g.mode, ?) = 'all' then p.log_start
                         else lockstep.first_offset_since(p.id, p.log_start, p.next_offset, coalesce(g.start_at, ?::timestamptz, clock_timestamp()))
                    end as next_read) s
