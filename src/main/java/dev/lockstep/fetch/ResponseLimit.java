@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 final class ResponseLimit {
     /** The most bytes of JSON around the texts of a response, of an entry and of a message. */
     private static final int RESPONSE_BYTES = 14;
-    private static final int ENTRY_BYTES = 150;
+    private static final long ENTRY_BYTES = 150;
     private static final int MESSAGE_BYTES = 105;
 
     /**

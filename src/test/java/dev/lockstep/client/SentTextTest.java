@@ -52,7 +52,8 @@ class SentTextTest {
 
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
-            sent.add(new Sent(exchange.getRequestHeaders().getFirst("Idempotency-Key"), exchange.getRequestHeaders().getFirst("traceparent"),
+            sent.add(new Sent(exchange.getRequestHeaders().getFirst("Idempotency-Key"),
+                exchange.getRequestHeaders().getFirst("traceparent"),
                 new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
             boolean hasToken = exchange.getRequestHeaders().containsKey("Authorization");
             byte[] body = (hasToken ? "{\"transactionId\":\"t\",\"success\":true,\"results\":[{}],\"options\":{}}"

@@ -194,7 +194,8 @@ final class Popper {
         boolean withOffsets = history.dice.percent(50);
         List<Map<String, Object>> bodies = new ArrayList<>();
         popped.stream().sorted(Comparator.comparingLong(one -> one.got().offset())).forEach(one -> bodies.add(
-            withOffsets ? history.dice.below(bodies.size() + 1) : bodies.size(), body(one, acks.get(one.got().offset()), true, withOffsets)));
+            withOffsets ? history.dice.below(bodies.size() + 1) : bodies.size(),
+            body(one, acks.get(one.got().offset()), true, withOffsets)));
         JsonNode results = ok(history.queue.post("ack/batch", fields("consumerGroup", named(group), "acknowledgments", bodies)));
         history.log("%s: ack the offsets %s in one call, by %s", group, acks, withOffsets ? "offset" : "id");
         results.forEach(result -> require(result.path("success").asBoolean(), "an ack is refused: %s", result));

@@ -38,7 +38,8 @@ public final class FaultLog {
         Throwable cause = thrown;
         for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
             kind.add(cause instanceof SQLException sql ? "SQLSTATE " + sql.getSQLState() : cause.getClass().getName());
-            kind.add(Stream.of(cause.getStackTrace()).filter(frame -> frame.getClassName().startsWith("dev.lockstep.")).toList().hashCode());
+            kind.add(Stream.of(cause.getStackTrace()).filter(frame -> frame.getClassName().startsWith("dev.lockstep."))
+                .toList().hashCode());
             cause = cause.getCause();
         }
         return kind;
