@@ -118,7 +118,7 @@ class AckParserTest {
     // -- refusals -----------------------------------------------------------------------------------------
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "not json", "{", "{'a':}", "[1,]", "{} {}", "{'error':'\\ud800'}", "[[[[[[", "{'a':'\\ud800'}"})
+    @ValueSource(strings = {"", "not json", "{", "{'a':}", "[1,]", "{} {}", "{'transactionId':'\\ud800'}", "[[[[[[", "{'a':'\\ud800'}"})
     void refusesABodyThatIsNoJson(String body) {
         refusal(body);
     }
