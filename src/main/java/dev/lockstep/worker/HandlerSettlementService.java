@@ -105,7 +105,7 @@ public class HandlerSettlementService implements ContextSteps {
     /** @param held the messages that are completed without an ack */
     private StepCall checked(HandlerCall call, Step step, Disposition disposition, List<HeldMessage> held) {
         rules.requireNotPaused(step);
-        return StepCall.of(call.caller(), step, call.output().trace()).with(new HandlerPart(held, held.isEmpty() ? call.held() : null,
+        return StepCall.of(call.caller(), step, call.output().trace()).with(new HandlerPart(held,
             disposition.action() == Disposition.Action.ARCHIVE ? call.allHeld() : List.of(),
             disposition.keepsWork() ? call.output().writes() : List.of(), disposition.detail()));
     }

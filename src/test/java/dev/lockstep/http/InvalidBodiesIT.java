@@ -97,7 +97,14 @@ class InvalidBodiesIT {
     void refusesInvalidUnicode() {
         for (String route : routes()) {
             for (String text : List.of("\\ud800", "\\udc00", "\\ud800x", "\\udc00\\ud800")) {
-                forEachText(BODIES.get(route), body -> assertRefused(route, body.replace("@here", text)));
+                forEachText(BODIES.get(route), body -> {
+                    String invalid = body.replace("@here", text);
+                    if (body.contains("\"error\":\"@here\"")) {
+                        assertEquals(200, send(route, invalid).status(), "the text of a failure is repaired: " + invalid);
+                    } else {
+                        assertRefused(route, invalid);
+                    }
+                });
             }
             byte[] body = BODIES.get(route).toString().getBytes(StandardCharsets.UTF_8);
             body[body.length / 2] = (byte) 0xFF;
