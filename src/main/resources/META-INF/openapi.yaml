@@ -1810,7 +1810,9 @@ components:
         application/json:
           schema:
             type: object
-            properties: {seconds: {type: integer, default: 60, minimum: 1, description: From now}}
+            properties:
+              seconds: {type: integer, default: 60, minimum: 1, description: From now}
+              listHeld: {type: boolean, default: false, description: Adds `held` to the response}
           example: {seconds: 120}
     Configure:
       required: true
@@ -2301,6 +2303,10 @@ components:
               newExpiresAt: {$ref: '#/components/schemas/InstantOrNull'}
               expiresAt: {$ref: '#/components/schemas/InstantOrNull'}
               lease_expires_at: {$ref: '#/components/schemas/InstantOrNull'}
+              held:
+                type: array
+                description: The messages of a work queue that the lease still covers, and without an offset its ordered partitions
+                items: {type: object, required: [partitionId], properties: {partitionId: {type: string}, offset: {type: integer}}}
           example:
             {leaseId: 0199a7c2-5e1b-8f3a-8c21-4d9e0b6a1f37, success: true, renewed: 1, newExpiresAt: '2026-10-01T09:16:03.512887Z',
              expiresAt: '2026-10-01T09:16:03.512887Z', lease_expires_at: '2026-10-01T09:16:03.512887Z'}

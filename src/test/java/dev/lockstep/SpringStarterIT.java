@@ -8,6 +8,7 @@ import org.junit.platform.suite.api.Suite;
 @SelectClasses(names = {
     "dev.lockstep.spring.SpringAbortedIT",
     "dev.lockstep.spring.SpringAdviceIT",
+    "dev.lockstep.spring.SpringCacheIT",
     "dev.lockstep.spring.SpringConsumerIT",
     "dev.lockstep.spring.SpringConventionsIT",
     "dev.lockstep.spring.SpringDiscoveryIT",
@@ -20,6 +21,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.spring.SpringOwnBeansIT",
     "dev.lockstep.spring.SpringRegularIT",
     "dev.lockstep.spring.SpringSchedulesIT",
+    "dev.lockstep.spring.SpringStoppingIT",
     "dev.lockstep.spring.SpringTestContextsIT",
     "dev.lockstep.spring.SpringTestServerIT",
     "dev.lockstep.spring.SpringTransactionsIT",

@@ -1,281 +1,131 @@
 package dev.lockstep.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.client.Assignment.Turn;
 import dev.lockstep.client.TransactionalHandler.Transaction;
-import dev.lockstep.internal.PrefetchPolicy;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Message;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One transaction of a handler, and how far it has come. An ack is its first statement, so the handler never runs for a single message that
- * is lost or settled. Messages that join it later are acked together at its end.
- */
+/** One call of a handler in its transaction. The ack comes first, so the handler never runs for a message that is lost or settled. */
 @NullMarked
 final class AckingTransaction implements Transactor.Work, Transactor.Ending {
-    /**
-     * What all transactions of a consumer have in common.
-     *
-     * @param takesLists otherwise the handler gets lists of one
-     */
-    record Plan(ConsumerContext context, SqlFunctions sql, Transactor transactions, TransactionalListHandler handler, boolean takesLists) {
+    /** What all transactions of a consumer have in common. A handler for one message gets lists of one. */
+    record Plan(ConsumerContext context, SqlFunctions sql, Transactor transactions, TransactionalListHandler handler,
+                TransactionPolicy policy) {
     }
-
-    /** Rolls the transaction back. */
-    static final class NotCompleted extends Exception {
-        private static final long serialVersionUID = 1;
-
-        private final transient @Nullable HandlerResult result;
-
-        NotCompleted(@Nullable HandlerResult result) {
-            super("the handler returned " + result, null, true, false);
-            this.result = result;
-        }
-
-        @Nullable HandlerResult result() {
-            return result;
-        }
-    }
-
-    private enum Stage { ACKING, REJECTED, HANDLING, HANDLED, COMMITTING }
 
     private final Plan plan;
-    private final List<Leased> messages = new ArrayList<>();
-    private final TransactionPolicy policy;
-    private @Nullable Assignment others;
-    private @Nullable MessageIsolation isolation;
-    private Stage stage = Stage.ACKING;
+    private final Assignment assignment;
+    private final Function<Attempt, JsonNode> afterTimeout;
+    private final TransactionProgress progress;
+    private List<Leased> messages;
+    private boolean mayTakeMore;
+    private RunningCall call;
     private @Nullable Connection connection;
-    private @Nullable Connection unpooled;
-    private boolean isEnded;
-    private @Nullable SQLException refusedEnd;
-    private boolean isDatabaseToBlame;
-    private long leaseEndsAt;
-    private long begunAt;
-    /** The handler's failure, if the transactor runs the work again because of it. */
-    private @Nullable Throwable repeatedAfter;
+    private boolean isCommitAllowed;
+    private @Nullable SQLException refusedCommit;
 
-    /** @param others has the messages that may join the first; null if that one must run alone */
-    AckingTransaction(Plan plan, TransactionPolicy policy, Leased first, @Nullable Assignment others) {
+    /** @param afterTimeout runs on the thread that takes the assignment over */
+    AckingTransaction(Plan plan, Assignment assignment, Turn turn, Function<Attempt, JsonNode> afterTimeout) {
         this.plan = plan;
-        this.policy = policy;
-        this.others = others;
-        messages.add(first);
+        this.assignment = assignment;
+        this.afterTimeout = afterTimeout;
+        this.progress = new TransactionProgress(plan.policy());
+        this.messages = List.of(turn.message());
+        this.mayTakeMore = turn.mayBeginList();
+        this.call = beginCall();
     }
 
-    /** Returns null if it has committed, otherwise why not. */
-    @Nullable Throwable execute() {
+    private RunningCall beginCall() {
+        return assignment.beginCall(messages, timeout -> afterTimeout.apply(progress.outcomeOfTimeout(messages, timeout)));
+    }
+
+    /** The transactor begins the transaction, calls {@link #begin} and {@link #allowCommit}, and commits. */
+    Attempt execute() {
         try {
             plan.transactions().transact(this);
-            return isEnded ? null : refusedEnd != null ? refusedEnd
-                : new IllegalStateException("the Transactor has returned, although its work was not finished");
-        } catch (Throwable e) {
-            if (repeatedAfter != null && stage == Stage.ACKING && Failures.isLeaseLost(e)) {
-                // the lease has expired between the two runs, and the failure of the first must still count
-                stage = Stage.HANDLING;
-                return repeatedAfter;
+            if (!isCommitAllowed) {
+                throw refusedCommit != null ? refusedCommit
+                    : new IllegalStateException("the Transactor has returned, although its work was not finished");
             }
-            if (Failures.isDeadlock(e) && messages.size() > 1) {
-                stopSharing("a shared transaction has run into a deadlock");
-            }
-            return e;
+            return new Attempt.Committed(messages);
+        } catch (Throwable failure) {
+            return call.finish() ? progress.outcomeOf(messages, failure) : new Attempt.Abandoned();
         } finally {
-            stopWatching();
+            call.close();
         }
-    }
-
-    List<Leased> messages() {
-        return messages;
-    }
-
-    boolean hasAcked() {
-        return stage != Stage.ACKING && stage != Stage.REJECTED;
-    }
-
-    boolean wasRejected() {
-        return stage == Stage.REJECTED;
-    }
-
-    boolean hasOutlivedLease() {
-        return System.nanoTime() - leaseEndsAt > 0;
-    }
-
-    /**
-     * Whether a failure costs no attempt: this transaction has had a conflict, or has lost its connection in an outage. The same errors
-     * from another database or transaction are failures of the handler.
-     */
-    boolean isExcused(Throwable failure) {
-        return !hasTimedOut(failure) && switch (stage) {
-            case ACKING, REJECTED, HANDLING -> isDatabaseToBlame;
-            case HANDLED -> Failures.isConflict(failure) || Failures.isDisconnect(failure) && isClosed(Objects.requireNonNull(unpooled));
-            case COMMITTING -> Failures.isConflict(failure) || Failures.isDisconnect(failure);
-        };
-    }
-
-    /** A framework may hide why PostgreSQL has closed the connection. In that case the elapsed time decides. */
-    private boolean hasTimedOut(Throwable failure) {
-        return Failures.isSessionTimeout(failure)
-            || policy.exceedsTimeout(begunAt) && !Failures.isConflict(failure) && !Failures.isShutdown(failure);
-    }
-
-    boolean mayHaveCommitted(Throwable failure) {
-        return stage == Stage.COMMITTING && Failures.isDisconnect(failure);
-    }
-
-    @Override
-    public void run(Connection own) throws Exception {
-        begin(own).allowCommit();
-    }
-
-    @Override
-    public void stopSharing(String reason) {
-        if (!plan.takesLists()) {
-            policy.stopSharing(reason);
-        }
-    }
-
-    @Override
-    public Optional<Message> firstMessage() {
-        return Optional.of(messages.get(0).received().message());
-    }
-
-    @Override
-    public void rejectFirstMessage() {
-        stage = Stage.REJECTED;
-        leaseEndsAt = messages.get(0).lease().endsAt();
-    }
-
-    @Override
-    public boolean mayRepeatAfter(Throwable failure) {
-        if (messages.size() > 1 || stage != Stage.HANDLING || plan.context().isClosing() || isExcused(failure) || Failures.isFull(failure)
-                || MissingRight.isCauseOf(failure)) {
-            return false;
-        }
-        others = null;
-        repeatedAfter = failure;
-        return true;
-    }
-
-    @Override
-    public Transactor.Ending begin(Connection own) throws Exception {
-        stopSharing("its Transactor does not pass a Transactor.Sharing to begin");
-        return begin(own, () -> false);
     }
 
     @Override
     public Transactor.Ending begin(Connection own, Transactor.Sharing framework) throws Exception {
-        if (stage != Stage.ACKING && messages.size() > 1 && !plan.takesLists()) {
-            throw new IllegalStateException("a shared transaction is not repeated as a whole");
-        }
-        stage = Stage.ACKING;
-        isEnded = false;
-        connection = own;
-        begunAt = System.nanoTime();
-        boolean mayGrow = plan.takesLists();
-        while (mayGrow) {
-            mayGrow = addMessage(framework);
-        }
-        int acked = messages.size();
-        plan.sql().ackAndGuard(own, receipts(0, acked));
-        leaseEndsAt = messages.get(0).lease().endsAt();
-        policy.refreshIfDue(own);
-        if (plan.takesLists() ? acked > 1 : others != null && policy.shares()) {
-            handleShared(own, framework, acked);
-        } else {
-            call(messages, own, LentConnection.of(own, null));
-        }
-        unpooled = own.isWrapperFor(Connection.class) ? own.unwrap(Connection.class) : own;
-        stage = Stage.HANDLED;
-        return this;
-    }
-
-    private void handleShared(Connection own, Transactor.Sharing framework, int acked) throws Exception {
-        MessageIsolation shared = new MessageIsolation(own, plan.sql(), policy, framework);
-        isolation = shared;
-        Connection lent = shared.lend(plan.takesLists());
-        long start = System.nanoTime();
+        prepare(own);
         try {
-            call(messages, own, lent);
-            while (!plan.takesLists() && System.nanoTime() - start < PrefetchPolicy.TIME_SLICE.toNanos() && addMessage(framework)) {
-                int last = messages.size() - 1;
-                if (!shared.prepareNextMessage()) {
-                    Objects.requireNonNull(others).putBack(messages.remove(last));
-                    break;
-                }
-                call(List.of(messages.get(last)), own, lent);
+            if (mayTakeMore) {
+                messages = assignment.listFrom(messages.get(0), framework::admits);
+                mayTakeMore = false;
             }
-            shared.pushes().close(receipts(acked, messages.size()));
+            ack(own);
+            if (messages.size() == 1) {
+                callHandler(own, LentConnection.of(own, null));
+            } else {
+                callWithJointPushes(own, framework);
+            }
+            progress.handled(own);
+            return this;
         } catch (Throwable failure) {
-            // before the connection goes back to its pool
-            stopWatching();
+            call.detach();
             throw failure;
         }
     }
 
-    private boolean addMessage(Transactor.Sharing framework) {
-        if (others == null || messages.size() >= plan.context().subscription().messagesPerTransaction()) {
-            return false;
+    /** A transactor may run the work again, also after its commit has failed. */
+    private void prepare(Connection own) throws InterruptedException {
+        if (call.isFinished()) {
+            call = beginCall();
         }
-        Leased another = others.another();
-        if (another == null) {
-            return false;
-        }
-        messages.add(another);
-        if (!framework.admits(another.received().message())) {
-            others.putBack(messages.remove(messages.size() - 1));
-            return false;
-        }
-        return true;
+        call.attach(() -> Disconnection.force(own));
+        connection = own;
+        isCommitAllowed = false;
+        progress.acking();
     }
 
-    private void stopWatching() {
-        if (isolation != null) {
-            isolation.stopWatching();
+    private void ack(Connection own) throws SQLException {
+        plan.sql().ackAndGuard(own, messages.stream().map(one -> Objects.requireNonNull(one.receipt())).toList());
+        plan.policy().noteAck(own);
+        progress.handling(messages.get(0).lease());
+    }
+
+    private void callWithJointPushes(Connection own, Transactor.Sharing framework) throws Exception {
+        PushBatch pushes = new PushBatch(plan.sql(), own, plan.policy());
+        Connection lent = LentConnection.of(own, pushes);
+        if (!framework.routeThrough(lent)) {
+            // a rollback to a savepoint could go unnoticed, and its pushes would still be sent
+            pushes.close();
         }
+        callHandler(own, lent);
+        pushes.close();
     }
 
-    private List<String> receipts(int from, int to) {
-        return messages.subList(from, to).stream().map(one -> Objects.requireNonNull(one.receipt())).toList();
-    }
-
-    private void call(List<Leased> some, Connection own, Connection lent) throws Exception {
-        stage = Stage.HANDLING;
-        List<ReceivedMessage> received = some.stream().map(Leased::received).toList();
-        Transaction transaction = new Transaction(lent, received.get(0).attempt());
+    private void callHandler(Connection own, Connection lent) throws Exception {
+        Transaction transaction = new Transaction(lent, messages.get(0).received().attempt());
+        List<Message> list = messages.stream().map(one -> one.received().message()).toList();
         HandlerResult result;
         try {
-            result = plan.context().call(received,
-                () -> plan.handler().onMessages(received.stream().map(ReceivedMessage::message).toList(), transaction));
+            result = call.run(messages, transaction, () -> plan.handler().onMessages(list, transaction));
         } catch (Exception e) {
-            // the exception may hide the cause: Hibernate's find returns null on a broken connection
-            isDatabaseToBlame = isBrokenOrInConflict(own, e);
+            progress.handlerFailed(own, e);
             throw e;
         }
         if (result == null || result.kind() != HandlerResult.Kind.COMPLETED) {
-            throw new NotCompleted(result);
-        }
-    }
-
-    private static boolean isBrokenOrInConflict(Connection own, Exception thrown) {
-        try {
-            SqlFunctions.unguarded(own).allowCommit();
-            return false;
-        } catch (SQLException e) {
-            return !Failures.isAborted(e) && !Failures.isSessionTimeout(e) || Failures.isConflict(thrown);
-        }
-    }
-
-    private static boolean isClosed(Connection own) {
-        try {
-            return own.isClosed();
-        } catch (SQLException e) {
-            return true;
+            throw new TransactionProgress.NotCompleted(result);
         }
     }
 
@@ -289,18 +139,48 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
         end(true);
     }
 
+    /** Until here the guard in the database rejects any commit. So the work of an abandoned call cannot commit, whoever tries. */
     private void end(boolean commits) throws SQLException {
-        stopWatching();
         try {
-            if (isolation != null && messages.size() > 1) {
-                isolation.confirm();
+            if (!call.finish()) {
+                throw new SQLException(RunningCall.INTERRUPTED, "57014");
             }
-            stage = Stage.COMMITTING;
+            progress.committing();
             SqlFunctions.allowCommit(Objects.requireNonNull(connection), commits);
-            isEnded = true;
+            isCommitAllowed = true;
         } catch (SQLException e) {
-            refusedEnd = e;
+            refusedCommit = e;
             throw e;
         }
+    }
+
+    @Override
+    public void afterCompletion() {
+        call.detach();
+    }
+
+    @Override
+    public void run(Connection own) throws Exception {
+        begin(own).allowCommit();
+    }
+
+    @Override
+    public Transactor.Ending begin(Connection own) throws Exception {
+        return begin(own, () -> false);
+    }
+
+    @Override
+    public Optional<Message> firstMessage() {
+        return Optional.of(messages.get(0).received().message());
+    }
+
+    @Override
+    public void rejectFirstMessage() {
+        progress.handling(messages.get(0).lease());
+    }
+
+    @Override
+    public boolean mayRepeatAfter(Throwable failure) {
+        return messages.size() == 1 && !plan.context().isClosing() && !call.isAbandoned() && progress.allowRepetition(failure);
     }
 }

@@ -1,61 +1,110 @@
 package dev.lockstep.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.worker.spi.Message;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
-/** The work of one thread on a run of the {@link PrefetchBuffer}. What it has not settled at its end is given back. */
+/** The work of one {@link Slot} on a run of the {@link PrefetchBuffer}. What it has not settled at its end is released. */
 @NullMarked
-final class Assignment implements AutoCloseable {
+final class Assignment {
+    /**
+     * A message that is due for a call.
+     *
+     * @param repetitions how often it was repeated alone in this delivery
+     * @param mayHaveCommitted whether its last commit got no answer
+     */
+    record Turn(Leased message, boolean mayBeginList, int repetitions, boolean mayHaveCommitted) {
+    }
+
     private final ConsumerContext context;
     private final PrefetchBuffer buffer;
+    private final Slot slot;
     private final Lease lease;
+    private final Deque<Turn> toRepeat = new ArrayDeque<>();
     private final Deque<Leased> notBegun;
     /** Begun or not. */
     private final List<Leased> unsettled;
     private boolean hasBegun;
     private long since = System.nanoTime();
 
-    Assignment(ConsumerContext context, PrefetchBuffer buffer, List<Leased> run) {
+    Assignment(ConsumerContext context, PrefetchBuffer buffer, Slot slot, List<Leased> run) {
         this.context = context;
         this.buffer = buffer;
+        this.slot = slot;
         this.lease = run.get(0).lease();
         this.notBegun = new ArrayDeque<>(run);
         this.unsettled = new ArrayList<>(run);
     }
 
-    /** The next message of the run; null if there is none, or it is time to give the rest back. */
-    @Nullable Leased next() {
-        boolean goesOn = !context.isClosing() && !(hasBegun && lease.isStale()) && !notBegun.isEmpty() && !notBegun.getFirst().hasExpired();
-        hasBegun = true;
-        return goesOn ? notBegun.poll() : null;
+    /** False once the consumer stops, or another thread has taken over. */
+    boolean goesOn() {
+        return slot.isOfThisThread() && !context.isClosing();
     }
 
-    /** A message that may share the transaction of the last one; null if none waits. */
-    @Nullable Leased another() {
-        if (lease.isOrdered() || !notBegun.isEmpty() || context.isClosing()) {
-            return next();
+    /** Empty if no message is left, or it is time to release the rest. */
+    Optional<Turn> next() {
+        if (!goesOn()) {
+            return Optional.empty();
         }
-        Leased taken = buffer.takeAnother();
-        if (taken != null) {
-            unsettled.add(taken);
+        return toRepeat.isEmpty() ? nextOfRun().map(one -> new Turn(one, one.received().attempt() == 1, 0, false))
+            : Optional.of(toRepeat.remove());
+    }
+
+    private Optional<Leased> nextOfRun() {
+        boolean isDue = !(hasBegun && lease.isStale()) && !notBegun.isEmpty() && !notBegun.getFirst().hasExpired();
+        hasBegun = true;
+        return isDue ? Optional.of(notBegun.remove()) : Optional.empty();
+    }
+
+    /** Adds waiting messages to the first, up to the subscription's limit. One that is not admitted has the next turn. */
+    List<Leased> listFrom(Leased first, Predicate<Message> admits) {
+        List<Leased> list = new ArrayList<>(List.of(first));
+        while (list.size() < context.subscription().messagesPerTransaction() && !context.isClosing()) {
+            Optional<Leased> another = lease.isOrdered() || !notBegun.isEmpty() ? nextOfRun() : takeAnother();
+            if (another.isEmpty() || !admits.test(another.get().received().message())) {
+                another.ifPresent(notBegun::addFirst);
+                break;
+            }
+            list.add(another.get());
         }
+        return list;
+    }
+
+    private Optional<Leased> takeAnother() {
+        Optional<Leased> taken = buffer.takeAnother(slot);
+        taken.ifPresent(unsettled::add);
         return taken;
     }
 
-    /** Takes back a message from {@link #another} that cannot share the transaction. It comes next. */
-    void putBack(Leased message) {
-        notBegun.addFirst(message);
+    /** @param afterTimeout settles the messages on another thread, and returns as {@link Consumer.Handler#handle} does */
+    RunningCall beginCall(List<Leased> messages, Function<TimeoutException, JsonNode> afterTimeout) {
+        return slot.begin(new RunningCall(context, this, messages, afterTimeout));
+    }
+
+    /** Gives the message the next turn, after a short pause. */
+    void repeat(Turn turn, boolean mayHaveCommitted) {
+        toRepeat.addFirst(new Turn(turn.message(), false, turn.repetitions() + 1, mayHaveCommitted));
+        context.pauseBeforeRepetition(turn.repetitions() + 1);
+    }
+
+    /** Gives each message of a list a turn of its own. */
+    void repeatEach(List<Leased> list, boolean mayHaveCommitted) {
+        list.forEach(one -> toRepeat.add(new Turn(one, false, 0, mayHaveCommitted)));
     }
 
     /** These are done with. */
     void settled(List<Leased> messages) {
         messages.forEach(message -> unsettled.remove(place(message)));
         long now = System.nanoTime();
-        buffer.settled(messages, now - since);
+        buffer.settled(slot, messages, now - since);
         since = now;
     }
 
@@ -63,15 +112,11 @@ final class Assignment implements AutoCloseable {
     void failed(Leased message) {
         settled(List.of(message));
         if (lease.isOrdered()) {
-            buffer.drop(unsettled);
+            buffer.drop(slot, unsettled);
             unsettled.clear();
             notBegun.clear();
+            toRepeat.clear();
         }
-    }
-
-    /** Whether the message is still this thread's. */
-    boolean has(Leased message) {
-        return place(message) >= 0;
     }
 
     private int place(Leased message) {
@@ -83,11 +128,18 @@ final class Assignment implements AutoCloseable {
         return -1;
     }
 
-    @Override
-    public void close() {
-        if (!unsettled.isEmpty()) {
+    /** Does nothing if another thread has taken over. */
+    void releaseRest() {
+        if (slot.isOfThisThread() && !unsettled.isEmpty()) {
             context.releases().release(unsettled);
-            buffer.drop(unsettled);
+            buffer.drop(slot, unsettled);
+        }
+    }
+
+    /** Lets the consumer pop for the slot again, unless another thread has taken over. */
+    void freeSlot() {
+        if (slot.isOfThisThread()) {
+            buffer.leave(slot);
         }
     }
 }

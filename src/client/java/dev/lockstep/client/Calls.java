@@ -58,6 +58,10 @@ final class Calls {
         return new Calls(http, servers, current, otherToken, traceparent, timeout, patience);
     }
 
+    Calls waitingAtMost(Duration limit) {
+        return new Calls(http, servers, current, token, traceparent, limit.compareTo(timeout) < 0 ? limit : timeout, patience);
+    }
+
     /** For each server, calls that go to it alone, wait so long and are not repeated. */
     List<Calls> toEach(Duration limit) {
         return servers.stream().map(server -> new Calls(http, List.of(URI.create(server)), token, traceparent, limit, Duration.ZERO))

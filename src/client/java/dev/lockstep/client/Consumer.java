@@ -3,6 +3,7 @@ package dev.lockstep.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.client.PopSizer.Sizes;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -12,7 +13,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /**
  * Takes the messages of a queue and gives them to a handler. The ack of a message is one transaction with the step that a
@@ -39,48 +40,47 @@ public final class Consumer implements RemoteLockstep.Consuming {
     private final PrefetchBuffer buffer;
     private final Fetcher fetcher;
     private final ExecutorService fetching;
-    private final ExecutorService threads;
-    private final ExecutorService leases;
+    private final HandlerThreads threads;
+    private final Renewals renewals;
+    private final ExecutorService watching;
     private volatile Exception failure;
 
-    Consumer(ConsumerContext context, @Nullable ThreadFactory handlerThreads, boolean takesLists, Handler handler) {
-        Subscription subscription = context.subscription();
+    Consumer(ConsumerContext context, Consumers options, boolean isTransactional, Handler handler) {
+        String queue = context.subscription().queue();
         this.context = context;
         this.handler = handler;
-        this.buffer = new PrefetchBuffer(context, takesLists);
+        this.buffer = new PrefetchBuffer(context);
         this.fetcher = new Fetcher(context, buffer);
-        this.fetching = Executors.newSingleThreadExecutor(named("lockstep-pops-of-" + subscription.queue() + "-"));
-        this.threads = Executors.newFixedThreadPool(subscription.concurrency(),
-            handlerThreads != null ? handlerThreads : named("lockstep-" + subscription.queue() + "-"));
-        this.leases = Executors.newFixedThreadPool(2, named("lockstep-leases-of-" + subscription.queue() + "-"));
-        keepRunning(leases, this::renewLeases);
-        keepRunning(leases, this::releaseStale);
-        for (int i = 0; i < subscription.concurrency(); i++) {
-            keepRunning(threads, this::work);
-        }
-        keepRunning(fetching, this::fetch);
+        this.fetching = Executors.newSingleThreadExecutor(named("lockstep-pops-of-" + queue + "-"));
+        this.threads = new HandlerThreads(context, buffer,
+            options.threads() != null ? options.threads() : named("lockstep-" + queue + "-"), new Work());
+        this.renewals = new Renewals(named("lockstep-renewals-of-" + queue + "-"));
+        this.watching = Executors.newFixedThreadPool(3, named("lockstep-leases-of-" + queue + "-"));
+        watching.execute(() -> keepRunning(() -> repeat(() -> renewals.sendDue(buffer.leases()))));
+        watching.execute(() -> keepRunning(() -> repeat(() -> threads.watch(options.timeout(), isTransactional))));
+        watching.execute(() -> keepRunning(() -> repeat(this::releaseStale)));
+        threads.start();
+        fetching.execute(() -> keepRunning(this::fetch));
     }
 
     /** Starts a loop again after any error, such as a full heap. The catch block allocates nothing, so it cannot fail itself. */
-    private void keepRunning(ExecutorService executor, Runnable loop) {
-        executor.execute(() -> {
-            Throwable error = null;
-            while (true) {
-                try {
-                    LockSupport.parkNanos(error == null ? 0 : RESTART_NANOS);
-                    if (error != null) {
-                        report(error);
-                    }
-                    loop.run();
-                    return;
-                } catch (Throwable e) {
-                    if (error != null && context.isClosing()) {
-                        return;
-                    }
-                    error = e;
+    private void keepRunning(Runnable loop) {
+        Throwable error = null;
+        while (true) {
+            try {
+                LockSupport.parkNanos(error == null ? 0 : RESTART_NANOS);
+                if (error != null) {
+                    report(error);
                 }
+                loop.run();
+                return;
+            } catch (Throwable e) {
+                if (error != null && context.isClosing()) {
+                    return;
+                }
+                error = e;
             }
-        });
+        }
     }
 
     private void report(Throwable error) {
@@ -93,25 +93,21 @@ public final class Consumer implements RemoteLockstep.Consuming {
         }
     }
 
-    private void renewLeases() {
-        while (!threads.isTerminated()) {
-            buffer.leases().forEach(Lease::renewIfDue);
-            try {
-                threads.awaitTermination(TICK_MILLIS, TimeUnit.MILLISECONDS);
-            } catch (InterruptedException stopped) {
-                return;
-            }
+    /** Runs a task at each tick, until the handlers' threads have ended. */
+    private void repeat(Runnable task) {
+        try {
+            do {
+                task.run();
+            } while (!threads.awaitEnd(TICK_MILLIS));
+        } catch (InterruptedException stopped) {
+            // only a consumer that is closing interrupts
         }
     }
 
     private void releaseStale() {
-        while (!threads.isTerminated()) {
-            buffer.evictStale();
-            try {
-                threads.awaitTermination(context.releases().sendPending() ? TICK_MILLIS : 10 * TICK_MILLIS, TimeUnit.MILLISECONDS);
-            } catch (InterruptedException stopped) {
-                return;
-            }
+        buffer.evictStale();
+        if (!context.releases().sendPending()) {
+            context.awaitClosing(10 * TICK_MILLIS);
         }
     }
 
@@ -121,20 +117,24 @@ public final class Consumer implements RemoteLockstep.Consuming {
     }
 
     /**
-     * Takes no more messages, and waits until the handlers have ended. What they did is committed, and what they have not begun is given
-     * back. Must not be called by a handler.
+     * Takes no more messages, raises the stop signal, and waits until the handlers have ended. What they did is committed, and what they
+     * have not begun is given back. Must not be called by a handler.
+     *
+     * <p>If the closing thread is interrupted, so are the running calls. Their messages are released, whatever they return.
      */
     @Override
     public void close() {
         long start = System.nanoTime();
         context.close();
         buffer.close();
+        threads.askToStop();
         if (fetcher.isInIdleWait()) {
             fetching.shutdownNow();
         }
-        boolean interrupted = end(threads, Long.MAX_VALUE, true);
-        interrupted |= end(fetching, MAX_POP_NANOS - (System.nanoTime() - start), false);
-        interrupted |= end(leases, MAX_POP_NANOS, false);
+        boolean interrupted = threads.awaitTermination();
+        interrupted |= end(fetching, MAX_POP_NANOS - (System.nanoTime() - start));
+        interrupted |= end(watching, MAX_POP_NANOS);
+        renewals.close();
         buffer.evictStale();
         context.releases().finish();
         if (interrupted) {
@@ -143,7 +143,7 @@ public final class Consumer implements RemoteLockstep.Consuming {
     }
 
     /** Waits for threads, and interrupts them after some time. Returns whether this thread was interrupted. */
-    private static boolean end(ExecutorService ending, long nanos, boolean passesInterruptOn) {
+    private static boolean end(ExecutorService ending, long nanos) {
         ending.shutdown();
         boolean interrupted = false;
         for (long limit = nanos; !ending.isTerminated(); limit = interrupted ? limit : Long.MAX_VALUE) {
@@ -153,9 +153,6 @@ public final class Consumer implements RemoteLockstep.Consuming {
                 }
             } catch (InterruptedException e) {
                 interrupted = true;
-                if (passesInterruptOn) {
-                    ending.shutdownNow();
-                }
             }
         }
         return interrupted;
@@ -163,7 +160,12 @@ public final class Consumer implements RemoteLockstep.Consuming {
 
     @Override
     public Optional<Exception> failure() {
-        return Optional.ofNullable(failure);
+        return threads.failure().or(() -> Optional.ofNullable(failure));
+    }
+
+    @Override
+    public Duration ageOfOldestCall() {
+        return threads.ageOfOldestCall();
     }
 
     private void fetch() {
@@ -187,20 +189,49 @@ public final class Consumer implements RemoteLockstep.Consuming {
         }
     }
 
-    private void work() {
-        // an error may have ended the last round before it could clean up
-        buffer.leave();
+    private final class Work implements HandlerThreads.Work {
+        @Override
+        public void loop(Slot slot) {
+            keepRunning(() -> work(slot));
+        }
+
+        @Override
+        public void resume(Assignment assignment, Supplier<JsonNode> rest) {
+            finish(assignment, rest, 0);
+        }
+    }
+
+    private void work(Slot slot) {
+        if (slot.isOfThisThread()) {
+            // an error may have ended the last round before it could clean up
+            buffer.leave(slot);
+        }
         int failures = 0;
-        for (List<Leased> run = buffer.take(); !run.isEmpty(); run = buffer.take()) {
-            try (Assignment assignment = new Assignment(context, buffer, run)) {
-                fetcher.store(handler.handle(assignment));
-                failures = 0;
-                failure = null;
-            } catch (RuntimeException e) {
-                pauseAfter(e, ++failures);
-            } finally {
-                buffer.leave();
+        while (slot.isOfThisThread()) {
+            List<Leased> run = buffer.take(slot);
+            if (run.isEmpty()) {
+                return;
             }
+            Assignment assignment = new Assignment(context, buffer, slot, run);
+            failures = finish(assignment, () -> handler.handle(assignment), failures);
+        }
+    }
+
+    /** Returns the number of failures in a row. */
+    private int finish(Assignment assignment, Supplier<JsonNode> handling, int failures) {
+        try {
+            try {
+                fetcher.store(handling.get());
+                failure = null;
+                return 0;
+            } finally {
+                assignment.releaseRest();
+            }
+        } catch (RuntimeException e) {
+            pauseAfter(e, failures + 1);
+            return failures + 1;
+        } finally {
+            assignment.freeSlot();
         }
     }
 

@@ -2,21 +2,23 @@ package dev.lockstep.client;
 
 import dev.lockstep.internal.PrefetchPolicy;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** What the parts of one consumer have in common. */
 @NullMarked
 final class ConsumerContext {
     static final System.Logger LOG = System.getLogger("dev.lockstep.client.Consumer");
+    static final int MAX_TIMED_OUT_CALLS = 100;
 
     private final Calls calls;
     private final Subscription subscription;
     private final RepeatableCalls briefCalls;
+    private final RepeatableCalls renewals;
+    private final AtomicInteger timedOutCalls = new AtomicInteger();
     private final PrefetchPolicy prefetch = new PrefetchPolicy(Duration.ofMillis(400), System::nanoTime);
     private final Releases releases = new Releases();
     private final CountDownLatch closing = new CountDownLatch(1);
@@ -25,15 +27,21 @@ final class ConsumerContext {
         this.calls = calls;
         this.subscription = subscription;
         this.briefCalls = new RepeatableCalls(calls.with(Duration.ofSeconds(2)));
+        this.renewals = new RepeatableCalls(calls.waitingAtMost(Duration.ofMillis(Math.max(1000, 250L * subscription.leaseSeconds()))));
     }
 
     Calls calls() {
         return calls;
     }
 
-    /** Calls that are retried for only two seconds, for renewals and releases. */
+    /** Calls that are retried for only two seconds, for releases. */
     RepeatableCalls briefCalls() {
         return briefCalls;
+    }
+
+    /** Calls that give up after a quarter of the lease, so that another renewal can still be in time. */
+    RepeatableCalls renewals() {
+        return renewals;
     }
 
     Subscription subscription() {
@@ -49,16 +57,14 @@ final class ConsumerContext {
         return releases;
     }
 
-    /** Calls the handler through the subscription's observer. */
-    <T> @Nullable T call(List<ReceivedMessage> messages, Callable<T> handler) throws Exception {
-        try {
-            return subscription.observer().aroundCall(messages, handler);
-        } finally {
-            // an interrupt that the handler leaves behind would fail the ack, so it is kept only during a stop
-            if (Thread.interrupted() && isClosing()) {
-                Thread.currentThread().interrupt();
-            }
-        }
+    /** The number of calls that have timed out, and whose threads have not returned. */
+    AtomicInteger timedOutCalls() {
+        return timedOutCalls;
+    }
+
+    /** Each of them holds a thread, so the consumer then pops no more. */
+    boolean hasTooManyTimedOutCalls() {
+        return timedOutCalls.get() >= MAX_TIMED_OUT_CALLS;
     }
 
     void close() {
@@ -67,6 +73,11 @@ final class ConsumerContext {
 
     boolean isClosing() {
         return closing.getCount() == 0;
+    }
+
+    /** A random pause, so that calls which have had a conflict do not meet again. */
+    void pauseBeforeRepetition(int repetition) {
+        awaitClosing(ThreadLocalRandom.current().nextLong(1L << Math.min(repetition, 8)));
     }
 
     void awaitClosing(long millis) {

@@ -1,11 +1,12 @@
 package dev.lockstep.client;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Callbacks for the tracing, metrics and logging of a consumer. They run on the handler's threads. */
+/** Callbacks for the tracing, metrics and logging of a consumer. They run on the handler's threads, except for those of slow calls. */
 @NullMarked
 public interface ConsumerObserver {
     /**
@@ -30,5 +31,21 @@ public interface ConsumerObserver {
             .map(inner -> ", caused by " + inner).orElse("");
         System.getLogger("dev.lockstep.client.Consumer").log(System.Logger.Level.WARNING, "Message " + message.message().transactionId()
             + " of queue " + message.message().queue() + " is a dead letter after attempt " + message.attempt() + ": " + reason + root);
+    }
+
+    /** The age at which a running call is reported to {@link #onSlowCall}. */
+    default Duration slowCallThreshold() {
+        return Duration.ofMinutes(5);
+    }
+
+    /**
+     * Called once for a call that may hang. By default it logs a warning. It must return quickly, because its thread also enforces
+     * timeouts.
+     *
+     * @param stack has the current stack trace of the handler's thread
+     */
+    default void onSlowCall(List<ReceivedMessage> messages, Duration age, Throwable stack) {
+        ConsumerContext.LOG.log(System.Logger.Level.WARNING, "The handler of queue " + messages.get(0).message().queue()
+            + " has been running for " + age.toSeconds() + " s with message " + messages.get(0).message().transactionId(), stack);
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.client;
 
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.NullMarked;
@@ -9,9 +10,12 @@ import org.jspecify.annotations.Nullable;
  * Starts the consumers of a client.
  *
  * @param threads for the handlers; null for platform threads
+ * @param timeout of a handler's call; null for none
  */
 @NullMarked
-record Consumers(@Nullable ThreadFactory threads) {
+record Consumers(@Nullable ThreadFactory threads, @Nullable Duration timeout) {
+    static final Consumers STANDARD = new Consumers(null, null);
+
     Consumer ofSteps(Calls calls, Subscription subscription, StepHandler handler) {
         Objects.requireNonNull(handler);
         if (subscription.messagesPerTransaction() > 1) {
@@ -19,24 +23,26 @@ record Consumers(@Nullable ThreadFactory threads) {
         }
         // each step takes the next message
         ConsumerContext context = new ConsumerContext(calls, subscription.leaseAhead(false));
-        return new Consumer(context, threads, false, assignment -> StepHandling.run(context, assignment, handler));
+        return new Consumer(context, this, false, assignment -> StepHandling.run(context, assignment, handler));
     }
 
     Consumer ofMessages(Calls calls, String schema, Subscription subscription, Transactor transactions, TransactionalHandler handler) {
         Objects.requireNonNull(handler);
-        return start(calls, schema, subscription, transactions, (one, transaction) -> handler.onMessage(one.get(0), transaction), false);
+        if (subscription.messagesPerTransaction() > 1) {
+            ConsumerContext.LOG.log(System.Logger.Level.WARNING, "The consumer of queue " + subscription.queue() + " handles each message"
+                + " in a transaction of its own, because messagesPerTransaction now needs a handler that takes a list:"
+                + " consumeLists(subscription, database, (List<Message> messages, Transaction transaction) -> ...)");
+        }
+        return ofLists(calls, schema, subscription.messagesPerTransaction(1), transactions,
+            (one, transaction) -> handler.onMessage(one.get(0), transaction));
     }
 
     Consumer ofLists(Calls calls, String schema, Subscription subscription, Transactor transactions, TransactionalListHandler handler) {
-        return start(calls, schema, subscription, transactions, Objects.requireNonNull(handler), true);
-    }
-
-    private Consumer start(Calls calls, String schema, Subscription subscription, Transactor transactions, TransactionalListHandler handler,
-                           boolean takesLists) {
+        Objects.requireNonNull(handler);
         SqlFunctions sql = new SqlFunctions(schema);
         sql.requireIn(transactions);
         ConsumerContext context = new ConsumerContext(calls, subscription);
-        return new Consumer(context, threads, takesLists,
-            new TransactionalHandling(new AckingTransaction.Plan(context, sql, transactions, handler, takesLists)));
+        return new Consumer(context, this, true,
+            new TransactionalHandling(new AckingTransaction.Plan(context, sql, transactions, handler, new TransactionPolicy())));
     }
 }

@@ -42,10 +42,6 @@ final class Failures {
         return hasState(failure, "08...|57P0[123]");
     }
 
-    static boolean isDeadlock(Throwable failure) {
-        return hasState(failure, "40P01");
-    }
-
     /** PostgreSQL has closed the connection because of {@code idle_in_transaction_session_timeout} or {@code transaction_timeout}. */
     static boolean isSessionTimeout(Throwable failure) {
         return hasState(failure, "25P0[34]");

@@ -1,16 +1,26 @@
 package dev.lockstep.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.worker.spi.Message;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The lease of the messages of one pop. Times are those of {@link System#nanoTime}. */
 @NullMarked
 final class Lease {
+    private static final long WHOLE_PARTITION = -1;
+    private static final Set<Integer> REFUSED = Set.of(400, 401, 403, 404);
+
     private final ConsumerContext context;
     private final String id;
     private final int size;
@@ -18,6 +28,17 @@ final class Lease {
     private final long length;
     private final long poppedAt = System.nanoTime();
     private volatile long renewedAt = poppedAt;
+    private volatile long triedAt = poppedAt;
+    /** Counts up when a renewal is handed to a thread, and down when it ends, in whichever order. */
+    private final AtomicInteger renewalsInFlight = new AtomicInteger();
+    private volatile boolean hasEnded;
+    private volatile boolean hasWarned;
+    /** Null until a server has listed what the lease still covers. Servers before 1.3.0 do not. */
+    private volatile @Nullable Set<Held> held;
+
+    /** A message of a work queue, or an ordered partition with the offset {@link #WHOLE_PARTITION}. */
+    private record Held(long partitionId, long offset) {
+    }
 
     Lease(ConsumerContext context, String id, int size, boolean isOrdered) {
         this.context = context;
@@ -50,23 +71,58 @@ final class Lease {
         return renewedAt + length;
     }
 
+    /** Whether the server has said that the lease no longer covers the message, or no renewal was confirmed in time. */
+    boolean hasLost(Message message) {
+        Set<Held> known = held;
+        return hasEnded || System.nanoTime() - endsAt() > 0 || known != null
+            && !known.contains(new Held(message.partitionId(), WHOLE_PARTITION))
+            && !known.contains(new Held(message.partitionId(), message.offset()));
+    }
+
     /** Returns whether the server still knows the lease, for any of its messages. */
     boolean extend() {
         long now = System.nanoTime();
-        String body = JsonNodeFactory.instance.objectNode().put("seconds", context.subscription().leaseSeconds()).toString();
-        boolean isKnown = context.briefCalls().once("POST", "/api/v1/lease/" + Calls.encoded(id) + "/extend", body, Duration.ZERO)
-            .path("success").asBoolean();
+        ObjectNode body = JsonNodeFactory.instance.objectNode().put("seconds", context.subscription().leaseSeconds());
+        if (size > 1) {
+            body.put("listHeld", true);
+        }
+        JsonNode response = context.renewals()
+            .onceWithoutWarnings("POST", "/api/v1/lease/" + Calls.encoded(id) + "/extend", body.toString(), Duration.ZERO);
+        if (!response.required("success").asBoolean()) {
+            hasEnded = true;
+            return false;
+        }
         renewedAt = now;
-        return isKnown;
+        if (response.has("held")) {
+            held = StepJson.stream(response.get("held"))
+                .map(one -> new Held(one.path("partitionId").asLong(), one.path("offset").asLong(WHOLE_PARTITION)))
+                .collect(Collectors.toSet());
+        }
+        return true;
     }
 
-    void renewIfDue() {
+    /** Renews after a third of the lease. A renewal that has failed is repeated after a twentieth. Only one thread may call this. */
+    void renewIfDue(Executor threads) {
+        long now = System.nanoTime();
+        if (renewalsInFlight.get() == 0 && !hasEnded && now - renewedAt >= length / 3 && now - triedAt >= length / 20) {
+            threads.execute(this::renew);
+            triedAt = now;
+            renewalsInFlight.incrementAndGet();
+        }
+    }
+
+    private void renew() {
         try {
-            if (System.nanoTime() - renewedAt >= length / 3) {
-                extend();
-            }
+            extend();
         } catch (RuntimeException e) {
-            ConsumerContext.LOG.log(System.Logger.Level.DEBUG, "a lease was not renewed; the next renewal may be in time", e);
+            boolean warns = !hasWarned && e instanceof CallFailedException failed && REFUSED.contains(failed.status());
+            if (warns) {
+                hasWarned = true;
+            }
+            ConsumerContext.LOG.log(warns ? Level.WARNING : Level.DEBUG,
+                "A lease of queue " + context.subscription().queue() + " was not renewed; the next renewal may be in time", e);
+        } finally {
+            renewalsInFlight.decrementAndGet();
         }
     }
 

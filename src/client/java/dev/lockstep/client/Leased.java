@@ -28,4 +28,9 @@ record Leased(ReceivedMessage received, @Nullable String receipt, int failures, 
     UUID id() {
         return received.message().id();
     }
+
+    /** Names the message in the log. */
+    String subject() {
+        return "message " + received.message().transactionId() + " of queue " + received.message().queue();
+    }
 }

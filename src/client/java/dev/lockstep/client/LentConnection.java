@@ -1,6 +1,5 @@
 package dev.lockstep.client;
 
-import dev.lockstep.internal.SqlEffect;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The connection that a handler gets. It rejects commits and rollbacks, and ignores {@code close}. Statements, results and metadata are
- * wrapped too, so that they do not expose the real connection. In a shared transaction it reports to the {@link MessageIsolation}.
+ * wrapped too, so that they do not expose the real connection. For a list, it shows each statement to the {@link PushBatch}.
  */
 @NullMarked
 final class LentConnection implements InvocationHandler {
@@ -50,20 +49,20 @@ final class LentConnection implements InvocationHandler {
     private final @Nullable LentConnection origin;
     private final LentConnection root;
     private final Object proxy;
-    private final @Nullable MessageIsolation isolation;
+    private final @Nullable PushBatch pushes;
     /** Set on the root after a rejected {@code COMMIT}. Later statements would run in a new transaction, which has no ack. */
     private volatile boolean hasEnded;
 
-    private LentConnection(Object target, @Nullable LentConnection origin, @Nullable MessageIsolation isolation) {
-        this.isolation = isolation;
+    private LentConnection(Object target, @Nullable LentConnection origin, @Nullable PushBatch pushes) {
+        this.pushes = pushes;
         this.target = target;
         this.origin = origin;
         this.root = origin == null ? this : origin.root;
         this.proxy = Proxy.newProxyInstance(target.getClass().getClassLoader(), INTERFACES.get(target.getClass()), this);
     }
 
-    static Connection of(Connection connection, @Nullable MessageIsolation isolation) {
-        return (Connection) new LentConnection(connection, null, isolation).proxy;
+    static Connection of(Connection connection, @Nullable PushBatch pushes) {
+        return (Connection) new LentConnection(connection, null, pushes).proxy;
     }
 
     @Override
@@ -86,11 +85,11 @@ final class LentConnection implements InvocationHandler {
         if (root.hasEnded && name.startsWith("execute")) {
             throw new SQLException("the handler has ended its transaction, which only its consumer may do", "2D000");
         }
-        if (isolation != null) {
+        if (pushes != null) {
             if (first == PushBatch.class) {
-                return name.equals("unwrap") ? isolation.pushes() : true;
+                return name.equals("unwrap") ? pushes : true;
             }
-            announce(isolation, name, first);
+            announce(pushes, name, first);
         }
         try {
             Object result = method.invoke(target, arguments);
@@ -102,29 +101,17 @@ final class LentConnection implements InvocationHandler {
             if (SqlFunctions.isRefusedCommit(e.getTargetException())) {
                 root.hasEnded = true;
             }
-            if (isolation != null) {
-                // the handler may catch this, and leave an aborted transaction
-                isolation.endAfterThisMessage();
-            }
             throw e.getTargetException();
         }
     }
 
-    private static void announce(MessageIsolation isolation, String method, @Nullable Object first) throws SQLException {
+    private static void announce(PushBatch pushes, String method, @Nullable Object first) throws SQLException {
         if (first instanceof String sql && (method.startsWith("prepare") || method.startsWith("execute") || method.equals("addBatch"))) {
-            isolation.before(sql);
-        } else {
-            isolation.before(effectOf(method, first));
+            pushes.before(sql);
+        } else if (method.equals("setSavepoint") || method.equals("rollback")
+                || method.equals("unwrap") && first instanceof Class<?> type && !type.isInterface()) {
+            pushes.close();
         }
-    }
-
-    private static SqlEffect effectOf(String method, @Nullable Object first) {
-        return switch (method) {
-            case "setSavepoint", "rollback" -> SqlEffect.DEPENDS_ON_PUSHES;
-            case "setSchema", "setClientInfo", "setNetworkTimeout" -> SqlEffect.LEAVES_STATE;
-            case "unwrap" -> first instanceof Class<?> type && type.isInterface() ? SqlEffect.NONE : SqlEffect.LEAVES_STATE;
-            default -> SqlEffect.NONE;
-        };
     }
 
     private static boolean leadsToConnection(@Nullable Object result) {
@@ -142,6 +129,6 @@ final class LentConnection implements InvocationHandler {
                 return known.proxy;
             }
         }
-        return new LentConnection(result, this, isolation).proxy;
+        return new LentConnection(result, this, pushes).proxy;
     }
 }

@@ -3,7 +3,6 @@ package dev.lockstep.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.internal.SharingGuard;
 import dev.lockstep.queues.Queues;
 import dev.lockstep.step.Bundle;
 import dev.lockstep.step.Json;
@@ -120,7 +119,7 @@ public final class LockstepClient implements RemoteLockstep {
 
         /** @throws IllegalStateException if it has both an HTTP client and a connect timeout */
         public LockstepClient build() {
-            return new LockstepClient(calls(), schema, new Consumers(null));
+            return new LockstepClient(calls(), schema, Consumers.STANDARD);
         }
 
         private Calls calls() {
@@ -155,7 +154,7 @@ public final class LockstepClient implements RemoteLockstep {
      * @param token asked before each call, so it may return a new token at any time; null for none
      */
     public LockstepClient(URI server, Supplier<String> token) {
-        this(builder(server).token(token).calls(), STANDARD_SCHEMA, new Consumers(null));
+        this(builder(server).token(token).calls(), STANDARD_SCHEMA, Consumers.STANDARD);
     }
 
     private LockstepClient(Calls calls, String schema, Consumers consumers) {
@@ -186,7 +185,17 @@ public final class LockstepClient implements RemoteLockstep {
      * lease renewals stay on platform threads, which keep the JVM running.
      */
     public LockstepClient handlerThreads(ThreadFactory factory) {
-        return new LockstepClient(calls, schema, new Consumers(Objects.requireNonNull(factory)));
+        return new LockstepClient(calls, schema, new Consumers(Objects.requireNonNull(factory), consumers.timeout()));
+    }
+
+    /**
+     * A new client for the same server whose consumers give up a call of their handler after this time. The call is interrupted, its
+     * transaction is rolled back, and the attempt fails. A new thread takes the next message, even if the call goes on.
+     *
+     * @throws IllegalArgumentException if the timeout is not more than zero
+     */
+    public LockstepClient handlerTimeout(Duration timeout) {
+        return new LockstepClient(calls, schema, new Consumers(consumers.threads(), Builder.positive(timeout)));
     }
 
     /**
@@ -220,7 +229,6 @@ public final class LockstepClient implements RemoteLockstep {
     }
 
     private StepResult submit(Step step, String key) {
-        SharingGuard.beforeSeparateCall();
         return StepJson.result(step, new Submission(calls, step, StepJson.body(step), key, calls.traceparent()).commit());
     }
 

@@ -14,16 +14,14 @@ final class PopSizer {
     }
 
     private final Subscription subscription;
-    private final boolean takesLists;
     private final PrefetchPolicy policy;
     /** What the last pop said about the queue. While that is unknown, a pop takes one message. */
     private @Nullable Prefetch queue;
 
-    PopSizer(Subscription subscription, boolean takesLists, PrefetchPolicy policy) {
+    PopSizer(Subscription subscription, PrefetchPolicy policy) {
         this.subscription = subscription;
-        this.takesLists = takesLists;
         this.policy = policy;
-        this.queue = takesLists ? new Prefetch(true, false, 0) : null;
+        this.queue = subscription.messagesPerTransaction() > 1 ? new Prefetch(true, false, 0) : null;
     }
 
     void notePop(@Nullable Prefetch prefetch) {
@@ -45,10 +43,8 @@ final class PopSizer {
         if (idle + ahead == 0) {
             return Optional.empty();
         }
-        int perSlice = policy.messagesPerTimeSlice();
-        int perTransaction = takesLists ? subscription.messagesPerTransaction()
-            : Math.min(subscription.messagesPerTransaction(), queue.allowed() ? perSlice : 1);
-        int perPartition = Math.max(perTransaction, prefetches ? perSlice : 1);
+        int perTransaction = subscription.messagesPerTransaction();
+        int perPartition = Math.max(perTransaction, prefetches ? policy.messagesPerTimeSlice() : 1);
         int batch = queue.ordered() ? Math.max(perPartition, idle * perPartition + ahead) : idle * perTransaction + ahead;
         return Optional.of(new Sizes(Math.min(batch, PrefetchPolicy.MAX_MESSAGES), idle + ahead, perPartition));
     }

@@ -21,10 +21,10 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages that a consumer has leased, from their pop until they are settled or released. A thread takes a whole
+ * The messages that a consumer has leased, from their pop until they are settled or released. A {@link Slot} takes a whole
  * {@linkplain PoppedBatch#runs run} at a time.
  *
- * <p>Any allocation may fail on a full heap. So the buffer records which thread has which messages, and {@link #leave} can always clean up.
+ * <p>Any allocation may fail on a full heap. So the buffer records which slot has which messages, and {@link #leave} can always clean up.
  */
 @NullMarked
 final class PrefetchBuffer {
@@ -35,16 +35,16 @@ final class PrefetchBuffer {
     private final PopSizer sizer;
     @SuppressWarnings("JdkObsolete") // an ArrayDeque loses its content if it cannot grow
     private final Deque<List<Leased>> runs = new LinkedList<>();
-    /** The busy threads, and their unsettled messages. */
-    private final Map<Thread, Map<UUID, Leased>> busy = new HashMap<>();
+    /** The busy slots, and their unsettled messages. */
+    private final Map<Slot, Map<UUID, Leased>> busy = new HashMap<>();
     /** A message whose lease has expired may be popped again while a thread still has it. The new delivery then waits in the buffer. */
     private final Set<UUID> inWork = new HashSet<>();
     private int waiting;
     private boolean isClosed;
 
-    PrefetchBuffer(ConsumerContext context, boolean takesLists) {
+    PrefetchBuffer(ConsumerContext context) {
         this.context = context;
-        this.sizer = new PopSizer(context.subscription(), takesLists, context.prefetch());
+        this.sizer = new PopSizer(context.subscription(), context.prefetch());
     }
 
     /** Waits until it is time for a pop. Empty once the buffer is closed. */
@@ -62,6 +62,9 @@ final class PrefetchBuffer {
     }
 
     private Optional<Sizes> wanted() {
+        if (context.hasTooManyTimedOutCalls()) {
+            return Optional.empty();
+        }
         return sizer.next(Math.max(0, context.subscription().concurrency() - busy.size() - runs.size()), waiting);
     }
 
@@ -82,15 +85,15 @@ final class PrefetchBuffer {
         });
     }
 
-    /** Waits for a run, and counts the thread as busy until {@link #leave}. Empty once the buffer is closed. */
-    List<Leased> take() {
+    /** Waits for a run, and counts the slot as busy until {@link #leave}. Empty once the buffer is closed. */
+    List<Leased> take(Slot slot) {
         return locked(() -> {
             while (!isClosed) {
                 for (Iterator<List<Leased>> all = runs.iterator(); all.hasNext();) {
                     List<Leased> run = all.next();
                     if (!inWork.contains(run.get(0).id())) {
                         all.remove();
-                        return taken(run);
+                        return taken(slot, run);
                     }
                 }
                 hasWork.awaitUninterruptibly();
@@ -99,19 +102,19 @@ final class PrefetchBuffer {
         });
     }
 
-    /** One more message of a work queue for the transaction of a busy thread. Redelivered messages never share one. */
-    @Nullable Leased takeAnother() {
+    /** One more message of a work queue for the list of a busy slot. A redelivered message never joins a list. */
+    Optional<Leased> takeAnother(Slot slot) {
         return locked(() -> {
             List<Leased> run = runs.peek();
             boolean fits = run != null && run.size() == 1 && !run.get(0).lease().isOrdered() && run.get(0).received().attempt() == 1
                 && !inWork.contains(run.get(0).id()) && !run.get(0).hasExpired();
-            return fits ? taken(runs.remove()).get(0) : null;
+            return fits ? Optional.of(taken(slot, runs.remove()).get(0)) : Optional.empty();
         });
     }
 
-    private List<Leased> taken(List<Leased> run) {
+    private List<Leased> taken(Slot slot, List<Leased> run) {
         waiting -= run.size();
-        Map<UUID, Leased> own = ownMessages();
+        Map<UUID, Leased> own = messagesOf(slot);
         for (Leased one : run) {
             own.put(one.id(), one);
             inWork.add(one.id());
@@ -119,25 +122,25 @@ final class PrefetchBuffer {
         return run;
     }
 
-    private Map<UUID, Leased> ownMessages() {
-        return busy.computeIfAbsent(Thread.currentThread(), thread -> new HashMap<>());
+    private Map<UUID, Leased> messagesOf(Slot slot) {
+        return busy.computeIfAbsent(slot, any -> new HashMap<>());
     }
 
-    /** This thread has settled the messages, which took the given nanoseconds. */
-    void settled(List<Leased> messages, long took) {
+    /** The slot has settled the messages, which took the given nanoseconds. */
+    void settled(Slot slot, List<Leased> messages, long took) {
         change(() -> {
             context.prefetch().recordCompleted(messages.size(), took);
-            forget(messages);
+            forget(slot, messages);
         });
     }
 
-    /** This thread has released the messages, or lost their lease. */
-    void drop(List<Leased> messages) {
-        change(() -> forget(messages));
+    /** The slot has released the messages, or lost their lease. */
+    void drop(Slot slot, List<Leased> messages) {
+        change(() -> forget(slot, messages));
     }
 
-    private void forget(List<Leased> messages) {
-        Map<UUID, Leased> own = ownMessages();
+    private void forget(Slot slot, List<Leased> messages) {
+        Map<UUID, Leased> own = messagesOf(slot);
         for (Leased one : messages) {
             own.remove(one.id());
             inWork.remove(one.id());
@@ -145,17 +148,22 @@ final class PrefetchBuffer {
         wakeFetcher();
     }
 
-    /** This thread is no longer busy. Messages that it still has after an error are released. It is safe to call this again. */
-    void leave() {
+    /** The slot is no longer busy. Messages that it still has after an error are released. It is safe to call this again. */
+    void leave(Slot slot) {
         change(() -> {
-            Map<UUID, Leased> own = busy.get(Thread.currentThread());
+            Map<UUID, Leased> own = busy.get(slot);
             if (own != null && !own.isEmpty()) {
                 context.releases().releaseLater(own.values());
-                forget(List.copyOf(own.values()));
+                forget(slot, List.copyOf(own.values()));
             }
-            busy.remove(Thread.currentThread());
+            busy.remove(slot);
             wakeFetcher();
         });
+    }
+
+    /** Call this when a call that had timed out has returned. */
+    void checkDemand() {
+        change(this::wakeFetcher);
     }
 
     private void wakeFetcher() {

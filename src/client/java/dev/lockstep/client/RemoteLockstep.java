@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public interface RemoteLockstep extends Lockstep {
     /** A running consumer. */
     interface Consuming extends AutoCloseable {
-        /** Stops consuming, and waits for running handlers to finish. */
+        /** Stops consuming, raises the stop signal, and waits for running handlers to finish. */
         @Override
         void close();
 
@@ -38,6 +38,11 @@ public interface RemoteLockstep extends Lockstep {
          */
         default Optional<Exception> failure() {
             return Optional.empty();
+        }
+
+        /** How long the oldest running call of the handler has taken so far; zero if none is running. */
+        default Duration ageOfOldestCall() {
+            return Duration.ZERO;
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.internal.SharingGuard;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -61,7 +60,13 @@ final class RepeatableCalls {
 
     /** Like {@link #send}, for a call whose repetition would get another answer. */
     JsonNode once(String method, String path, String body, Duration wait) {
-        SharingGuard.beforeSeparateCall();
+        JsonNode response = onceWithoutWarnings(method, path, body, wait);
+        response.path("warnings").forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning.asText()));
+        return response;
+    }
+
+    /** For a call with a field that older servers ignore. */
+    JsonNode onceWithoutWarnings(String method, String path, String body, Duration wait) {
         try {
             return read(calls.send(method, path, body, Map.of(), wait));
         } catch (IOException e) {
@@ -94,7 +99,6 @@ final class RepeatableCalls {
                 body.path("detail").asText(body.path("error").asText("something other than Lockstep answered " + status))
                     + calls.adviceOn(status, body), null);
         }
-        body.path("warnings").forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning.asText()));
         return body;
     }
 }

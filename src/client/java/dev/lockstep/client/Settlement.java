@@ -11,8 +11,6 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +25,7 @@ final class Settlement {
 
     private final ConsumerContext context;
     private final ReceivedMessage received;
-    private final int earlierFailures;
+    private final Leased leased;
     private final boolean takesNext;
     private @Nullable Throwable cause;
 
@@ -35,25 +33,12 @@ final class Settlement {
     Settlement(ConsumerContext context, Leased leased, boolean takesNext) {
         this.context = context;
         this.received = leased.received();
-        this.earlierFailures = leased.failures();
+        this.leased = leased;
         this.takesNext = takesNext;
     }
 
-    /** Names the message in the log. */
     String subject() {
-        return "message " + received.message().transactionId() + " of queue " + received.message().queue();
-    }
-
-    /** Makes attempts until one has a result. Returns null if the consumer closes before. */
-    <T> @Nullable T repeat(Supplier<@Nullable T> attempt) {
-        for (int round = 1; !context.isClosing(); round++) {
-            T result = attempt.get();
-            if (result != null) {
-                return result;
-            }
-            context.awaitClosing(ThreadLocalRandom.current().nextLong(1L << Math.min(round, 8)));
-        }
-        return null;
+        return leased.subject();
     }
 
     /** Whether a failure of the handler does not count: in a stop it may have been interrupted, or have lost what it depends on. */
@@ -78,7 +63,7 @@ final class Settlement {
         ConsumerContext.LOG.log(Level.WARNING, "The handler of queue " + received.message().queue() + " failed for message "
             + received.message().transactionId() + (failure == null ? ": " + error : ""), failure);
         return failure != null && Failures.isFinal(failure) ? received.ack().deadLetter(error)
-            : received.ack().failed(error).delay(context.subscription().delayAfter(earlierFailures + 1));
+            : received.ack().failed(error).delay(context.subscription().delayAfter(leased.failures() + 1));
     }
 
     /** Returns {@link #NO_RESPONSE} if the lease is lost. */
@@ -89,7 +74,7 @@ final class Settlement {
             if (e.reason() != StepRefusedException.Reason.REJECTED_ACK) {
                 throw e;
             }
-            return leaseLost(e);
+            return leaseLost(e.getMessage());
         }
     }
 
@@ -107,10 +92,10 @@ final class Settlement {
         }
     }
 
-    JsonNode leaseLost(Throwable refusal) {
+    JsonNode leaseLost(@Nullable String reason) {
         ConsumerContext.LOG.log(Level.WARNING,
             "The lease of " + subject() + " is lost, so its step was not committed. It is delivered again, unless"
-            + " it was settled meanwhile: " + refusal.getMessage());
+            + " it was settled meanwhile: " + reason);
         return NO_RESPONSE;
     }
 
@@ -126,7 +111,7 @@ final class Settlement {
             StepJson.stream(body.path("operations")).filter(part -> part.path("type").asText().equals("ack") && !part.has("consumerGroup"))
                 .forEach(ack -> ((ObjectNode) ack).put("consumerGroup", Ack.QUEUE_MODE));
         }
-        if (takesNext && !context.isClosing()) {
+        if (takesNext && !context.isClosing() && !context.hasTooManyTimedOutCalls()) {
             body.set("pop", context.subscription().popOfStep());
         }
         return new Submission(calls, step, body, calls.newKey(), received.message().traceparent());

@@ -16,7 +16,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -102,23 +101,18 @@ final class SqlFunctions {
         }
     }
 
-    /** Pushes, and returns {@link #countIntakeRows}. Empty if the schema is too old for {@link #pushAllAndAck}. */
+    /** Pushes, and returns {@link #countIntakeRows}. Empty if the schema is too old for {@link #pushAll}. */
     OptionalLong pushAndCount(Connection connection, PushCall push) throws SQLException {
         String count = call(connection, OF_CLIENT + "select case when pg_catalog.to_regproc('" + qualified("push_batch")
             + "') is not null then " + countIntakeRows() + " end from " + qualified(PUSH), push.arguments());
         return count == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(count));
     }
 
-    /** Pushes in the order of the list and then acks, in one round trip. Returns {@link #countIntakeRows} between the two. */
-    long pushAllAndAck(Connection connection, List<PushCall> pushes, List<String> receipts) throws SQLException {
-        String sql = OF_CLIENT + "select " + countIntakeRows() + " from " + qualified(PUSH_ALL);
-        List<String> arguments = new ArrayList<>(List.of(array(pushes, PushCall::queue), array(pushes, PushCall::payload),
-            array(pushes, PushCall::partition), array(pushes, PushCall::transactionId), array(pushes, PushCall::options)));
-        if (!receipts.isEmpty()) {
-            sql += "; select " + qualified(ACK);
-            arguments.add(argumentOfAck(receipts));
-        }
-        return Long.parseLong(Objects.requireNonNull(call(connection, sql, arguments.toArray(String[]::new))));
+    /** Pushes in the order of the list, and returns {@link #countIntakeRows}. */
+    long pushAll(Connection connection, List<PushCall> pushes) throws SQLException {
+        return Long.parseLong(Objects.requireNonNull(call(connection, OF_CLIENT + "select " + countIntakeRows() + " from "
+            + qualified(PUSH_ALL), array(pushes, PushCall::queue), array(pushes, PushCall::payload), array(pushes, PushCall::partition),
+            array(pushes, PushCall::transactionId), array(pushes, PushCall::options))));
     }
 
     /** A counter that rises with each push of this transaction, also with those of triggers. Reading it needs no privilege. */
@@ -162,15 +156,7 @@ final class SqlFunctions {
 
     /** Acks messages. From here on the transaction cannot commit until {@link #allowCommit}. */
     void ackAndGuard(Connection connection, List<String> receipts) throws SQLException {
-        call(connection, "select " + qualified(ACK) + "; " + GUARD, argumentOfAck(receipts));
-    }
-
-    void ack(Connection connection, List<String> receipts) throws SQLException {
-        call(connection, "select " + qualified(ACK), argumentOfAck(receipts));
-    }
-
-    private static String argumentOfAck(List<String> receipts) {
-        return receipts.size() == 1 ? receipts.get(0) : array(receipts, receipt -> receipt);
+        call(connection, "select " + qualified(ACK) + "; " + GUARD, receipts.size() == 1 ? receipts.get(0) : array(receipts, one -> one));
     }
 
     /** Fails unless the transaction of {@link #ackAndGuard} is still open, and able to commit. */

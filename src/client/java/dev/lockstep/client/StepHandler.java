@@ -14,6 +14,15 @@ public interface StepHandler {
      * @param ack completes the message. A step needs it only to end otherwise, for example with {@code ack.deadLetter("no such customer")}.
      */
     record Delivery(int attempt, Ack ack) {
+        /** Whether the handler should end soon: its consumer is closing, its timeout has passed, or its lease is lost. */
+        public boolean isStopRequested() {
+            return StopSignal.of(this).filter(StopSignal::isStopRequested).isPresent();
+        }
+
+        /** Whether the lease is lost. Another consumer may have the message, and the handler's step is not committed. */
+        public boolean isLeaseLost() {
+            return StopSignal.of(this).filter(StopSignal::isLeaseLost).isPresent();
+        }
     }
 
     /**

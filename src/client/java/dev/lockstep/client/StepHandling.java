@@ -8,6 +8,7 @@ import dev.lockstep.step.Step;
 import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -15,55 +16,79 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class StepHandling {
     private final ConsumerContext context;
+    private final Assignment assignment;
+    private final Leased leased;
     private final Settlement settlement;
-    private final ReceivedMessage received;
     private final Ack ack;
     private final Conflicts conflicts;
 
-    private StepHandling(ConsumerContext context, Leased leased) {
+    private StepHandling(ConsumerContext context, Assignment assignment, Leased leased) {
         this.context = context;
+        this.assignment = assignment;
+        this.leased = leased;
         this.settlement = new Settlement(context, leased, true);
-        this.received = leased.received();
-        this.ack = received.ack();
+        this.ack = leased.received().ack();
         this.conflicts = new Conflicts(ack);
     }
 
     /** Handles the one message of an assignment, and returns the pop of its step. */
     static JsonNode run(ConsumerContext context, Assignment assignment, StepHandler handler) {
-        Leased leased = assignment.next();
-        if (leased == null) {
-            return Settlement.NO_RESPONSE;
+        return assignment.next().map(turn -> new StepHandling(context, assignment, turn.message()).handle(handler))
+            .orElse(Settlement.NO_RESPONSE);
+    }
+
+    private JsonNode handle(StepHandler handler) {
+        for (int repetition = 1; assignment.goesOn(); repetition++) {
+            Optional<JsonNode> response = attempt(handler);
+            if (response.isPresent()) {
+                return settled(response.get());
+            }
+            context.pauseBeforeRepetition(repetition);
         }
-        StepHandling handling = new StepHandling(context, leased);
-        JsonNode response = handling.settlement.repeat(() -> handling.attempt(handler));
-        if (response == null) {
-            return Settlement.NO_RESPONSE;
-        }
+        return Settlement.NO_RESPONSE;
+    }
+
+    private JsonNode settled(JsonNode response) {
         assignment.settled(List.of(leased));
         return response.path("pop");
     }
 
-    /** Returns null if the message is not settled, and the attempt does not count. */
-    private @Nullable JsonNode attempt(StepHandler handler) {
-        Step step;
+    /** Returns the server's response. Empty if the message is not settled, and the attempt does not count. */
+    private Optional<JsonNode> attempt(StepHandler handler) {
+        Delivery delivery = new Delivery(leased.received().attempt(), ack);
+        RunningCall call = assignment.beginCall(List.of(leased),
+            timeout -> failedUnlessStopped(timeout).map(this::settled).orElse(Settlement.NO_RESPONSE));
         Submission submission;
         try {
-            Delivery delivery = new Delivery(received.attempt(), ack);
-            step = withAck(context.call(List.of(received), () -> handler.onMessage(received.message(), delivery)));
-            submission = settlement.submission(step);
+            Step returned = call.run(List.of(leased), delivery, () -> handler.onMessage(leased.received().message(), delivery));
+            if (!call.finish()) {
+                return Optional.empty();
+            }
+            submission = settlement.submission(withAck(returned));
         } catch (Throwable e) {
-            return settlement.wasStopped(e) ? null : fail(e.toString(), e);
+            return call.finish() ? failedUnlessStopped(e) : Optional.empty();
+        } finally {
+            call.close();
         }
+        // the lease may be alive after all, if only the responses to its renewals were lost
+        return call.hasToldOfLostLease() ? Optional.of(settlement.leaseLost("its handler was asked to stop")) : commit(submission);
+    }
+
+    private Optional<JsonNode> failedUnlessStopped(Throwable failure) {
+        return settlement.wasStopped(failure) ? Optional.empty() : Optional.of(fail(failure.toString(), failure));
+    }
+
+    private Optional<JsonNode> commit(Submission submission) {
         try {
-            return settlement.commit(submission);
+            return Optional.of(settlement.commit(submission));
         } catch (StepRefusedException e) {
-            return Settlement.willPass(e) ? null : refused(step, e);
+            return Settlement.willPass(e) ? Optional.empty() : refused(submission.step(), e);
         } catch (StepFailedException e) {
             if (Settlement.willPass(e)) {
                 throw e;
             }
             // if the step was committed after all, its lease has ended and this ack changes nothing
-            return fail(e.getMessage(), e);
+            return Optional.of(fail(e.getMessage(), e));
         }
     }
 
@@ -89,12 +114,12 @@ final class StepHandling {
         return copy;
     }
 
-    private @Nullable JsonNode refused(Step step, StepRefusedException refusal) {
+    private Optional<JsonNode> refused(Step step, StepRefusedException refusal) {
         return switch (conflicts.judge(step, refusal)) {
-            case APPLIED_BEFORE -> settlement.settle(ack);
-            case RUN_AGAIN -> null;
-            case LEASE_LOST -> settlement.leaseLost(refusal);
-            case FAILED -> fail(refusal.getMessage(), refusal);
+            case APPLIED_BEFORE -> Optional.of(settlement.settle(ack));
+            case RUN_AGAIN -> Optional.empty();
+            case LEASE_LOST -> Optional.of(settlement.leaseLost(refusal.getMessage()));
+            case FAILED -> Optional.of(fail(refusal.getMessage(), refusal));
         };
     }
 

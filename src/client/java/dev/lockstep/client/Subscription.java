@@ -21,7 +21,7 @@ import java.util.UUID;
  *     queue's {@code retryBackoff}
  * @param maxDelay the longest wait
  * @param observer surrounds the calls of the handler, and learns of dead letters
- * @param messagesPerTransaction how many messages that already wait may share a transaction of the application, 1 to 1000
+ * @param messagesPerTransaction the most messages that a {@link TransactionalListHandler} gets in one call, 1 to 1000
  * @param leaseAhead whether a busy consumer with such transactions leases what it will get done soon
  */
 public record Subscription(String queue, String group, boolean fromStart, int concurrency, int leaseSeconds, String where,
@@ -113,7 +113,7 @@ public record Subscription(String queue, String group, boolean fromStart, int co
             messagesPerTransaction, leaseAhead);
     }
 
-    /** The same with up to so many messages in a transaction. If one fails, each gets its own, and that costs no attempt. */
+    /** The same with up to so many messages in each list of {@code consumeLists}. Other handlers get one message at a time. */
     public Subscription messagesPerTransaction(int messages) {
         return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, where, firstDelay, maxDelay, observer, messages,
             leaseAhead);

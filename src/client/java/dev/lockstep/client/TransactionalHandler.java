@@ -16,13 +16,17 @@ public interface TransactionalHandler {
      * @param attempt how often the message has been delivered, starting at 1
      */
     record Transaction(Connection connection, int attempt) {
+        /** Whether the handler should end soon: its consumer is closing, or its timeout has passed. */
+        public boolean isStopRequested() {
+            return StopSignal.of(this).filter(StopSignal::isStopRequested).isPresent();
+        }
     }
 
     /**
      * Handles one message.
      *
-     * @return {@code completed()} to commit. After {@code retry}, {@code deadLetter} or {@code abandon} the transaction is rolled back.
-     *     {@code archived()} is only for handlers in the server, and counts as a failure
+     * @return {@code completed()} to commit. After {@code retry}, {@code deadLetter}, {@code snooze} or {@code abandon} the transaction is
+     *     rolled back. {@code archived()} is only for handlers in the server, and counts as a failure
      * @throws Exception to roll back, and to have the message delivered again. It becomes a dead letter after the queue's last retry, or at
      *     once if the class of the exception or of a cause is annotated with {@code @DeadLettered}
      */

@@ -1,21 +1,19 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.client.AckingTransaction.NotCompleted;
 import dev.lockstep.client.AckingTransaction.Plan;
+import dev.lockstep.client.Assignment.Turn;
 import dev.lockstep.client.internal.ResultAcks;
 import dev.lockstep.step.Ack;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * Runs the transactions of a handler. If a shared transaction fails, each of its messages runs again in its own. The failure of a single
- * message is reported over HTTP, after the rollback.
- */
+/** Runs the transactions of a handler, and decides what follows each. A failure is reported over HTTP, after the rollback. */
 @NullMarked
 final class TransactionalHandling implements Consumer.Handler {
     /** So many conflicts and lost connections in one delivery count as one failure. */
@@ -26,122 +24,127 @@ final class TransactionalHandling implements Consumer.Handler {
     }
 
     private final Plan plan;
-    private final TransactionPolicy policy;
     /**
      * Failures that the server has not counted, because the lease had expired: it cannot be renewed while the ack locks the message. They
      * are reported at the next delivery. Otherwise a slow handler that always fails would never reach the retry limit.
      */
     private final Map<UUID, Unreported> unreported = new ConcurrentHashMap<>();
-    private volatile boolean hasEverAcked;
 
     TransactionalHandling(Plan plan) {
         this.plan = plan;
-        this.policy = new TransactionPolicy(plan.context().subscription());
     }
 
+    /** The only loop: a message that has to run again goes back into the assignment. */
     @Override
     public JsonNode handle(Assignment assignment) {
-        for (Leased first = assignment.next(); first != null; first = assignment.next()) {
-            new Delivery(assignment, first, false).handle(first.received().attempt() == 1);
+        for (Optional<Turn> turn = assignment.next(); turn.isPresent(); turn = assignment.next()) {
+            Delivery delivery = new Delivery(assignment, turn.get());
+            if (!delivery.reportEarlierFailure()) {
+                Attempt attempt = new AckingTransaction(plan, assignment, turn.get(), delivery::settleAndGoOn).execute();
+                delivery.settle(attempt);
+            }
         }
         return Settlement.NO_RESPONSE;
     }
 
-    /** The transactions that begin with one message. */
+    /** Settles the message of one turn. An exception from here releases the messages of the assignment. */
     private final class Delivery {
         private final Assignment assignment;
+        private final Turn turn;
         private final Leased leased;
-        private final ReceivedMessage received;
+        private final Ack ack;
         private final Settlement settlement;
-        private boolean mayHaveCommitted;
-        private int uncounted;
 
-        Delivery(Assignment assignment, Leased leased, boolean mayHaveCommitted) {
+        Delivery(Assignment assignment, Turn turn) {
             this.assignment = assignment;
-            this.leased = leased;
-            this.received = leased.received();
+            this.turn = turn;
+            this.leased = turn.message();
+            this.ack = leased.received().ack();
             this.settlement = new Settlement(plan.context(), leased, false);
-            this.mayHaveCommitted = mayHaveCommitted;
-        }
-
-        void handle(boolean mayShare) {
             if (leased.receipt() == null) {
                 throw new IllegalStateException("the server gave " + settlement.subject() + " no receipt: it is too old for an ack in SQL");
             }
+        }
+
+        /** Returns whether there was one. It has then used up this delivery. */
+        boolean reportEarlierFailure() {
             Unreported earlier = unreported.remove(leased.id());
-            if (earlier != null && earlier.attempt() < received.attempt()) {
-                report(earlier.outcome().lease(received.ack().leaseId()), false);
-            } else {
-                settlement.repeat(() -> {
-                    attempt(mayShare && uncounted == 0);
-                    return assignment.has(leased) ? null : leased;
-                });
+            if (earlier == null || earlier.attempt() >= leased.received().attempt()) {
+                return false;
+            }
+            report(earlier.outcome().lease(ack.leaseId()), false);
+            return true;
+        }
+
+        JsonNode settleAndGoOn(Attempt timedOut) {
+            settle(timedOut);
+            return handle(assignment);
+        }
+
+        /** An abandoned call needs nothing: after a stop its messages are released, and after a timeout another thread has them. */
+        void settle(Attempt attempt) {
+            if (attempt instanceof Attempt.Committed committed) {
+                assignment.settled(committed.messages());
+            } else if (attempt instanceof Attempt.ListFailed list) {
+                ConsumerContext.LOG.log(Level.DEBUG, "A list has failed, and its messages run one by one", list.failure());
+                assignment.repeatEach(list.messages(), list.mayHaveCommitted());
+            } else if (attempt instanceof Attempt.NotAcked notAcked) {
+                notAcked(notAcked.failure());
+            } else if (attempt instanceof Attempt.Declined declined) {
+                report(ResultAcks.of(declined.result(), ack, reason -> settlement.failed(reason, null)), declined.isLate());
+            } else if (attempt instanceof Attempt.Disrupted disrupted) {
+                disrupted(disrupted);
+            } else if (attempt instanceof Attempt.Failed failed) {
+                failed(failed.failure(), failed.isLate());
             }
         }
 
-        private void attempt(boolean mayShare) {
-            AckingTransaction transaction = new AckingTransaction(plan, policy, leased, mayShare ? assignment : null);
-            Throwable failure = transaction.execute();
-            hasEverAcked = hasEverAcked || transaction.hasAcked();
-            if (failure == null) {
-                assignment.settled(transaction.messages());
-            } else if (transaction.messages().size() > 1) {
-                oneByOne(transaction.messages(), transaction.mayHaveCommitted(failure), failure);
-            } else if (transaction.hasAcked() || transaction.wasRejected()) {
-                afterAck(transaction, failure);
-            } else {
-                beforeAck(failure);
-            }
+        private boolean mayRepeat() {
+            return turn.repetitions() + 1 < MAX_UNCOUNTED;
         }
 
-        private void oneByOne(List<Leased> undone, boolean isUnknown, Throwable failure) {
-            ConsumerContext.LOG.log(Level.DEBUG, "The transaction of " + undone.size() + " messages is repeated for each", failure);
-            for (Leased one : undone) {
-                if (assignment.has(one)) {
-                    new Delivery(assignment, one, isUnknown).handle(false);
-                }
-            }
-        }
-
-        /** The handler has not run, so no attempt counts. An exception from here releases the message. */
-        private void beforeAck(Throwable failure) {
-            if (Failures.isConflict(failure) && ++uncounted < MAX_UNCOUNTED) {
-                return;
-            }
-            if (!Failures.isLeaseLost(failure)) {
+        private void notAcked(Throwable failure) {
+            if (Failures.isConflict(failure) && mayRepeat()) {
+                assignment.repeat(turn, turn.mayHaveCommitted());
+            } else if (!Failures.isLeaseLost(failure)) {
                 throw new IllegalStateException("no transaction could ack " + settlement.subject() + ": " + failure, failure);
-            }
-            if (mayHaveCommitted) {
+            } else if (turn.mayHaveCommitted()) {
                 ConsumerContext.LOG.log(Level.INFO,
-                    "The commit of " + settlement.subject() + " got no answer. If it failed, the message comes"
-                    + " again.");
+                    "The commit of " + settlement.subject() + " got no answer. If it failed, the message comes again.");
                 assignment.settled(List.of(leased));
-                return;
-            }
-            // a lease of several messages may still be valid for the others, so renewing it would prove nothing
-            if ((leased.lease().size() == 1 || !hasEverAcked) && leased.lease().extend()) {
+            } else if (isLeasedInAnotherDatabase()) {
                 throw new IllegalStateException("the server has leased " + settlement.subject() + ", but the database knows nothing of"
                     + " that. It is the database or the schema of another Lockstep, or the token is not of the default tenant", failure);
+            } else {
+                settlement.leaseLost(failure.getMessage());
+                assignment.failed(leased);
             }
-            settlement.leaseLost(failure);
-            assignment.failed(leased);
         }
 
-        private void afterAck(AckingTransaction transaction, Throwable failure) {
-            // the next ack tells whether a commit without an answer has happened
-            mayHaveCommitted = transaction.mayHaveCommitted(failure);
-            if (failure instanceof NotCompleted returned) {
-                report(ResultAcks.of(returned.result(), received.ack(), reason -> settlement.failed(reason, null)),
-                    transaction.hasOutlivedLease());
-            } else if (settlement.wasStopped(failure)) {
-                return;
-            } else if (Failures.isFull(failure)) {
-                ConsumerContext.LOG.log(Level.WARNING, "The handler of " + settlement.subject() + " waits for room: " + failure);
-                report(received.ack().retry().delay(ResultAcks.PAUSE), false);
-            } else if (transaction.isExcused(failure) && ++uncounted < MAX_UNCOUNTED) {
-                ConsumerContext.LOG.log(Level.DEBUG, "The transaction of " + settlement.subject() + " is repeated", failure);
+        /** A lease of several messages may still be valid for the others, so renewing it proves something only at first. */
+        private boolean isLeasedInAnotherDatabase() {
+            return (leased.lease().size() == 1 || !plan.policy().hasEverAcked()) && leased.lease().extend();
+        }
+
+        /** The next ack tells whether a commit without an answer has happened. */
+        private void disrupted(Attempt.Disrupted attempt) {
+            if (mayRepeat()) {
+                ConsumerContext.LOG.log(Level.DEBUG, "The transaction of " + settlement.subject() + " is repeated", attempt.failure());
+                assignment.repeat(turn, attempt.mayHaveCommitted());
             } else {
-                report(settlement.failed(failure.toString(), failure), transaction.hasOutlivedLease());
+                failed(attempt.failure(), attempt.isLate());
+            }
+        }
+
+        private void failed(Throwable failure, boolean isLate) {
+            if (settlement.wasStopped(failure)) {
+                return;
+            }
+            if (Failures.isFull(failure)) {
+                ConsumerContext.LOG.log(Level.WARNING, "The handler of " + settlement.subject() + " waits for room: " + failure);
+                report(ack.retry().delay(ResultAcks.PAUSE), false);
+            } else {
+                report(settlement.failed(failure.toString(), failure), isLate);
             }
         }
 
@@ -154,7 +157,7 @@ final class TransactionalHandling implements Consumer.Handler {
                     // other consumers have settled them
                     unreported.clear();
                 }
-                unreported.put(leased.id(), new Unreported(received.attempt(), outcome));
+                unreported.put(leased.id(), new Unreported(leased.received().attempt(), outcome));
             }
             assignment.failed(leased);
         }

@@ -27,15 +27,17 @@ public interface Transactor {
             return SqlFunctions.unguarded(connection);
         }
 
-        /**
-         * Like {@link #begin(Connection)}, and lets messages {@linkplain Subscription#messagesPerTransaction share the transaction}. The
-         * other two methods call the handler only once, because the consumer cannot know what your framework keeps until the commit.
-         */
+        /** Like {@link #begin(Connection)}, for a framework that has a say in {@linkplain TransactionalListHandler lists}. */
         default Ending begin(Connection connection, Sharing sharing) throws Exception {
             return begin(connection);
         }
 
-        /** Makes the consumer handle one message per transaction from now on. It logs the reason, after the word "because". */
+        /**
+         * Does nothing.
+         *
+         * @deprecated each call of a handler has its own transaction
+         */
+        @Deprecated
         default void stopSharing(String reason) {
         }
 
@@ -60,26 +62,26 @@ public interface Transactor {
         }
     }
 
-    /** A framework's part in keeping the messages of a shared transaction apart. */
+    /** A framework's part in the transaction of a list. */
     @FunctionalInterface
     interface Sharing {
         /**
-         * Called between two calls of the handler. Write and forget what you hold for the last message, as {@code flush} and {@code clear}
-         * do in JPA.
+         * Is never called.
          *
-         * @return false to commit first, for example because the last message has registered a callback
+         * @deprecated each call of a handler has its own transaction
          */
+        @Deprecated
         boolean prepareNextMessage() throws Exception;
 
-        /** Whether a message may join the transaction, or its list. If not, it gets the next transaction. */
+        /** Whether a message may join the list. If not, it begins the next one. */
         default boolean admits(Message message) {
             return true;
         }
 
         /**
-         * Offers the handler's view of the connection, in which the consumer notices savepoints and changes of settings.
+         * Offers the handler's view of the connection, in which the consumer notices savepoints.
          *
-         * @return true if all SQL goes through it until the commit. Otherwise the handler is called only once in a transaction
+         * @return true if all SQL goes through it while the handler runs. Only then are the list's pushes sent together
          */
         default boolean routeThrough(Connection handlerConnection) {
             return false;
@@ -99,6 +101,13 @@ public interface Transactor {
          * code that has begun the transaction itself. In a callback of a transaction manager, use {@link #allowCommit}.
          */
         void commit() throws SQLException;
+
+        /**
+         * Call this before the connection returns to its pool, if the transaction may end without one of the other two methods. Until
+         * then, a timeout of the handler closes the connection.
+         */
+        default void afterCompletion() {
+        }
     }
 
     /**
@@ -113,6 +122,7 @@ public interface Transactor {
         Objects.requireNonNull(database);
         Sharing plainJdbc = new Sharing() {
             @Override
+            @SuppressWarnings("deprecation")
             public boolean prepareNextMessage() {
                 return true;
             }

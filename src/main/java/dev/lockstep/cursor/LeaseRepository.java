@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Extends and releases leases. A cursor has a lease, or its open messages have it; it goes to them if the queue becomes a work queue. */
 @NullMarked
@@ -27,7 +28,7 @@ public class LeaseRepository extends PipelineRepository {
         """;
 
     private static final String LEASED_OPEN = """
-        select o.partition_id, o.consumer_group
+        select o.partition_id, o.message_offset
         from (select * from lockstep.open_message where uuid_hash(lease_id) = uuid_hash(?::uuid) and lease_id = ? offset 0) o
         cross join lateral %s p
         join lockstep.queue q on q.id = p.queue_id
@@ -39,6 +40,10 @@ public class LeaseRepository extends PipelineRepository {
         select c.partition_id, c.consumer_group
         from (select * from free order by partition_id, consumer_group) a
         cross join lateral %s c""".formatted(Newest.locked("lockstep.cursor", Cursors.KEY, Cursors.WANTED, "for no key update"));
+
+    /** A message of a work queue, or without an offset an ordered partition. */
+    public record Held(long partitionId, @Nullable Long offset) {
+    }
 
     /**
      * Extends the live leases with this id.
@@ -64,12 +69,18 @@ public class LeaseRepository extends PipelineRepository {
 
     /** Whether a cursor or an open message still has this lease. */
     public boolean isLive(UUID tenant, LeaseId lease) {
+        return !held(tenant, lease).isEmpty();
+    }
+
+    /** What the lease still covers. Cursors are read first, so a lease that goes to open messages meanwhile is not missed. */
+    public List<Held> held(UUID tenant, LeaseId lease) {
         Pipeline pipeline = new Pipeline();
         Object[] leased = {SqlArray.bigints(lease.partitionIds()), lease.token(), tenant};
-        Rows<CursorKey> cursors = pipeline.query(LEASED, LeaseRepository::key, leased);
-        Rows<CursorKey> open = pipeline.query(LEASED_OPEN, LeaseRepository::key, lease.token(), lease.token(), leased[0], tenant);
+        Rows<Held> cursors = pipeline.query(LEASED, row -> new Held(row.getLong("partition_id"), null), leased);
+        Rows<Held> open = pipeline.query(LEASED_OPEN, row -> new Held(row.getLong("partition_id"), row.getLong("message_offset")),
+            lease.token(), lease.token(), leased[0], tenant);
         run(pipeline);
-        return cursors.count() + open.count() > 0;
+        return Stream.concat(cursors.list().stream(), open.list().stream()).toList();
     }
 
     static CursorKey key(ResultSet row) throws SQLException {

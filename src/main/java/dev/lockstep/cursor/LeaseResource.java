@@ -1,5 +1,6 @@
 package dev.lockstep.cursor;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.lockstep.message.PartitionRights;
 import dev.lockstep.platform.Names;
@@ -34,7 +35,7 @@ import java.util.UUID;
 @Produces(MediaType.APPLICATION_JSON)
 @RequiredLevel(AccessLevel.READ_WRITE)
 public class LeaseResource {
-    private static final KnownNames FIELDS = KnownNames.of("field of an extension", "seconds")
+    private static final KnownNames FIELDS = KnownNames.of("field of an extension", "seconds", "listHeld")
         .advising("use seconds", "leaseSeconds", "leaseTime");
     private static final long DEFAULT_SECONDS = 60;
 
@@ -49,7 +50,16 @@ public class LeaseResource {
 
     /** The earliest new end, under all three names that clients read. */
     public record Response(String leaseId, boolean success, int renewed, String newExpiresAt, String expiresAt,
-                           @JsonProperty("lease_expires_at") String leaseExpiresAt) {
+                           @JsonProperty("lease_expires_at") String leaseExpiresAt,
+                           @JsonInclude(JsonInclude.Include.NON_NULL) List<Held> held) {
+    }
+
+    /** @param offset null for an ordered partition */
+    public record Held(String partitionId, @JsonInclude(JsonInclude.Include.NON_NULL) Long offset) {
+    }
+
+    private record Request(long seconds, boolean listsHeld) {
+        static final Request DEFAULT = new Request(DEFAULT_SECONDS, false);
     }
 
     @POST
@@ -57,28 +67,40 @@ public class LeaseResource {
     @QueueFrom(Source.CODE)
     public Response extend(@Encoded @PathParam("leaseId") String segment, byte[] body) {
         String leaseId = Names.ofSegment(segment);
-        long seconds = seconds(body);
+        Request request = parse(body);
         UUID tenant = caller.get().tenant();
         Optional<LeaseId> lease = LeaseId.parse(leaseId)
             .filter(id -> rights.requireForLease(id.partitionIds(), () -> transactions.prepare(() -> leases.isLive(tenant, id))));
-        List<Instant> ends = lease.isEmpty() ? List.of() : transactions.call(() -> leases.extend(tenant, lease.get(), seconds));
+        List<Instant> ends = lease.isEmpty() ? List.of()
+            : transactions.call(() -> leases.extend(tenant, lease.get(), request.seconds()));
         String earliest = ends.stream().min(Instant::compareTo).map(WireTime::micros).orElse(null);
-        return new Response(leaseId, !ends.isEmpty(), ends.size(), earliest, earliest, earliest);
+        List<Held> held = !request.listsHeld() ? null : ends.isEmpty() ? List.of() : held(tenant, lease.get());
+        return new Response(leaseId, !ends.isEmpty(), ends.size(), earliest, earliest, earliest, held);
     }
 
-    private static long seconds(byte[] body) {
+    private List<Held> held(UUID tenant, LeaseId lease) {
+        return transactions.call(() -> leases.held(tenant, lease)).stream()
+            .map(one -> new Held(Long.toString(one.partitionId()), one.offset())).toList();
+    }
+
+    private static Request parse(byte[] body) {
         if (body == null || new String(body, StandardCharsets.UTF_8).isBlank()) {
-            return DEFAULT_SECONDS;
+            return Request.DEFAULT;
         }
         JsonValue root = JsonBody.parse(body, 1, ErrorCode.BAD_REQUEST);
         if (root.is(Kind.NULL)) {
-            return DEFAULT_SECONDS;
+            return Request.DEFAULT;
         }
         FIELDS.check(root);
         JsonValue seconds = root.is(Kind.OBJECT) ? root.fieldOrNull("seconds") : null;
         if (!root.is(Kind.OBJECT) || seconds != null && !seconds.isLong()) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "seconds must be an integer");
         }
-        return seconds == null ? DEFAULT_SECONDS : Math.min(LeaseId.MAX_SECONDS, Math.max(1, seconds.asLong()));
+        JsonValue listHeld = root.fieldOrNull("listHeld");
+        if (listHeld != null && !listHeld.isBoolean()) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, "listHeld must be true or false");
+        }
+        return new Request(seconds == null ? DEFAULT_SECONDS : Math.min(LeaseId.MAX_SECONDS, Math.max(1, seconds.asLong())),
+            listHeld != null && listHeld.is(Kind.TRUE));
     }
 }

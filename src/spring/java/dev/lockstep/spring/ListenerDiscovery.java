@@ -4,19 +4,24 @@ import dev.lockstep.client.LockstepClient;
 import dev.lockstep.client.RemoteLockstep.Consuming;
 import dev.lockstep.client.Subscription;
 import dev.lockstep.client.Transactor;
+import dev.lockstep.step.Json;
 import dev.lockstep.worker.spi.Mode;
 import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -24,6 +29,7 @@ import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.convert.ConversionException;
 import org.springframework.core.convert.support.DefaultConversionService;
 import org.springframework.core.env.Environment;
@@ -40,6 +46,7 @@ import org.springframework.util.StringUtils;
 @NullMarked
 record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener defaults, ObjectProvider<LockstepTemplate> templates,
                          PayloadConverter payloads, Supplier<ObservationRegistry> observations, ApplicationEventPublisher events) {
+    private static final Log LOG = LogFactory.getLog(LockstepListener.class);
     /** With any other propagation, a listener's work would not be in the transaction of its ack. */
     private static final Set<Integer> JOINING = Set.of(TransactionDefinition.PROPAGATION_REQUIRED,
         TransactionDefinition.PROPAGATION_SUPPORTS, TransactionDefinition.PROPAGATION_MANDATORY);
@@ -47,13 +54,14 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
 
     /** {@code transactions} is null in regular mode. */
     record Listener(String name, Subscription subscription, @Nullable Transactor transactions, ListenerMethod handler,
-                    List<ListenerInterceptor<?>> interceptors) {
+                    List<ListenerInterceptor<?>> interceptors, Optional<Duration> timeout) {
         /** The most connections that the starter holds for it. */
         int connections() {
             return transactions == null ? 0 : subscription.concurrency();
         }
 
-        Consuming start(LockstepClient client) {
+        Consuming start(LockstepClient shared) {
+            LockstepClient client = timeout.map(shared::handlerTimeout).orElse(shared);
             if (transactions == null) {
                 return client.consume(subscription, new RegularListener(handler, interceptors));
             }
@@ -99,12 +107,34 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
                 || mode != Mode.REGULAR && environment.containsProperty(BATCH_SIZE);
             ListenerMethod handler = new ListenerMethod(beans.factory().getBean(bean), type, method, mode,
                 new ListenerArguments(type, method, mode, hasBatchSize, payloads, new AttributeResolver(beans.factory())));
-            ListenerObserver observer = new ListenerObserver(name, subscription.group(), handler, observations, events);
+            if (subscription.messagesPerTransaction() > 1 && !handler.parameters().takesBatches()) {
+                warnOfUnusedBatchSize(name, method, handler.parameters());
+                subscription = subscription.messagesPerTransaction(1);
+            }
+            TransactionAttribute transaction = transactionOf(type, method);
+            ListenerObserver observer =
+                new ListenerObserver(name, subscription.group(), handler, observations, events, transaction.getTimeout());
             return new Listener(name, subscription.observer(observer),
-                mode == Mode.REGULAR ? null : observer.around(transactor(name, type, method)), handler, interceptors());
+                mode == Mode.REGULAR ? null : observer.around(transactor(name, transaction)), handler, interceptors(),
+                setting(annotation.timeout(), text -> Optional.of(timeout(text)), Optional.empty()));
         } catch (IllegalArgumentException e) {
             throw new IllegalStateException("the @LockstepListener " + name + " is refused: " + e.getMessage(), e);
         }
+    }
+
+    private static void warnOfUnusedBatchSize(String name, Method method, ListenerArguments parameters) {
+        Class<?> payload = ResolvableType.forType(parameters.payloadType()).toClass();
+        String element = payload == Json.class || Collection.class.isAssignableFrom(payload) ? "Message" : payload.getSimpleName();
+        LOG.warn("The listener " + name + " handles each message in a transaction of its own, because messagesPerTransaction now needs a"
+            + " method that takes a list: void " + method.getName() + "(List<" + element + "> messages). Or set it to 1 for this listener");
+    }
+
+    /** A number without a unit would mean milliseconds, unlike in {@code @Transactional(timeout)}. */
+    private static Duration timeout(String text) {
+        Assert.isTrue(!text.matches("[+-]?\\d+"), () -> "its timeout needs a unit, such as " + text + "s");
+        Duration timeout = DurationStyle.detectAndParse(text);
+        Assert.isTrue(timeout.compareTo(Duration.ZERO) > 0, () -> "its timeout is more than zero, not " + text);
+        return timeout;
     }
 
     private Subscription subscription(LockstepListener listener) {
@@ -143,11 +173,13 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
         return templates.getObject().sql();
     }
 
-    private Transactor transactor(String name, Class<?> type, Method method) {
+    private TransactionAttribute transactionOf(Class<?> type, Method method) {
         AnnotationTransactionAttributeSource annotations = new AnnotationTransactionAttributeSource(false);
         annotations.setEmbeddedValueResolver(this::text);
-        TransactionAttribute asked =
-            Objects.requireNonNullElseGet(annotations.getTransactionAttribute(method, type), DefaultTransactionAttribute::new);
+        return Objects.requireNonNullElseGet(annotations.getTransactionAttribute(method, type), DefaultTransactionAttribute::new);
+    }
+
+    private Transactor transactor(String name, TransactionAttribute asked) {
         Assert.isTrue(JOINING.contains(asked.getPropagationBehavior()), "its @Transactional must join the transaction of the ack");
         Assert.isTrue(!asked.isReadOnly(), "its transaction cannot be read-only, because the ack writes");
         DefaultTransactionDefinition definition = new DefaultTransactionDefinition(asked);

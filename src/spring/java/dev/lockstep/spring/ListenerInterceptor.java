@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public interface ListenerInterceptor<C extends @Nullable Object> {
     /**
-     * Reads the context of a message, which may be null. Messages share a transaction or a list only if their contexts are equal. This may
-     * be called several times for one message.
+     * Reads the context of a message, which may be null. Messages share a list only if their contexts are equal. This may be called
+     * several times for one message.
      */
     C contextOf(Message message);
 

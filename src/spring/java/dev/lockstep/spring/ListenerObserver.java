@@ -7,6 +7,7 @@ import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Message;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -23,7 +24,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.ClassUtils;
 
-/** Shows the calls of a listener in traces, metrics and the MDC, and its dead letters in the log and as events. */
+/** Shows the calls of a listener in traces, metrics and the MDC, slow calls in the log, and dead letters in the log and as events. */
 @NullMarked
 final class ListenerObserver implements ConsumerObserver {
     private static final Log LOG = LogFactory.getLog(LockstepListener.class);
@@ -38,8 +39,9 @@ final class ListenerObserver implements ConsumerObserver {
     private final ListenerMethod method;
     private final Supplier<ObservationRegistry> observations;
     private final ApplicationEventPublisher events;
+    private final int transactionSeconds;
 
-    /** It stays open until the next call or the end of its transaction, so that the commit and its actions belong to it. */
+    /** It stays open until it is repeated or its transaction ends, so that the commit and its actions belong to it. */
     private static final class Call {
         private final Observation observation;
         private final Observation.Scope scope;
@@ -51,13 +53,15 @@ final class ListenerObserver implements ConsumerObserver {
         }
     }
 
+    /** @param transactionSeconds the timeout of its {@code @Transactional}; negative without one */
     ListenerObserver(String listener, String group, ListenerMethod method, Supplier<ObservationRegistry> observations,
-                     ApplicationEventPublisher events) {
+                     ApplicationEventPublisher events, int transactionSeconds) {
         this.listener = listener;
         this.group = group;
         this.method = method;
         this.observations = observations;
         this.events = events;
+        this.transactionSeconds = transactionSeconds;
     }
 
     /** A transactional listener must use these transactions, which end the observation of their last call. */
@@ -122,6 +126,22 @@ final class ListenerObserver implements ConsumerObserver {
     }
 
     @Override
+    public Duration slowCallThreshold() {
+        return transactionSeconds > 0 ? Duration.ofSeconds(transactionSeconds) : ConsumerObserver.super.slowCallThreshold();
+    }
+
+    @Override
+    public void onSlowCall(List<ReceivedMessage> messages, Duration age, Throwable stack) {
+        Message message = messages.get(0).message();
+        LOG.warn(oneLine("The listener " + listener + " has been running for " + age.toSeconds() + " s with message " + message.id()
+            + " (transactionId " + message.transactionId() + ") of the queue " + message.queue()), stack);
+    }
+
+    private static String oneLine(String text) {
+        return text.replaceAll("[\\p{Cntrl}\\v]+", " ");
+    }
+
+    @Override
     public void onDeadLetter(ReceivedMessage received, String reason, @Nullable Throwable cause) {
         Message message = received.message();
         Throwable root = NestedExceptionUtils.getRootCause(cause);
@@ -130,7 +150,7 @@ final class ListenerObserver implements ConsumerObserver {
             + (received.attempt() == 1 ? " attempt: " : " attempts: ") + reason + (root == null ? "" : "; root cause: " + root);
         fillMdc(message);
         try {
-            logInTrace(message, line.replaceAll("[\\p{Cntrl}\\v]+", " "), cause);
+            logInTrace(message, oneLine(line), cause);
             events.publishEvent(new DeadLetterEvent(listener, group, message, received.attempt(), reason, cause));
         } catch (RuntimeException e) {
             LOG.warn("A receiver of the DeadLetterEvent of message " + message.id() + " failed", e);

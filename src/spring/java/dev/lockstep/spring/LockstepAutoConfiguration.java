@@ -2,6 +2,7 @@ package dev.lockstep.spring;
 
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.internal.PayloadCodecs;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import java.net.URI;
 import java.util.List;
@@ -114,6 +115,16 @@ public class LockstepAutoConfiguration {
     @Conditional(IfDisabled.class)
     @Import(LockstepRecording.class)
     static class Disabled {
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(MeterRegistry.class)
+    @Conditional(IfEnabled.class)
+    static class Gauges {
+        @Bean
+        ListenerGauges lockstepListenerGauges(ObjectProvider<MeterRegistry> registries, ObjectProvider<LockstepListeners> listeners) {
+            return new ListenerGauges(registries, listeners);
+        }
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -17,6 +17,9 @@ record LockstepHealth(String status, Map<String, String> details) {
         } catch (CallFailedException e) {
             failures.put("server", e);
         }
+        listeners.ids().stream().map(id -> Map.entry(id, listeners.ageOfOldestCall(id))).filter(call -> !call.getValue().isZero())
+            .max(Map.Entry.comparingByValue())
+            .ifPresent(call -> details.put("oldestRunningCall", call.getValue().toSeconds() + " s in " + call.getKey()));
         failures.forEach((part, failure) -> details.put(part, failure.toString()));
         return new LockstepHealth(failures.isEmpty() ? "UP" : "DOWN", details);
     }

@@ -53,8 +53,8 @@ public @interface LockstepListener {
     String concurrency() default "";
 
     /**
-     * The maximum number of messages that share a transaction. If one fails, each is handled in its own transaction, and no attempt counts
-     * for the others.
+     * The maximum size of the list that the method takes. If a list fails, its messages are handled one at a time, and the failure counts
+     * against none of them. A method that takes a single message gets a transaction for each.
      */
     String messagesPerTransaction() default "";
 
@@ -63,6 +63,12 @@ public @interface LockstepListener {
 
     /** Seconds until the messages of a crashed application are delivered again. */
     String leaseSeconds() default "";
+
+    /**
+     * How long a call may take, such as {@code 30s} or {@code 2h}; unlimited by default. Then the call is interrupted, its transaction is
+     * rolled back, and the attempt fails.
+     */
+    String timeout() default "";
 
     /** The wait after the first failure of a message, such as {@code 500ms}. It doubles with each further one. */
     String retryDelay() default "";

@@ -2,10 +2,13 @@ package dev.lockstep.spring;
 
 import dev.lockstep.client.RemoteLockstep.Consuming;
 import dev.lockstep.spring.ListenerDiscovery.Listener;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -28,6 +31,8 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
     private final ListenerDiscovery discovery;
     private final Declarations declarations;
     private final Map<Listener, Consuming> consumers = new ConcurrentHashMap<>();
+    /** The ids of the consumers that are stopping. */
+    private final Map<Consuming, String> stopping = new ConcurrentHashMap<>();
     /** The last stop of each listener, which may still wait for running calls. */
     private final Map<Listener, CompletableFuture<Void>> stops = new HashMap<>();
     private final ExecutorService closing = Executors.newCachedThreadPool(work -> {
@@ -101,7 +106,7 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
     }
 
     /**
-     * Stops one listener, and waits until its running calls have returned. Called by a listener, it does not wait.
+     * Stops one listener, raises its stop signal, and waits until its calls have returned. Called by a listener, it does not wait.
      *
      * @throws IllegalArgumentException if the id is unknown
      */
@@ -121,7 +126,9 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
         for (Listener listener : chosen) {
             Consuming consumer = consumers.remove(listener);
             if (consumer != null) {
-                stops.merge(listener, CompletableFuture.runAsync(consumer::close, closing), CompletableFuture::allOf);
+                stopping.put(consumer, listener.name());
+                stops.merge(listener, CompletableFuture.runAsync(consumer::close, closing).thenRun(() -> stopping.remove(consumer)),
+                    CompletableFuture::allOf);
             }
         }
         return CompletableFuture.allOf(chosen.stream().filter(stops::containsKey).map(stops::get).toArray(CompletableFuture<?>[]::new));
@@ -150,6 +157,13 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
         declarations.close();
         closing.shutdownNow();
         closing.awaitTermination(1, TimeUnit.SECONDS);
+    }
+
+    /** Zero if no call is running. */
+    Duration ageOfOldestCall(String id) {
+        return Stream.concat(withId(id).stream().map(consumers::get).filter(Objects::nonNull),
+                stopping.entrySet().stream().filter(one -> one.getValue().equals(id)).map(Map.Entry::getKey))
+            .map(Consuming::ageOfOldestCall).max(Comparator.naturalOrder()).orElse(Duration.ZERO);
     }
 
     /** What does not work at the moment, and why. */

@@ -41,7 +41,7 @@ public record LockstepProperties(@DefaultValue("http://localhost:6632") List<URI
      * @param leaseSeconds Seconds until the messages of a crashed application are delivered again, 1 to 86400.
      * @param retryDelay Wait after the first failure of a message. It doubles with each further one.
      * @param maxRetryDelay Longest wait after a failure.
-     * @param messagesPerTransaction Most messages that share a transaction, 1 to 1000. If one fails, each gets its own.
+     * @param messagesPerTransaction Most messages in a call of a listener that takes a list, 1 to 1000.
      * @param leaseAhead Whether a busy listener prefetches messages.
      */
     public record Listener(@DefaultValue("true") boolean autoStartup, @DefaultValue("1") int concurrency,

@@ -34,10 +34,14 @@ final class SpringTransactor implements Transactor {
         private @Nullable CommitCheck check;
         private @Nullable SQLException refusal;
         private @Nullable Connection connection;
+        private @Nullable Ending ending;
         private boolean isDisconnected;
 
         @Override
         public void afterCompletion(int status) {
+            if (ending != null) {
+                ending.afterCompletion();
+            }
             isCommitted = status == STATUS_COMMITTED && (check == null || check.refusal() == null);
             try {
                 isDisconnected = status == STATUS_UNKNOWN && connection != null && connection.isClosed();
@@ -118,7 +122,7 @@ final class SpringTransactor implements Transactor {
         TransactionStatus status = manager.getTransaction(definition);
         Outcome outcome = new Outcome();
         try {
-            run(work, new SpringSharing(sql.database(), isJdbc, scope, work), outcome);
+            run(work, new ListTransaction(sql.database(), isJdbc, scope), outcome);
         } catch (Throwable failure) {
             rollBack(status, failure);
             throw failure;
@@ -136,7 +140,7 @@ final class SpringTransactor implements Transactor {
         }
     }
 
-    private void run(Work work, SpringSharing sharing, Outcome outcome) throws Exception {
+    private void run(Work work, ListTransaction list, Outcome outcome) throws Exception {
         if (!sql.isInTransaction()) {
             throw new IllegalTransactionStateException("the transaction manager of " + definition.getName() + " does not manage the data"
                 + " source of the LockstepTemplate. Name one that does, with @Transactional(transactionManager = …)");
@@ -147,13 +151,11 @@ final class SpringTransactor implements Transactor {
         try {
             CommitCheck check = CommitCheck.of(sql.database());
             outcome.check = check;
-            Ending ending = work.begin(connection, sharing);
-            check.endWith(() -> {
-                sharing.beforeEnding();
-                allowCommit(ending, outcome);
-            });
+            Ending ending = work.begin(connection, list);
+            outcome.ending = ending;
+            check.endWith(() -> allowCommit(ending, outcome));
         } finally {
-            sharing.restoreConnection();
+            list.restoreConnection();
             DataSourceUtils.releaseConnection(connection, sql.database());
         }
     }

@@ -17,6 +17,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -242,5 +243,51 @@ class ConsumerFaultsIT extends ConsumerFixture {
             consumer.close();
         }
         assertFalse(refusals.get(0).contains("consumerGroup is missing"), refusals.get(0));
+    }
+
+    @Test
+    void anIdleTimeoutCountsEvenIfTheHandlerHidesIt() {
+        pool.setConnectionInitSql("set idle_in_transaction_session_timeout = 400");
+        queue.push(1);
+        consume((message, transaction) -> {
+            int backend = transaction.connection().unwrap(PGConnection.class).getBackendPID();
+            await().until(() -> database.number("select count(*) from pg_stat_activity where pid = ?", backend) == 0);
+            assertThrows(SQLException.class, () -> execute(transaction, "select 1"));
+            throw new IllegalStateException("no such order");
+        });
+        awaitRows();
+        assertEquals(2, calls.get());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachCallGetsATransactionWhateverItsTransactorOffers(boolean passesSharing) {
+        database.execute("alter table " + table + " add writer xid8 default pg_current_xact_id()");
+        subscription = subscription.messagesPerTransaction(16);
+        queue.pushAll(Collections.nCopies(30, 0));
+        consume(work -> Transactor.of(pool).transact(passesSharing ? own -> work.begin(own, () -> true).allowCommit() : work::run),
+            (message, transaction) -> DONE);
+        await().until(() -> queue.depth("g") == 0);
+        assertEquals(30, database.number("select count(distinct writer) from " + table));
+    }
+
+    @Test
+    void aTimeoutAlsoCoversWorkThatItsTransactorRepeatsAfterAFailedCommit() {
+        queue.configure("retryLimit", 0);
+        queue.push(1);
+        consumers.add(client.handlerTimeout(Duration.ofSeconds(1)).consume(subscription, work -> {
+            if (work.firstMessage().isPresent()) {
+                assertThrows(SQLException.class, () -> Transactor.of(pool).transact(connection -> {
+                    work.run(connection);
+                    throw new SQLException("conflict", "40001");
+                }));
+            }
+            Transactor.of(pool).transact(work);
+        }, (message, transaction) -> {
+            execute(transaction, calls.incrementAndGet() == 1 ? "select 1" : "select pg_sleep(300)");
+            return DONE;
+        }));
+        awaitRows();
+        assertDead("timed out");
     }
 }

@@ -21,8 +21,8 @@ class PopSizerTest {
     private final PrefetchPolicy policy = new PrefetchPolicy(Duration.ZERO, () -> now);
 
     /** Has just done 40 messages, of 5 ms each. */
-    private PopSizer busy(Subscription subscription, boolean takesLists, Prefetch queue) {
-        PopSizer sizer = new PopSizer(subscription, takesLists, policy);
+    private PopSizer busy(Subscription subscription, Prefetch queue) {
+        PopSizer sizer = new PopSizer(subscription, policy);
         sizer.notePop(queue);
         policy.recordCompleted(40, 200 * MILLI);
         return sizer;
@@ -30,13 +30,13 @@ class PopSizerTest {
 
     @Test
     void beginsWithOneMessageOrAListForEachThread() {
-        assertEquals(Optional.of(new Sizes(1, 1, 1)), new PopSizer(FOUR.messagesPerTransaction(16), false, policy).next(4, 0));
-        assertEquals(Optional.of(new Sizes(64, 4, 16)), new PopSizer(FOUR.messagesPerTransaction(16), true, policy).next(4, 0));
+        assertEquals(Optional.of(new Sizes(1, 1, 1)), new PopSizer(FOUR, policy).next(4, 0));
+        assertEquals(Optional.of(new Sizes(64, 4, 16)), new PopSizer(FOUR.messagesPerTransaction(16), policy).next(4, 0));
     }
 
     @Test
     void leasesAheadWhatItHasDoneInTheLast50MillisOnceHalfOfThatIsLeft() {
-        PopSizer sizer = busy(FOUR, false, WORK_QUEUE);
+        PopSizer sizer = busy(FOUR, WORK_QUEUE);
         assertEquals(Optional.empty(), sizer.next(0, 21));
         now = 50 * MILLI;
         assertEquals(40, sizer.next(0, 20).orElseThrow().batch());
@@ -47,12 +47,12 @@ class PopSizerTest {
 
     @Test
     void takesOfAnOrderedPartitionWhatOneThreadDoesInATimeSlice() {
-        assertEquals(Optional.of(new Sizes(80, 42, 20)), busy(FOUR, false, new Prefetch(true, true, 0)).next(2, 0));
+        assertEquals(Optional.of(new Sizes(80, 42, 20)), busy(FOUR, new Prefetch(true, true, 0)).next(2, 0));
     }
 
     @Test
     void aSlowHandlerGetsNothingAhead() {
-        PopSizer sizer = new PopSizer(FOUR.messagesPerTransaction(16), false, policy);
+        PopSizer sizer = new PopSizer(FOUR, policy);
         sizer.notePop(WORK_QUEUE);
         policy.recordCompleted(1, 1000 * MILLI);
         assertEquals(Optional.of(new Sizes(1, 1, 1)), sizer.next(1, 0));
@@ -60,8 +60,8 @@ class PopSizerTest {
 
     @Test
     void leasesNothingAheadWithLimitsOrIfItIsTurnedOffOrOnAnOldServer() {
-        for (PopSizer sizer : new PopSizer[] {busy(FOUR.messagesPerTransaction(16), false, LIMITED), busy(FOUR, false, null),
-            busy(FOUR.leaseAhead(false), false, WORK_QUEUE)}) {
+        for (PopSizer sizer : new PopSizer[] {busy(FOUR, LIMITED), busy(FOUR, null),
+            busy(FOUR.leaseAhead(false), WORK_QUEUE)}) {
             assertEquals(Optional.empty(), sizer.next(0, 0));
             assertEquals(Optional.of(new Sizes(1, 1, 1)), sizer.next(1, 0));
         }
@@ -69,7 +69,7 @@ class PopSizerTest {
 
     @Test
     void aTransactionHas1To1000MessagesAndAStepOne() {
-        assertEquals(1000, busy(FOUR.messagesPerTransaction(1000), true, WORK_QUEUE).next(4, 0).orElseThrow().batch());
+        assertEquals(1000, busy(FOUR.messagesPerTransaction(1000), WORK_QUEUE).next(4, 0).orElseThrow().batch());
         assertThrows(IllegalArgumentException.class, () -> FOUR.messagesPerTransaction(1001));
         assertThrows(IllegalArgumentException.class, () -> FOUR.messagesPerTransaction(0));
         assertThrows(IllegalArgumentException.class,

@@ -2,6 +2,8 @@ package dev.lockstep.consumer;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.client.LockstepClient;
+import dev.lockstep.client.StepHandler.Delivery;
+import dev.lockstep.client.TransactionalHandler.Transaction;
 import dev.lockstep.consumer.job.Job;
 import dev.lockstep.consumer.job.JobContext;
 import dev.lockstep.queues.Queues;
@@ -10,7 +12,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 
 /** The Java client, with a {@code DataSource} or with a handler that returns steps. */
 final class ClientDriver implements Driver, AutoCloseable {
@@ -19,21 +20,35 @@ final class ClientDriver implements Driver, AutoCloseable {
 
     @Override
     public List<Variant> variants() {
-        Variant plain = Variant.of(Trait.TRANSACTIONAL, Trait.RESULTS);
-        return Variant.onBothQueues(Variant.of(), plain, plain.with(Trait.PREFETCH), plain.with(Trait.UNUSED_LIST_OPTION),
-            plain.with(Trait.PREFETCH, Trait.UNUSED_LIST_OPTION));
+        Variant regular = Variant.of(Trait.STOP_SIGNAL);
+        Variant plain = regular.with(Trait.TRANSACTIONAL, Trait.RESULTS);
+        Variant lists = plain.with(Trait.LISTS);
+        return Variant.onBothQueues(regular, plain, plain.with(Trait.PREFETCH, Trait.UNUSED_LIST_OPTION), lists, lists.with(Trait.PREFETCH),
+            regular.with(Trait.TIMEOUT), plain.with(Trait.PREFETCH, Trait.TIMEOUT), lists.with(Trait.TIMEOUT));
     }
 
     @Override
     public AutoCloseable start(Variant variant, Settings settings) {
-        if (variant.has(Trait.TRANSACTIONAL)) {
-            return client.consume(settings.subscription(variant), pool, (message, transaction) ->
-                Job.run(message.as(String.class), new Call(pool, client.queues(), transaction.attempt(), transaction.connection())));
+        LockstepClient chosen = variant.has(Trait.TIMEOUT) ? client.handlerTimeout(TIMEOUT) : client;
+        if (variant.has(Trait.LISTS)) {
+            return chosen.consumeLists(settings.subscription(variant), pool, (messages, transaction) ->
+                Job.runAll(messages.stream().map(one -> one.as(String.class)).toList(), new Call(pool, client.queues(), transaction)));
         }
-        return client.consume(settings.subscription(variant), (message, delivery) -> {
-            Job.run(message.as(String.class), new Call(pool, client.queues(), delivery.attempt(), null));
+        if (variant.has(Trait.TRANSACTIONAL)) {
+            return chosen.consume(settings.subscription(variant), pool,
+                (message, transaction) -> Job.run(message.as(String.class), new Call(pool, client.queues(), transaction)));
+        }
+        return chosen.consume(settings.subscription(variant), (message, delivery) -> {
+            Job.run(message.as(String.class), new Call(pool, client.queues(), delivery));
             return null;
         });
+    }
+
+    @Override
+    public void stopAndInterrupt(AutoCloseable consumer) throws Exception {
+        Thread.currentThread().interrupt();
+        consumer.close();
+        Thread.interrupted();
     }
 
     @Override
@@ -46,18 +61,33 @@ final class ClientDriver implements Driver, AutoCloseable {
         pool.close();
     }
 
-    private record Call(DataSource pool, Queues queues, int attempt, @Nullable Connection connection) implements JobContext {
+    private record Call(DataSource pool, Queues queues, Record context) implements JobContext {
+        @Override
+        public boolean isStopRequested() {
+            return context instanceof Delivery delivery ? delivery.isStopRequested() : ((Transaction) context).isStopRequested();
+        }
+
+        @Override
+        public boolean isLeaseLost() {
+            return ((Delivery) context).isLeaseLost();
+        }
+
+        @Override
+        public int attempt() {
+            return context instanceof Delivery delivery ? delivery.attempt() : ((Transaction) context).attempt();
+        }
+
         @Override
         public boolean isTransactional() {
-            return connection != null;
+            return context instanceof Transaction;
         }
 
         @Override
         public void withConnection(SqlWork work) throws SQLException {
-            if (connection == null) {
-                inNewTransaction(work);
+            if (context instanceof Transaction transaction) {
+                work.run(transaction.connection());
             } else {
-                work.run(connection);
+                inNewTransaction(work);
             }
         }
 

@@ -9,5 +9,7 @@ public interface ConsumerContract extends
     OrderCases,
     OutageCases,
     OutcomeCases,
-    StopCases {
+    SnoozeCases,
+    StopCases,
+    TimeoutCases {
 }

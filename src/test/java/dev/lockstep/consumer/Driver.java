@@ -15,6 +15,8 @@ public interface Driver {
     /** The back-off of every consumer begins with this delay, and doubles up to {@link #MAX_DELAY}. */
     Duration FIRST_DELAY = Duration.ofMillis(20);
     Duration MAX_DELAY = Duration.ofHours(1);
+    /** Of the variants with {@link Trait#TIMEOUT}. */
+    Duration TIMEOUT = Duration.ofSeconds(1);
 
     /**
      * What a case asks of a consumer.
@@ -39,6 +41,11 @@ public interface Driver {
 
     /** Starts a consumer that passes each message to {@link Job#run}. Closing it is a graceful stop, and returns when that is complete. */
     AutoCloseable start(Variant variant, Settings settings) throws Exception;
+
+    /** Stops a consumer whose call outlasts the grace period. */
+    default void stopAndInterrupt(AutoCloseable consumer) throws Exception {
+        consumer.close();
+    }
 
     /** A consumer whose queue is fixed returns the same name for each case. */
     default String queue(Variant variant) {

@@ -10,6 +10,7 @@ import dev.lockstep.client.LockstepClient;
 import dev.lockstep.client.ReceivedMessage;
 import dev.lockstep.client.Subscription;
 import dev.lockstep.consumer.job.Job;
+import dev.lockstep.step.Ack;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.testing.Broker;
@@ -114,6 +115,22 @@ public final class Run implements AutoCloseable {
             consumer.close();
             consumer = null;
         }
+    }
+
+    void stopAndInterrupt() throws Exception {
+        driver.stopAndInterrupt(consumer);
+        consumer = null;
+    }
+
+    /** Calls an operator's {@code release} or {@code skip} for a job. */
+    void control(String action, int job) {
+        String[] place = database.text("select m.partition_id || ' ' || m.message_offset from lockstep.message m"
+            + " join lockstep.partition p on p.id = m.partition_id join lockstep.queue q on q.id = p.queue_id"
+            + " where q.name = ? and m.payload like ?", queue, "%" + id + " " + job + " %").split(" ");
+        Http.Response response = Http.to(driver.server().getPort())
+            .post(driver.server().getPath() + "/api/v1/resources/partitions/" + place[0] + "/" + action,
+                Map.of("consumerGroup", group.isEmpty() ? Ack.QUEUE_MODE : group, "offset", Long.valueOf(place[1])));
+        assertEquals(200, response.status(), response::text);
     }
 
     /** Pushes a {@link Job} for each script, in one transaction. */

@@ -93,7 +93,8 @@ final class ClientRun extends TransactionRun {
         return switch (result.status()) {
             case COMPLETED -> HandlerResult.completed();
             case FAILED -> HandlerResult.retry(Duration.ofMinutes(result.delay()));
-            case RETRY -> HandlerResult.abandon(result.error());
+            case RETRY -> result.delay() == null ? HandlerResult.abandon(result.error())
+                : HandlerResult.snooze(Duration.ofMinutes(result.delay()));
             case DLQ -> HandlerResult.deadLetter(result.error());
         };
     }

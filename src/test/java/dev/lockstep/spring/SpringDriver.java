@@ -2,7 +2,7 @@ package dev.lockstep.spring;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.client.LockstepClient;
-import dev.lockstep.client.StepHandler;
+import dev.lockstep.client.StepHandler.Delivery;
 import dev.lockstep.client.Subscription;
 import dev.lockstep.client.TransactionalHandler.Transaction;
 import dev.lockstep.consumer.AdjustablePool;
@@ -50,24 +50,32 @@ public final class SpringDriver implements Driver, AutoCloseable {
 
     @Override
     public List<Variant> variants() {
-        Variant plain = Variant.of(Trait.TRANSACTIONAL, Trait.RESULTS, Trait.CALLBACKS);
-        Variant quick = plain.with(Trait.PREFETCH, Trait.UNUSED_LIST_OPTION);
-        return Variant.onBothQueues(Variant.of(Trait.RESULTS),
-            plain.with(Trait.PREFETCH), quick, plain.with(Trait.JPA), quick.with(Trait.JPA));
+        Variant regular = Variant.of(Trait.RESULTS, Trait.STOP_SIGNAL);
+        Variant plain = regular.with(Trait.TRANSACTIONAL, Trait.CALLBACKS);
+        Variant lists = plain.with(Trait.PREFETCH, Trait.LISTS);
+        return Variant.onBothQueues(regular, plain.with(Trait.PREFETCH, Trait.UNUSED_LIST_OPTION), plain.with(Trait.JPA), lists,
+            lists.with(Trait.JPA), regular.with(Trait.TIMEOUT), plain.with(Trait.JPA, Trait.TIMEOUT), lists.with(Trait.TIMEOUT));
     }
 
     @Override
     public AutoCloseable start(Variant variant, Settings settings) {
         Listener declared = listener(!variant.has(Trait.TRANSACTIONAL) ? "regular"
-            : (variant.has(Trait.JPA) ? "jpa" : "jdbc") + (variant.has(Trait.UNUSED_LIST_OPTION) ? "Shared" : ""));
+            : (variant.has(Trait.JPA) ? "jpa" : "jdbc") + (variant.has(Trait.LISTS) ? "Lists" : ""));
         Subscription subscription = settings.subscription(variant).observer(declared.subscription().observer());
-        return new Listener(declared.name(), subscription, declared.transactions(), declared.handler(), declared.interceptors())
-            .start(context.getBean(LockstepClient.class));
+        return new Listener(declared.name(), subscription, declared.transactions(), declared.handler(), declared.interceptors(),
+            variant.has(Trait.TIMEOUT) ? Optional.of(TIMEOUT) : Optional.empty()).start(context.getBean(LockstepClient.class));
     }
 
     private Listener listener(String method) {
         List<?> all = (List<?>) ReflectionTestUtils.getField(context.getBean(LockstepListeners.class), "listeners");
         return all.stream().map(Listener.class::cast).filter(one -> one.name().endsWith("." + method)).findFirst().orElseThrow();
+    }
+
+    @Override
+    public void stopAndInterrupt(AutoCloseable consumer) throws Exception {
+        Thread.currentThread().interrupt();
+        consumer.close();
+        Thread.interrupted();
     }
 
     @Override
@@ -111,37 +119,52 @@ public final class SpringDriver implements Driver, AutoCloseable {
         private EntityManager entities;
 
         @LockstepListener(queue = "unused", mode = Mode.REGULAR)
-        public HandlerResult regular(String text, StepHandler.Delivery delivery) throws Exception {
-            return Job.run(text, new Call(delivery.attempt(), client.queues(), sql, jdbc, Optional.empty()));
+        public HandlerResult regular(String text, Delivery delivery) throws Exception {
+            return Job.run(text, new Call(delivery, client.queues(), sql, jdbc, Optional.empty()));
         }
 
         @LockstepListener(queue = "unused")
         @Transactional("jdbc")
         public HandlerResult jdbc(String text, Transaction transaction) throws Exception {
-            return Job.run(text, new Call(transaction.attempt(), client.queues(), sql, jdbc, Optional.empty()));
+            return Job.run(text, new Call(transaction, client.queues(), sql, jdbc, Optional.empty()));
         }
 
-        @LockstepListener(queue = "unused", messagesPerTransaction = "16")
+        @LockstepListener(queue = "unused-lists", messagesPerTransaction = "16")
         @Transactional("jdbc")
-        public HandlerResult jdbcShared(String text, Transaction transaction) throws Exception {
-            return Job.run(text, new Call(transaction.attempt(), client.queues(), sql, jdbc, Optional.empty()));
+        public HandlerResult jdbcLists(List<String> texts, Transaction transaction) throws Exception {
+            return Job.runAll(texts, new Call(transaction, client.queues(), sql, jdbc, Optional.empty()));
         }
 
         @LockstepListener(queue = "unused")
         @Transactional("jpa")
         public HandlerResult jpa(String text, Transaction transaction) throws Exception {
-            return Job.run(text, new Call(transaction.attempt(), client.queues(), sql, jpa, Optional.of(entities)));
+            return Job.run(text, new Call(transaction, client.queues(), sql, jpa, Optional.of(entities)));
         }
 
-        @LockstepListener(queue = "unused", messagesPerTransaction = "16")
+        @LockstepListener(queue = "unused-lists", messagesPerTransaction = "16")
         @Transactional("jpa")
-        public HandlerResult jpaShared(String text, Transaction transaction) throws Exception {
-            return Job.run(text, new Call(transaction.attempt(), client.queues(), sql, jpa, Optional.of(entities)));
+        public HandlerResult jpaLists(List<String> texts, Transaction transaction) throws Exception {
+            return Job.runAll(texts, new Call(transaction, client.queues(), sql, jpa, Optional.of(entities)));
         }
     }
 
-    private record Call(int attempt, Queues queues, JdbcTemplate sql, PlatformTransactionManager manager, Optional<EntityManager> entities)
-        implements JobContext {
+    private record Call(Record context, Queues queues, JdbcTemplate sql, PlatformTransactionManager manager,
+                        Optional<EntityManager> entities) implements JobContext {
+        @Override
+        public boolean isStopRequested() {
+            return context instanceof Delivery delivery ? delivery.isStopRequested() : ((Transaction) context).isStopRequested();
+        }
+
+        @Override
+        public boolean isLeaseLost() {
+            return ((Delivery) context).isLeaseLost();
+        }
+
+        @Override
+        public int attempt() {
+            return context instanceof Delivery delivery ? delivery.attempt() : ((Transaction) context).attempt();
+        }
+
         @Override
         public boolean isTransactional() {
             return TransactionSynchronizationManager.isActualTransactionActive();

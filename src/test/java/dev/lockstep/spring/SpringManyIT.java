@@ -45,6 +45,7 @@ class SpringManyIT extends OnSharedServer {
         }
     }
 
+    @AutoConfigurationPackage(basePackageClasses = Row.class)
     static class Lists extends Store {
         final List<Integer> sizes = new CopyOnWriteArrayList<>();
 
@@ -81,16 +82,20 @@ class SpringManyIT extends OnSharedServer {
     }
 
     @SpringTest
-    void messagesShareTransactionsAndAFailureCostsTheOthersNothing() {
+    void aBatchSizeWithoutAListGivesOneWarning() {
         application.with("lockstep.listener.messages-per-transaction", 3);
-        assertMostInATransaction(3, new TestQueue(), OneByOne.class);
-        application.withJpa();
-        assertMostInATransaction(3, new TestQueue("ordered", false), OneByOne.class);
+        try (Output output = new Output()) {
+            assertMostInATransaction(1, new TestQueue(), OneByOne.class);
+            List<String> warnings = output.linesWith("messagesPerTransaction now needs");
+            assertTrue(warnings.size() == 1 && warnings.get(0).contains("handle(List<String> messages)"), warnings::toString);
+        }
     }
 
     @SpringTest
     void aListenerMayTakeThemAsAList() {
         assertMostInATransaction(4, new TestQueue(), Lists.class);
+        application.withJpa();
+        assertMostInATransaction(4, new TestQueue("ordered", false), Lists.class);
     }
 
     private void assertMostInATransaction(int most, TestQueue queue, Class<?> listener) {

@@ -28,18 +28,17 @@ public final class ResultAcks {
         }
         return switch (result.kind()) {
             case COMPLETED -> ack;
-            case RETRY -> retry(ack, result.delay());
+            case RETRY -> delayed(ack.failed("the handler asked for another attempt"), result.delay(), ack);
             case DEAD_LETTER -> ack.deadLetter(result.reason());
-            case ABANDON -> ack.retry().delay(PAUSE);
+            case ABANDON -> delayed(ack.retry(), result.isSnooze() ? result.delay() : PAUSE, ack);
             case ARCHIVED -> onInvalid.apply("only a handler in the server can archive a message");
         };
     }
 
     /** Checks the delay, because the constructor of a result does not. */
-    private static Ack retry(Ack ack, Duration delay) {
+    private static Ack delayed(Ack outcome, Duration delay, Ack ack) {
         try {
-            Duration roundedUp = Duration.ofMillis(HandlerResult.requireDelay(delay).plusNanos(999_999).toMillis());
-            return ack.failed("the handler asked for another attempt").delay(roundedUp);
+            return outcome.delay(Duration.ofMillis(HandlerResult.requireDelay(delay).plusNanos(999_999).toMillis()));
         } catch (IllegalArgumentException invalid) {
             return ack.deadLetter(invalid.getMessage());
         }

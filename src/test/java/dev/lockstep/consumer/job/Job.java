@@ -9,8 +9,10 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * One call of a scripted job, in the JVM of the tests or in the server. The text of its message is {@code <run> <number> <script>}.
@@ -30,6 +32,17 @@ public record Job(String run, int number, JobContext context) {
         String[] fields = text.split(" ", 3);
         String[] attempts = fields[2].split(" \\| ");
         return new Job(fields[0], Integer.parseInt(fields[1]), context).follow(attempts[Math.min(context.attempt(), attempts.length) - 1]);
+    }
+
+    /** Runs the jobs of a list in turn, up to the first that does not complete. */
+    public static HandlerResult runAll(List<String> texts, JobContext context) throws Exception {
+        for (String text : texts) {
+            HandlerResult result = run(text, context);
+            if (!HandlerResult.completed().equals(result)) {
+                return result;
+            }
+        }
+        return HandlerResult.completed();
     }
 
     private HandlerResult follow(String script) throws Exception {
@@ -58,6 +71,7 @@ public record Job(String run, int number, JobContext context) {
             case "null" -> null;
             case "dead" -> HandlerResult.deadLetter(argument);
             case "retry" -> new HandlerResult(HandlerResult.Kind.RETRY, Duration.ofMillis(Long.parseLong(argument)), null);
+            case "snooze" -> new HandlerResult(HandlerResult.Kind.ABANDON, Duration.ofMillis(Long.parseLong(argument)), "snoozed");
             case "abandonOnce" -> isFirst(word) ? HandlerResult.abandon("not now") : HandlerResult.completed();
             default -> {
                 act(word, argument);
@@ -73,6 +87,17 @@ public record Job(String run, int number, JobContext context) {
                 note("gate", "");
                 Journal.of(run).awaitGate();
             }
+            case "swallowInterrupt" -> swallowInterrupt(argument.equals("keepFlag"));
+            case "hang" -> {
+                waitIgnoringInterrupts(() -> false);
+                note("returned", "");
+            }
+            case "untilStopped" -> {
+                waitIgnoringInterrupts(context::isStopRequested);
+                if (context.isStopRequested()) {
+                    note("stopped", !context.isTransactional() && context.isLeaseLost() ? " lost" : "");
+                }
+            }
             case "work" -> new CountDownLatch(1).await(Long.parseLong(argument), TimeUnit.MILLISECONDS);
             case "clock" -> note("clock", "@" + context.attempt() + " " + System.currentTimeMillis());
             case "throwOnce" -> {
@@ -83,20 +108,42 @@ public record Job(String run, int number, JobContext context) {
             case "sql" -> context.withConnection(statement(argument));
             case "deposit" -> JobRow.deposit(context.entities().orElseThrow(), argument);
             case "increment" -> JobRow.increment(context.entities().orElseThrow(), argument);
-            case "property" -> JobRow.setProperty(context.entities().orElseThrow());
             case "newTransaction" -> context.inNewTransaction(statement(argument));
             case "pushOutside" -> context.queues().commit(new Step().push(Push.to(run, number)));
             case "pushInFlush" -> {
                 Queues queues = context.queues();
                 JobRow.inFlush(context.entities().orElseThrow(), () -> queues.commit(new Step().push(Push.to(run, number))));
             }
-            case "consume" -> context.queues()
-                .commit(new Step().ack(context.queues().pop(run, "", 60, Duration.ofSeconds(5)).orElseThrow().ack()));
             case "callbacks" -> context.synchronize(() -> note("beforeCommit", ""), () -> note("afterCommit", ""),
                 () -> note("afterRollback", ""));
             case "failBeforeCommit" -> context.synchronize(Job::failInCallback, () -> { }, () -> { });
             case "failAfterCommit" -> context.synchronize(() -> { }, Job::failInCallback, () -> { });
             default -> throw new IllegalArgumentException("unknown word " + word);
+        }
+    }
+
+    private void swallowInterrupt(boolean keepsFlag) {
+        note("gate", "");
+        try {
+            Journal.of(run).awaitGate(Duration.ofMinutes(1));
+        } catch (InterruptedException e) {
+            note("interrupted", "");
+            if (keepsFlag) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Waits at the gate until it opens, or the condition holds. */
+    private void waitIgnoringInterrupts(BooleanSupplier condition) {
+        note("gate", "");
+        boolean isOpen = false;
+        while (!isOpen && !condition.getAsBoolean()) {
+            try {
+                isOpen = Journal.of(run).awaitGate(Duration.ofMillis(20));
+            } catch (InterruptedException e) {
+                note("interrupted", "");
+            }
         }
     }
 

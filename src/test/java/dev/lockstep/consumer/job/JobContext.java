@@ -19,6 +19,14 @@ public interface JobContext {
     /** Whether the call runs in the transaction of its ack. */
     boolean isTransactional();
 
+    default boolean isStopRequested() {
+        throw new UnsupportedOperationException("this consumer has no stop signal");
+    }
+
+    default boolean isLeaseLost() {
+        throw new UnsupportedOperationException("this consumer does not tell of a lost lease");
+    }
+
     /** Runs in the transaction of the call, or with autocommit if it has none. */
     void withConnection(SqlWork work) throws SQLException;
 

@@ -50,16 +50,6 @@ public class JobRow {
         entities.find(JobLink.class, UUID.fromString(id)).row().attempt++;
     }
 
-    /** Writes a row if an earlier job has set the property. EclipseLink takes its tenant from such a property. */
-    static void setProperty(EntityManager injected) {
-        // WildFly's proxy would pass the property on to all later transactions
-        EntityManager entities = (EntityManager) injected.getDelegate();
-        if (entities.getProperties().containsKey("shop.tenant")) {
-            entities.persist(new JobRow("leaked property", 0, 0));
-        }
-        entities.setProperty("shop.tenant", "a");
-    }
-
     /** Changes the entity, and adds 1 to its {@code attempt} in JPQL. A stale entity would write the old value back. */
     static void deposit(EntityManager entities, String id) {
         JobRow account = entities.find(JobRow.class, UUID.fromString(id));

@@ -1,10 +1,12 @@
 package dev.lockstep.consumer.job;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** The notes and the gate of one run. They are in the memory of the JVM that runs the jobs, so rollbacks and outages do not affect them. */
 public final class Journal {
@@ -36,5 +38,10 @@ public final class Journal {
 
     void awaitGate() throws InterruptedException {
         gate.await();
+    }
+
+    /** Returns whether it is open. */
+    boolean awaitGate(Duration limit) throws InterruptedException {
+        return gate.await(limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

@@ -1,5 +1,7 @@
 package dev.lockstep.spring;
 
+import dev.lockstep.client.Transactor;
+import dev.lockstep.worker.spi.Message;
 import java.sql.Connection;
 import java.util.Date;
 import javax.sql.DataSource;
@@ -8,25 +10,35 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Sends the SQL of {@code JdbcTemplate} and Hibernate through the connection that the consumer watches. */
+/** Spring's part in the transaction of a list: which messages may join it, and whether their pushes can be sent together. */
 @NullMarked
-final class ConnectionRedirect {
+final class ListTransaction implements Transactor.Sharing {
     private final DataSource database;
-    private final Connection watched;
-    private final @Nullable HibernateConnection hibernate;
+    private final boolean isJdbc;
+    private final InterceptorScope interceptors;
     /** Null while nothing is redirected. */
     private @Nullable ConnectionHolder managersHolder;
 
-    /** @param hibernate null for a transaction manager of JDBC */
-    ConnectionRedirect(DataSource database, Connection watched, @Nullable HibernateConnection hibernate) {
+    /** @param isJdbc whether the transaction manager is a {@code DataSourceTransactionManager} */
+    ListTransaction(DataSource database, boolean isJdbc, InterceptorScope interceptors) {
         this.database = database;
-        this.watched = watched;
-        this.hibernate = hibernate;
+        this.isJdbc = isJdbc;
+        this.interceptors = interceptors;
     }
 
-    void start() {
+    @Override
+    public boolean admits(Message message) {
+        return interceptors.fits(message);
+    }
+
+    /** A JPA provider keeps its own reference to the connection, so the consumer would not see its savepoints. */
+    @Override
+    public boolean routeThrough(Connection handlerConnection) {
+        if (!isJdbc || JpaSession.on(database) != null) {
+            return false;
+        }
         ConnectionHolder original = (ConnectionHolder) TransactionSynchronizationManager.unbindResource(database);
-        ConnectionHolder holder = new ConnectionHolder(watched, hibernate == null) {
+        ConnectionHolder holder = new ConnectionHolder(handlerConnection, true) {
             @Override
             public void setRollbackOnly() {
                 original.setRollbackOnly();
@@ -49,19 +61,21 @@ final class ConnectionRedirect {
         if (deadline != null) {
             holder.setTimeoutInMillis(deadline.toInstant().toEpochMilli() - System.currentTimeMillis());
         }
-        if (hibernate != null) {
-            hibernate.redirectTo(watched);
-        }
+        return true;
     }
 
-    void stop() {
+    /** Undoes {@link #routeThrough}. */
+    void restoreConnection() {
         if (managersHolder != null) {
             TransactionSynchronizationManager.unbindResource(database);
             TransactionSynchronizationManager.bindResource(database, managersHolder);
             managersHolder = null;
         }
-        if (hibernate != null) {
-            hibernate.restore();
-        }
+    }
+
+    @Override
+    @SuppressWarnings("deprecation")
+    public boolean prepareNextMessage() {
+        return false;
     }
 }

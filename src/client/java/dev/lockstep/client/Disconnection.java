@@ -1,0 +1,41 @@
+package dev.lockstep.client;
+
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.jspecify.annotations.NullMarked;
+
+/** Ends a transaction whose own thread does not. */
+@NullMarked
+final class Disconnection {
+    private Disconnection() {
+    }
+
+    /** Cancels the running statement, breaks the connection, and frees its place in the pool. */
+    static void force(Connection connection) {
+        cancelStatement(connection);
+        try {
+            connection.abort(Runnable::run);
+            // only after the abort: a pool must not get a connection that the handler can still use
+            connection.close();
+        } catch (SQLException | RuntimeException e) {
+            ConsumerContext.LOG.log(Level.DEBUG, "The connection of a call that has timed out is closed already", e);
+        }
+    }
+
+    /**
+     * PostgreSQL notices a closed connection only when its statement ends. JDBC cannot cancel a statement without a reference to it, so
+     * this calls the driver's public API. The application brings the driver, hence the reflection.
+     */
+    private static void cancelStatement(Connection connection) {
+        try {
+            if (!connection.isClosed()) {
+                ClassLoader loader = connection.unwrap(Connection.class).getClass().getClassLoader();
+                Class<?> driver = Class.forName("org.postgresql.PGConnection", false, loader);
+                driver.getMethod("cancelQuery").invoke(connection.unwrap(driver));
+            }
+        } catch (SQLException | ReflectiveOperationException | RuntimeException e) {
+            ConsumerContext.LOG.log(Level.WARNING, "The SQL of a call that has timed out could not be cancelled", e);
+        }
+    }
+}
