@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 public final class PrefetchPolicy {
     /** The most messages that are prefetched at once. */
     public static final int MAX_MESSAGES = 1000;
-    /** How long a thread keeps adding messages to a shared transaction, or stays with one ordered partition. */
+    /** How long a thread stays with one ordered partition. */
     public static final Duration TIME_SLICE = Duration.ofMillis(100);
     private static final long WINDOW = Duration.ofMillis(50).toNanos();
     /** The time to hand a message to an idle thread. Without it, a backlog that is about to expire would be released over and over. */
