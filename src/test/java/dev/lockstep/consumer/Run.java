@@ -124,12 +124,14 @@ public final class Run implements AutoCloseable {
 
     /** Calls an operator's {@code release} or {@code skip} for a job. */
     void control(String action, int job) {
-        String[] place = database.text("select m.partition_id || ' ' || m.message_offset from lockstep.message m"
-            + " join lockstep.partition p on p.id = m.partition_id join lockstep.queue q on q.id = p.queue_id"
+        String[] place = database.text("select m.partition_id || ' ' || m.message_offset || ' ' || m.transaction_id"
+            + " from lockstep.message m join lockstep.partition p on p.id = m.partition_id join lockstep.queue q on q.id = p.queue_id"
             + " where q.name = ? and m.payload like ?", queue, "%" + id + " " + job + " %").split(" ");
+        boolean isSkip = action.equals("skip");
         Http.Response response = Http.to(driver.server().getPort())
             .post(driver.server().getPath() + "/api/v1/resources/partitions/" + place[0] + "/" + action,
-                Map.of("consumerGroup", group.isEmpty() ? Ack.QUEUE_MODE : group, "offset", Long.valueOf(place[1])));
+                Map.of("consumerGroup", group.isEmpty() ? Ack.QUEUE_MODE : group,
+                    isSkip ? "transactionId" : "offset", isSkip ? place[2] : Long.valueOf(place[1])));
         assertEquals(200, response.status(), response::text);
     }
 
