@@ -6,6 +6,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Set;
+import java.util.UUID;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.postgresql.PGConnection;
@@ -30,7 +31,7 @@ public final class Pooler {
             && String.valueOf(e.getMessage()).contains("options");
     }
 
-    /** Whether the connection leads to a pooler, which reports a process id of its own. */
+    /** Whether the connection leads to a proxy, which reports a process id of its own. */
     static boolean serves(Connection connection) throws SQLException {
         return connection.unwrap(PGConnection.class).getBackendPID() != sessionOf(connection);
     }
@@ -38,18 +39,19 @@ public final class Pooler {
     /** Whether a pooler gives a session to other clients between transactions. Behind any pooler, this takes two connections. */
     public static boolean sharesSessions(DataSource database) throws SQLException {
         try (Connection first = database.getConnection()) {
-            if (!serves(first)) {
-                return false;
-            }
-            try (Connection second = database.getConnection()) {
-                int session = sessionOf(first);
-                for (int i = 0; i < PROBES; i++) {
-                    if (sessionOf(second) == session || sessionOf(first) != session) {
-                        return true;
-                    }
+            return serves(first) && sharesSessionOf(first, database);
+        }
+    }
+
+    private static boolean sharesSessionOf(Connection first, DataSource database) throws SQLException {
+        try (Connection second = database.getConnection()) {
+            int session = sessionOf(first);
+            for (int i = 0; i < PROBES; i++) {
+                if (sessionOf(second) == session || sessionOf(first) != session) {
+                    return true;
                 }
-                return false;
             }
+            return false;
         }
     }
 
@@ -60,27 +62,34 @@ public final class Pooler {
         }
     }
 
-    /** Whether the driver prepares statements, and a pooler would lose them. The connection must be outside a transaction. */
-    static boolean losesStatements(Connection connection) throws SQLException {
-        return serves(connection) && connection.unwrap(PGConnection.class).getPrepareThreshold() != 0 && !keepsStatements(connection);
+    /**
+     * Whether the driver prepares statements, and a pooler would lose them: it passes them on to a session that the connection does not
+     * keep. The connection must be outside a transaction.
+     */
+    static boolean losesStatements(Connection connection, DataSource database) throws SQLException {
+        return serves(connection) && connection.unwrap(PGConnection.class).getPrepareThreshold() != 0 && passesStatementsOn(connection)
+            && sharesSessionOf(connection, database);
     }
 
-    /** PgBouncer renames the statements that it keeps. One that it has only passed on must not stay in a session that others get. */
-    private static boolean keepsStatements(Connection connection) throws SQLException {
-        try (Statement session = connection.createStatement(); PreparedStatement probe = connection.prepareStatement(OWN_NAME)) {
+    /** A pooler renames the statements that it keeps. One that it has only passed on must not stay in a session that others get. */
+    private static boolean passesStatementsOn(Connection connection) throws SQLException {
+        // a new text each time, because the driver takes an earlier one for still prepared
+        String query = OWN_NAME + " -- " + UUID.randomUUID();
+        try (Statement session = connection.createStatement(); PreparedStatement probe = connection.prepareStatement(query)) {
             probe.unwrap(PGStatement.class).setPrepareThreshold(1);
             session.execute("begin");
             try (ResultSet row = probe.executeQuery()) {
                 String name = row.next() ? row.getString("name") : "";
-                if (name.matches("S_\\d+")) {
+                boolean hasTheDriversName = name.matches("S_\\d+");
+                if (hasTheDriversName) {
                     session.execute("deallocate \"" + name + "\"");
                 }
-                return name.startsWith("PGBOUNCER_");
+                return hasTheDriversName;
             } catch (SQLException e) {
                 if (!NAME_IS_TAKEN.equals(e.getSQLState())) {
                     throw e;
                 }
-                return false;
+                return true;
             } finally {
                 session.execute("rollback");
             }

@@ -137,7 +137,7 @@ final class SchemaMigration {
 
     private SQLException connect() {
         try (Connection connection = database.getConnection()) {
-            if (Pooler.losesStatements(connection)) {
+            if (Pooler.losesStatements(connection, database)) {
                 throw new IllegalStateException(BEHIND_POOLER);
             }
             CitusWorker.refuse(connection, description);

@@ -11,6 +11,7 @@ import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -121,6 +122,18 @@ class PooledUpgradeIT {
             assertTrue(Pooler.sharesSessions(lastInFirstOut.pooled().dataSource()));
             assertFalse(Pooler.sharesSessions(ofSessions.pooled().dataSource()));
             assertFalse(Pooler.sharesSessions(database.dataSource()));
+        }
+    }
+
+    @Test
+    void onlyAPoolerOfTransactionsLosesPreparedStatements() throws IOException, SQLException {
+        try (PgBouncer ofSessions = new PgBouncer(database, "pool_mode = session")) {
+            for (PgBouncer one : List.of(pooler, ofSessions)) {
+                PGSimpleDataSource source = TestDatabase.at(one.url()).dataSource();
+                try (Connection connection = source.getConnection()) {
+                    assertEquals(one == pooler, Pooler.losesStatements(connection, source));
+                }
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.platform.database;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,6 +23,8 @@ import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -104,6 +107,38 @@ class SchemaMigrationIT {
         new SchemaMigration(impatient, new Schema("lockstep"), "a slow database").run(LIMIT);
 
         assertTrue(applied() > 0);
+    }
+
+    /** Flyway holds its lock in a second transaction, which is idle meanwhile. */
+    @ParameterizedTest
+    @ValueSource(strings = {"transaction_timeout", "idle_in_transaction_session_timeout"})
+    void allowsAScriptToRunLongerThanATransaction(String limit) throws SQLException {
+        execute("""
+                create schema delays;
+                create function delays.take_time() returns event_trigger language plpgsql as $$
+                begin
+                    perform pg_sleep(3) from pg_event_trigger_ddl_commands() where object_identity = 'lockstep.kv_version';
+                end $$;
+                create event trigger slow on ddl_command_end when tag in ('CREATE SEQUENCE') execute function delays.take_time();
+                alter database migrated set %s = '2s'""".formatted(limit));
+
+        new SchemaMigration(database, new Schema("lockstep"), "a slow database").run(Duration.ZERO);
+
+        assertTrue(applied() > 0);
+    }
+
+    @Test
+    void startsBehindAProxyThatPoolsNothing() throws IOException, SQLException {
+        try (RenumberingRelay relay = new RenumberingRelay(created); Connection connection = relay.relayed().open()) {
+            new SchemaMigration(relay.relayed().dataSource(), new Schema("lockstep"), "a test's database").run(LIMIT);
+            assertTrue(applied() > 0);
+
+            // each cell asks, and may get the same connection from the pool
+            assertTrue(Pooler.serves(connection));
+            for (int cell = 0; cell < 2; cell++) {
+                assertFalse(Pooler.losesStatements(connection, relay.relayed().dataSource()));
+            }
+        }
     }
 
     /** Both keep their histories apart, in either order. */
