@@ -16,7 +16,7 @@ import org.postgresql.core.TransactionState;
 /**
  * Keeps Flyway from changing sessions. It sets {@code search_path} and the role in one transaction and restores them in another, and has no
  * option against that. Behind a pooler these are different sessions, so other clients would inherit the settings. For the same
- * reason, each of its transactions sets the {@link IsolationLevel}.
+ * reason, each of its transactions sets the {@link IsolationLevel} and lifts the {@link TimeLimits}.
  */
 @NullMarked
 final class FlywayConnections {
@@ -24,6 +24,8 @@ final class FlywayConnections {
     private static final String SET_LOCAL_PATH = "select set_config('search_path', ?, true)";
     /** Needless, because a script changes the role only for its transaction. */
     private static final String RESTORE_ROLE = "SET ROLE ";
+    /** While a script runs, Flyway holds its lock in an idle transaction on another connection. */
+    private static final String BEGIN = IsolationLevel.SET + ";" + TimeLimits.LIFT + "; set local idle_in_transaction_session_timeout = 0";
 
     private FlywayConnections() {
     }
@@ -41,7 +43,7 @@ final class FlywayConnections {
             if (method.getName().endsWith("Statement") && !connection.getAutoCommit()
                 && driver.getTransactionState() == TransactionState.IDLE) {
                 try (Statement first = connection.createStatement()) {
-                    first.execute(IsolationLevel.SET);
+                    first.execute(BEGIN);
                 }
             }
             if (method.getName().equals("prepareStatement") && arguments[0] instanceof String sql) {

@@ -17,9 +17,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class MigrationSession {
-    private static final String BEGIN = """
-        set local statement_timeout = 0;
-        set local lock_timeout = 0;
+    private static final String BEGIN = TimeLimits.LIFT + """
+        ;
         select pg_advisory_xact_lock(hashtext('lockstep'), hashtext('migration'));
         set local lock_timeout = '10s'""";
 

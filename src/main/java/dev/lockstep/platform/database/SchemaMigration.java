@@ -202,7 +202,7 @@ final class SchemaMigration {
             try {
                 if (event == Event.BEFORE_EACH_MIGRATE) {
                     try (Statement statement = connection.createStatement()) {
-                        statement.execute("set local statement_timeout = 0; set local lock_timeout = '10s'");
+                        statement.execute("set local lock_timeout = '10s'; set local idle_in_transaction_session_timeout to default");
                     }
                     networkTimeoutMillis = connection.getNetworkTimeout();
                     connection.setNetworkTimeout(Runnable::run, 0);

@@ -15,8 +15,8 @@ import org.jspecify.annotations.NullMarked;
 final class UnlimitedCommand {
     private static final String RESTORING = """
         select string_agg(format('set %s to %s', name, case source when 'session' then quote_literal(setting) else 'default' end), ';')
-        from pg_settings where name in ('statement_timeout', 'lock_timeout', 'exit_on_error')""";
-    private static final String ROUND_TRIP = "begin; set exit_on_error = %s; set statement_timeout = 0; set lock_timeout = 0; commit;%s;%s";
+        from\s""" + TimeLimits.SETTINGS + " or name = 'exit_on_error'";
+    private static final String ROUND_TRIP = "begin; set exit_on_error = %s;" + TimeLimits.LIFT_FOR_SESSION + "; commit;%s;%s";
 
     private UnlimitedCommand() {
     }

@@ -12,6 +12,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /** The passwords and time limits of new connections. */
 class LoginIT {
@@ -82,6 +84,22 @@ class LoginIT {
             statement.execute("set statement_timeout = '17s'");
             UnlimitedCommand.execute(statement, "drop index concurrently if exists missing");
             assertEquals("17s", limitOf(connection));
+        }
+    }
+
+    @Test
+    void indexBuildsAndOtherPartsOfAMigrationHaveNoTransactionTimeout() throws SQLException {
+        PGSimpleDataSource limited = database.dataSource();
+        limited.setOptions("-c transaction_timeout=1h");
+        String limit = "current_setting('transaction_timeout')";
+
+        assertEquals(List.of("0"), MigrationSession.call(limited, session -> session.texts("select " + limit)));
+        try (Connection connection = limited.getConnection(); Statement statement = connection.createStatement()) {
+            UnlimitedCommand.execute(statement, "create temporary table seen as select " + limit + " as during");
+            try (ResultSet row = statement.executeQuery("select during || ' and then ' || " + limit + " from seen")) {
+                row.next();
+                assertEquals("0 and then 1h", row.getString(1));
+            }
         }
     }
 
