@@ -94,11 +94,10 @@ final class Copy {
 
     /** Returns when the new database is close behind the old one. */
     void catchUp() {
-        String slot = subscription.slot();
         if (Subscription.exists(fresh)) {
             subscription.resume();
         } else {
-            subscribe(slot);
+            subscribe(subscription.slot());
         }
         if (!subscription.hasAllTables()) {
             throw new MoveFailure("The new database does not follow all tables of the old one. Use --cancel, and begin again.");
@@ -106,7 +105,7 @@ final class Copy {
         long errors = subscription.errors();
         long reported = System.nanoTime();
         for (long left = subscription.uncopiedTables(); left > 0; left = subscription.uncopiedTables()) {
-            requireProgress(slot, errors);
+            requireProgress(errors);
             if (System.nanoTime() - reported > REPORTS.toNanos()) {
                 reportWait(left + " tables are left to copy.");
                 reported = System.nanoTime();
@@ -118,7 +117,7 @@ final class Copy {
         fresh.texts("select c.oid::regclass from " + Catalog.RELATIONS + " and c.relkind in ('r', 'p')"
             + " and pg_stat_get_last_analyze_time(c.oid) is null").forEach(table -> fresh.execute("analyze " + table));
         for (int round = 1; !markerArrives(CLOSE_BEHIND); round++) {
-            requireProgress(slot, errors);
+            requireProgress(errors);
             if (round % REPORTS.toSeconds() == 0) {
                 reportWait("The new database is more than a second behind.");
             }
@@ -150,10 +149,8 @@ final class Copy {
         subscription.create();
     }
 
-    private void requireProgress(String slot, long earlierErrors) {
-        if (!old.is("exists (select from pg_replication_slots where slot_name = ? and wal_status is distinct from 'lost')", slot)) {
-            throw new MoveFailure("The old server has lost the changes that the copy needs. Use --cancel, and begin again.");
-        }
+    private void requireProgress(long earlierErrors) {
+        subscription.requireSlots();
         if (subscription.errors() - earlierErrors >= MAX_ERRORS) {
             throw new MoveFailure(KEEPS_FAILING);
         }

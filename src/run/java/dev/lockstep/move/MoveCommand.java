@@ -126,6 +126,9 @@ public final class MoveCommand {
             Subscription subscription = new Subscription(old, fresh, arguments.oldFromNew());
             Copy copy = new Copy(old, fresh, subscription, arguments.programs(), out);
             Obstacles.warnings(old, fresh).forEach(warning -> out.accept("warning  " + warning));
+            if (!state.id().isEmpty() && Subscription.exists(fresh)) {
+                subscription.requireSlots();
+            }
             requireNoObstacles(old, fresh, subscription, !state.id().isEmpty());
             if (arguments.mode() == Mode.CHECK) {
                 out.accept("Nothing is in the way.");

@@ -21,6 +21,7 @@ final class Subscription {
         exists (select from %s and (c.relrowsecurity and c.relforcerowsecurity or exists (
             select from unnest(array['select', 'insert', 'update', 'delete', 'truncate']) p
             where not has_table_privilege(c.relowner, c.oid, p))))""".formatted(Catalog.TABLES);
+    private static final String HAS_SLOT = "exists (select from pg_replication_slots where wal_status is distinct from 'lost' and ";
     private static final String UNDEFINED_OBJECT = "42704";
 
     private final Session old;
@@ -90,6 +91,28 @@ final class Subscription {
         } finally {
             old.texts(PROBES).forEach(probe -> old.execute("drop publication " + probe));
         }
+    }
+
+    /** @throws MoveFailure if the old server no longer keeps the changes that the new one has yet to get */
+    void requireSlots() {
+        if (!old.is(HAS_SLOT + "slot_name = ?)", slot())) {
+            throw lost(slot());
+        }
+        String catchingUp = "from pg_subscription_rel where srsubstate = 'f' and srsubid = " + ID;
+        for (String table : fresh.texts("select srrelid " + catchingUp)) {
+            // in this order, because a worker that is done drops the slot before it commits the table's next state
+            if (!old.is(HAS_SLOT + "starts_with(slot_name, ?))", "pg_" + fresh.text(ID) + "_sync_" + table + "_")
+                && !fresh.is("exists (select from pg_stat_subscription where relid = ?::oid)", table)
+                && fresh.is("exists (select " + catchingUp + " and srrelid = ?::oid)", table)) {
+                throw lost("of the table " + fresh.text("identity from pg_identify_object('pg_class'::regclass, ?::oid, 0)", table));
+            }
+        }
+    }
+
+    private static MoveFailure lost(String slot) {
+        return new MoveFailure("The old server has lost the replication slot " + slot + ", and with it changes that the copy needs."
+            + " Patroni drops slots unless its ignore_slots covers them, and PostgreSQL gives one up at max_slot_wal_keep_size."
+            + " Use --cancel, and begin again with an empty new database.");
     }
 
     boolean hasAllTables() {

@@ -2,6 +2,7 @@ package dev.lockstep.platform.database;
 
 import static dev.lockstep.platform.database.MovingServers.WRITE;
 import static dev.lockstep.platform.database.MovingServers.assertPrinted;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.platform.database.MovingServers.Pair;
@@ -86,6 +87,45 @@ interface MoveCopyCases {
         }
         pair.move(0);
         assertEquals(pair.from.port(), pair.to.number("table local"));
+    }
+
+    @Test
+    default void reportsThatItsSlotWasDropped() {
+        Pair pair = servers().small("slotless");
+        String lost = "replication slot lockstep_move_\\d+.*ignore_slots.*--cancel";
+
+        assertPrinted(pair.moveWith(1, "Copying the rows", () -> dropInactiveSlots(pair)), lost);
+        assertPrinted(pair.move(1, "--check"), lost);
+        pair.move(0, "--cancel");
+    }
+
+    /** That slot is inactive for as long as the rows of its table are copied. */
+    @Test
+    default void reportsThatTheSlotOfATableWasDropped() {
+        Pair pair = servers().small("syncless");
+        pair.from.execute("create table slow (id int primary key check (pg_advisory_xact_lock_shared(7)::text = ''));"
+            + " insert into slow values (1)");
+        String copying = "select count(*) from pg_locks where locktype = 'advisory' and not granted";
+        String others = "select count(*) from pg_subscription_rel where srsubstate <> 'r' and srrelid <> 'slow'::regclass";
+
+        String output = pair.moveWith(1, "Copying the rows", () -> {
+            SqlSession gate = SqlSession.open(pair.to).run("select pg_advisory_xact_lock(7)");
+            new Thread(() -> {
+                try (gate) {
+                    await().until(() -> pair.to.number(copying) == 1 && pair.to.number(others) == 0);
+                    dropInactiveSlots(pair);
+                }
+            }).start();
+        });
+
+        assertPrinted(output, "replication slot .*public.slow.*ignore_slots.*--cancel");
+        pair.move(0, "--cancel");
+    }
+
+    /** As Patroni does with slots that it does not know. */
+    private static void dropInactiveSlots(Pair pair) {
+        pair.from.execute(
+            "select pg_drop_replication_slot(slot_name) from pg_replication_slots where database = current_database() and not active");
     }
 
     @Test
