@@ -105,10 +105,11 @@ class DistributionIT {
         Programs.assertSucceeds(keytool, "-exportcert", "-rfc", "-file", certificate, "-keystore", keys, "-storepass", "of the keys");
         TestDatabase database = TestDatabase.create("distribution");
         database.execute("""
-            drop role if exists first_user, second_user;
-            create role first_user login password 'first';
-            create role second_user login password 'third' in role first_user;
-            grant create on database distribution to first_user""");
+            drop role if exists first_user, second_user, cell_owner;
+            create role cell_owner;
+            create role first_user login password 'first' in role cell_owner;
+            create role second_user login password 'third' in role cell_owner;
+            create schema lockstep authorization cell_owner""");
         Map<Path, Long> installed = changeTimes();
 
         Map<String, String> settings = new HashMap<>(Map.of("LOCKSTEP_WORK_DIR", work.toString(), "LOCKSTEP_LOG_FORMAT", "json",
@@ -117,7 +118,6 @@ class DistributionIT {
             "PG_HOST", hostOf(database), "PG_PORT", Integer.toString(database.port()), "PG_DATABASE", database.name(),
             "PG_PASSWORD_FILE", Files.writeString(work.resolve("pg"), "first").toString()));
         settings.put("PG_USER_FILE", Files.writeString(work.resolve("user"), "first_user").toString());
-        settings.put("LOCKSTEP_NOTIFICATIONS", "false");
         Process launcher = start("tls", settings);
         await().failFast(() -> !launcher.isAlive()).until(() -> Http.to(managementPort).get("/health/ready").status() == 200);
 
@@ -126,15 +126,14 @@ class DistributionIT {
         assertThrows(UncheckedIOException.class, () -> http.get("/health"));
         await().untilAsserted(() -> Programs.assertSucceeds("env", "LOCKSTEP_TLS_KEY_STORE=" + keys,
             "LOCKSTEP_MANAGEMENT_PORT=" + managementPort, home.resolve("bin/healthcheck")));
-        assertEquals(0, database.number("select count(*)" + SESSIONS + " and query = 'select pg_notify($1, $2)'"));
 
         database.execute("alter role first_user password 'second'");
         Files.writeString(work.resolve("pg"), "second\n");
         assertReconnectsAs("first_user", database);
         Files.writeString(work.resolve("user"), "second_user");
         Files.writeString(work.resolve("pg"), "third");
-        database.execute("alter role first_user nologin");
-        assertReconnectsAs("second_user", database);
+        assertRetiresFirstUser(database);
+        assertNeedsItsPrivileges(database);
         end();
 
         String started = Files.readAllLines(home.resolve("tls.log")).stream().filter(line -> line.contains("listens on"))
@@ -144,13 +143,36 @@ class DistributionIT {
         assertEquals(installed, changeTimes());
     }
 
+    /** The sessions are in use meanwhile, so the pool would keep them. */
+    private void assertRetiresFirstUser(TestDatabase database) {
+        await().atMost(Duration.ofSeconds(60)).until(() -> {
+            assertAppends(database);
+            return database.texts("select distinct usename" + SESSIONS).equals(List.of("second_user"));
+        });
+        database.execute("drop role first_user");
+        assertAppends(database);
+        await().until(() -> database.number("select count(*)" + SESSIONS + " and query = 'select pg_notify($1, $2)'") == 1);
+    }
+
+    private void assertNeedsItsPrivileges(TestDatabase database) {
+        Http management = Http.to(managementPort);
+        database.execute("revoke cell_owner from second_user");
+        await().atMost(Duration.ofSeconds(60)).until(() -> management.get("/health/ready").text().contains("lacks its privileges"));
+        database.execute("grant cell_owner to second_user");
+        await().until(() -> management.get("/health/ready").status() == 200);
+    }
+
     /** Health is not enough: only a job with a connection of the pool appends what was pushed in SQL. */
-    private void assertReconnectsAs(String user, TestDatabase database) {
-        database.execute("select pg_terminate_backend(pid, 10000)" + SESSIONS);
+    private static void assertAppends(TestDatabase database) {
         try (SqlSession sql = SqlSession.open(database)) {
-            sql.push("stopping", user).commit();
+            sql.push("stopping", "in SQL").commit();
         }
         SqlSession.awaitMoved(database, "stopping");
+    }
+
+    private void assertReconnectsAs(String user, TestDatabase database) {
+        database.execute("select pg_terminate_backend(pid, 10000)" + SESSIONS);
+        assertAppends(database);
         await().until(() -> Http.to(managementPort).get("/health/ready").status() == 200);
         assertEquals(List.of(user), database.texts("select distinct usename" + SESSIONS));
     }

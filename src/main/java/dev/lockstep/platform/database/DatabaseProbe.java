@@ -16,7 +16,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -36,9 +35,15 @@ public class DatabaseProbe {
     private static final String HAS_SCHEMA = """
         select exists (select from lockstep.flyway_schema_history where success and version = ?)
            and not exists (select from unnest(?) as t (name) where to_regclass('lockstep.' || t.name) is null) as found""";
+    /** A session outlives its user, and has no privileges then. A missing table is for {@link #HAS_SCHEMA} to find. */
+    private static final String MAY_WRITE = """
+        select current_setting('transaction_read_only')::boolean as read_only, exists (
+            select from pg_class c join pg_namespace n on n.oid = c.relnamespace
+            where n.nspname = ? and c.relname = 'message'
+              and not (has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'insert'))) as is_denied""";
 
     private final AtomicReference<String> loggedFault = new AtomicReference<>();
-    private final ProbeQuery<Boolean> writable = newQuery(DatabaseProbe::requireWrites, true);
+    private final ProbeQuery<Boolean> writable = newQuery(this::requireWrites, true);
     private final ProbeQuery<Boolean> migrated = newQuery(this::isMigrated, true);
     @Inject
     private Schema schema;
@@ -68,7 +73,9 @@ public class DatabaseProbe {
     /** The address that the pool connects to, without credentials, such as {@code localhost:5432/postgres}. */
     public String address() {
         try (Connection connection = database.getConnection()) {
-            user = connection.getMetaData().getUserName();
+            String loggedIn = connection.getMetaData().getUserName();
+            // the driver replaces only the user of the start with that of the file
+            user = new LoginDriver().userOfFile().filter(loggedIn::equals).isPresent() ? settings.text(Setting.PG_USER) : loggedIn;
             url = connection.getMetaData().getURL();
             return url.replaceFirst("^jdbc:postgresql://", "").replaceFirst("\\?.*", "");
         } catch (SQLException e) {
@@ -137,6 +144,13 @@ public class DatabaseProbe {
         return new ProbeQuery<>(() -> database.getConnection(), this::connectBesidePool, task -> threads.newThread(task).start(), work, whenBusy);
     }
 
+    /** Logs in as a new connection of the pool would, and returns the name of the user. */
+    public String logIn() throws SQLException {
+        try (Connection connection = connectBesidePool()) {
+            return connection.getMetaData().getUserName();
+        }
+    }
+
     private Connection connectBesidePool() throws SQLException {
         if (url == null) {
             throw new SQLException("the pool has not connected yet");
@@ -149,16 +163,23 @@ public class DatabaseProbe {
     }
 
     /** Executes a statement, because the pool drops a connection only after a failed statement, not after {@code isValid}. */
-    private static boolean requireWrites(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
+    private boolean requireWrites(Connection connection) throws SQLException {
+        SQLException fault;
+        try (PreparedStatement statement = connection.prepareStatement(MAY_WRITE)) {
             statement.setQueryTimeout(STATEMENT_SECONDS);
-            try (ResultSet row = statement.executeQuery("select current_setting('transaction_read_only')::boolean as read_only")) {
-                if (row.next() && !row.getBoolean("read_only")) {
+            statement.setString(1, Cell.first().call(schema::name));
+            try (ResultSet row = statement.executeQuery()) {
+                row.next();
+                if (row.getBoolean("read_only")) {
+                    fault = new SQLException("the database is read-only", "25006");
+                } else if (row.getBoolean("is_denied")) {
+                    fault = new SQLException("the database user was dropped, or lacks its privileges on Lockstep's tables", "42000");
+                } else {
                     return true;
                 }
             }
         }
         Pipeline.drop(connection);
-        throw new SQLException("the database is read-only", "25006");
+        throw fault;
     }
 }

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,11 @@ public final class LoginDriver extends Driver {
         return Map.of(FILE + setting, file.toAbsolutePath().toString(), FIRST_VALUE + setting, SettingText.unwrapped(content));
     }
 
+    /** The user that new connections log in as, if a file names it. */
+    public Optional<String> userOfFile() {
+        return credentials.stream().filter(credential -> credential.property.equals("user")).findFirst().map(Credential::read);
+    }
+
     @Override
     public @Nullable Connection connect(String url, @Nullable Properties given) throws SQLException {
         Properties properties = new Properties();
@@ -91,10 +97,13 @@ public final class LoginDriver extends Driver {
         }
 
         /** Leaves a value alone that did not come from the file, but from the URL, a system property or an application. */
-        synchronized void renewIn(Properties properties) {
-            if (!first.equals(properties.getProperty(property))) {
-                return;
+        void renewIn(Properties properties) {
+            if (first.equals(properties.getProperty(property))) {
+                properties.setProperty(property, read());
             }
+        }
+
+        synchronized String read() {
             try {
                 last = SettingText.unwrapped(SecretFile.read(variable, file));
                 isUnreadable = false;
@@ -104,7 +113,7 @@ public final class LoginDriver extends Driver {
                 }
                 isUnreadable = true;
             }
-            properties.setProperty(property, last);
+            return last;
         }
     }
 }

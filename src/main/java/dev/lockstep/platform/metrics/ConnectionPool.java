@@ -7,6 +7,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToIntFunction;
 import javax.management.JMException;
 import javax.management.MBeanServer;
@@ -20,6 +21,7 @@ public class ConnectionPool {
     private static final String POOL = "jboss.as:subsystem=datasources,data-source=LockstepDS";
     private static final String STATISTICS = POOL + ",statistics=pool";
 
+    private final AtomicInteger renewals = new AtomicInteger();
     @Inject
     private Metrics metrics;
 
@@ -59,6 +61,17 @@ public class ConnectionPool {
         } catch (JMException | RuntimeException e) {
             return Optional.empty();
         }
+    }
+
+    /** Closes the idle connections now, and the others when they are returned. Works only on WildFly. */
+    public void renew() throws JMException {
+        ManagementFactory.getPlatformMBeanServer().invoke(new ObjectName(POOL), "flushGracefullyConnectionInPool", new Object[0], new String[0]);
+        renewals.incrementAndGet();
+    }
+
+    /** Who keeps a connection for long should return it when this number changes. */
+    public int renewals() {
+        return renewals.get();
     }
 
     private static int number(MBeanServer management, String bean, String attribute) throws JMException {

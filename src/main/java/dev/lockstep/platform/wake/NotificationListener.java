@@ -3,6 +3,7 @@ package dev.lockstep.platform.wake;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.job.PeriodicJob;
+import dev.lockstep.platform.metrics.ConnectionPool;
 import dev.lockstep.platform.upgrade.OlderNodes;
 import dev.lockstep.platform.wake.NotificationRepository.Subscription;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -11,6 +12,7 @@ import jakarta.inject.Inject;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /**
  * Receives the notifications of other nodes. It sends heartbeats and must receive its own: that is how it notices a dead connection, or a
@@ -33,6 +35,8 @@ public class NotificationListener implements PeriodicJob {
     @Inject
     private NotificationRepository notifications;
     @Inject
+    private ConnectionPool pool;
+    @Inject
     private Event<RemotePartitionsReady> events;
 
     private long nextHeartbeatAt;
@@ -50,14 +54,15 @@ public class NotificationListener implements PeriodicJob {
         return settings.flag(Setting.NOTIFICATIONS) ? Duration.ofMillis(pauseMillis) : Duration.ofDays(1);
     }
 
-    /** Listens until the connection fails or the application stops. */
+    /** Listens until the connection fails, the pool is renewed or the application stops. */
     @Override
     public void run(Run run) {
         if (!settings.flag(Setting.NOTIFICATIONS)) {
             return;
         }
+        int renewals = pool.renewals();
         try (Subscription subscription = notifications.subscribe()) {
-            listen(subscription, run);
+            listen(subscription, () -> run.continues() && pool.renewals() == renewals);
         } catch (RuntimeException e) {
             pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS);
             report(e);
@@ -66,11 +71,11 @@ public class NotificationListener implements PeriodicJob {
         }
     }
 
-    private void listen(Subscription subscription, Run run) {
+    private void listen(Subscription subscription, BooleanSupplier continues) {
         ownHeartbeatAt = System.nanoTime();
         nextHeartbeatAt = ownHeartbeatAt;
         OlderHeartbeats older = new OlderHeartbeats(ownHeartbeatAt, olderNodes::report);
-        while (run.continues()) {
+        while (continues.getAsBoolean()) {
             if (System.nanoTime() - nextHeartbeatAt >= 0) {
                 nodes.forgetSilent();
                 subscription.send(nodes.self());

@@ -8,8 +8,8 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
@@ -31,14 +31,14 @@ class DatabaseProbeTest {
     @Test
     void restoresTheNetworkTimeoutAfterAStatementThatTookTooLong() throws Exception {
         AtomicInteger networkMillis = new AtomicInteger(NETWORK_MILLIS);
-        Statement slow = fake(Statement.class, (proxy, method, values) -> {
+        PreparedStatement slow = fake(PreparedStatement.class, (proxy, method, values) -> {
             if (method.getName().equals("executeQuery")) {
                 throw new SQLException("canceling statement due to user request", "57014");
             }
             return null;
         });
         Connection connection = fake(Connection.class, (proxy, method, values) -> switch (method.getName()) {
-            case "createStatement" -> slow;
+            case "prepareStatement" -> slow;
             case "getNetworkTimeout" -> networkMillis.get();
             case "setNetworkTimeout" -> {
                 networkMillis.set((int) values[1]);
@@ -48,6 +48,7 @@ class DatabaseProbeTest {
         });
         DatabaseProbe probe = new DatabaseProbe();
         set(probe, "database", fake(DataSource.class, (proxy, method, values) -> connection));
+        set(probe, "schema", new Schema(Schema.IN_CODE));
         set(probe, "threads", new OwnThreads() {
             @Override
             public Thread newThread(Runnable task) {

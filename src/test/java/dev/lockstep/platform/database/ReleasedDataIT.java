@@ -44,9 +44,11 @@ class ReleasedDataIT {
     @Test
     void opensFormat1() throws IOException {
         ReleasedData.load(1, database);
-        server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();
+        server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).with("LOCKSTEP_NOTIFICATIONS", "false").start();
 
         clientsGoOn();
+        assertEquals(0, database.number(
+            "select count(*) from pg_stat_activity where datname = current_database() and query = 'select pg_notify($1, $2)'"));
         assertFalse(attention(Map.of()).containsKey("unopened_data"));
         reportsAPayloadOfAnUnknownKey();
     }
