@@ -37,7 +37,8 @@ public class ArchiveRepository extends PipelineRepository {
 
     /** The message that crosses the limit of bytes is the last one. One row more than the limit shows that there is another page. */
     private static final String PAGE = """
-        select *
+        select id, queue_name, partition_name, message_offset, consumer_group, message_id, transaction_id, trace_id, producer_sub,
+            encrypted, payload, headers, message_created_at, archived_at, has_more
         from (select a.*, sum(octet_length(payload)) over w - octet_length(payload) as before, lead(id) over w is not null as has_more
               from (select * from lockstep.message_archive where tenant = ?%s order by archived_at desc, id desc limit ?) a
               window w as (order by archived_at desc, id desc)) summed

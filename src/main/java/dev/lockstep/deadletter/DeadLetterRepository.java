@@ -65,7 +65,9 @@ public class DeadLetterRepository extends PipelineRepository {
         order by failed_at desc, id desc""";
 
     private static final String BY_IDS = """
-        select d.*, q.name as queue, p.name as partition
+        select d.id, q.name as queue, p.name as partition, d.partition_id, d.message_created_at, d.consumer_group, d.message_offset,
+            d.message_id, d.transaction_id, d.trace_id, d.producer_sub, d.payload, d.headers, d.error, d.skip_reason, d.retry_count,
+            d.failed_at, d.priority, d.replay_of
         from unnest(?) with ordinality as a (id, place)
         cross join lateral (select * from lockstep.dead_letter where id = a.id offset 0) d
         cross join lateral (select name, tenant from lockstep.queue where id = d.queue_id offset 0) q

@@ -56,6 +56,12 @@ public final class AttributesRepository {
         }
     }
 
+    /** The columns that are read of a buffered or delayed message. */
+    static final String WAITING_COLUMNS = """
+        message_id, transaction_id, trace_id, producer_sub, trace_context, headers, priority, expires_at, pushed_at, encrypted, payload,
+            statement_timestamp() as now
+        """;
+
     private AttributesRepository() {
     }
 

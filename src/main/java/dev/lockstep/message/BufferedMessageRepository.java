@@ -62,8 +62,8 @@ public class BufferedMessageRepository extends PipelineRepository {
               limit ?) b""";
 
     /** The first rows of some partitions that together have at most so many bytes of payload, but at least one row. */
-    private static final String NEXT = """
-        select *, statement_timestamp() as now, coalesce(due_at, pushed_at) as due
+    private static final String NEXT = "select id, queue_name, partition_name, coalesce(due_at, pushed_at) as due, "
+        + AttributesRepository.WAITING_COLUMNS + """
         from (select s.*, row_number() over (order by s.id) as place,
                   sum(octet_length(s.payload) + octet_length(s.transaction_id) + coalesce(octet_length(s.headers), 0))
                       over (order by s.id) as bytes

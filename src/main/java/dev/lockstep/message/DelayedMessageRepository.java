@@ -59,8 +59,7 @@ public class DelayedMessageRepository extends PipelineRepository {
         cross join lateral %s p
         cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
         order by f.due_at""".formatted(Newest.of("lockstep.partition", "id", "f.partition_id"));
-    private static final String DUE = """
-        select *, statement_timestamp() as now
+    private static final String DUE = "select partition_id, due_at, " + AttributesRepository.WAITING_COLUMNS + """
         from (select d.*, coalesce(sum(octet_length(d.payload) + octet_length(d.transaction_id) + coalesce(octet_length(d.headers), 0))
                   over (order by d.due_at, d.message_id rows between unbounded preceding and 1 preceding), 0) as before
               from unnest(?) as a (id)

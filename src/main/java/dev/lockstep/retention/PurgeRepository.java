@@ -34,7 +34,9 @@ public class PurgeRepository extends PipelineRepository {
         select * from unnest(?, ?, ?) as a (partition_id, first_offset, end_offset)
         on conflict (partition_id) do update set end_offset = excluded.end_offset""";
 
-    private static final String LOCK = "select * from lockstep.purged_range order by partition_id offset ? limit ? for update skip locked";
+    private static final String LOCK = """
+        select partition_id, first_offset, end_offset from lockstep.purged_range
+        order by partition_id offset ? limit ? for update skip locked""";
 
     private static final String SHORTEN = """
         update lockstep.purged_range r set first_offset = a.first_offset
