@@ -333,6 +333,7 @@ create table lockstep.message (
     PRIMARY KEY (partition_id, message_offset)
 ) with (autovacuum_vacuum_insert_scale_factor=0.1);
 CREATE INDEX message_bundle ON lockstep.message USING btree (lockstep.bundle_of(headers) COLLATE "C", ((- partition_id)), ((- message_offset))) WHERE (strpos(headers, '"lockstep-bundle"'::text) > 0);
+CREATE INDEX message_not_for_all ON lockstep.message USING btree (partition_id, message_offset) WHERE (only_group IS NOT NULL);
 CREATE INDEX message_transaction_id ON lockstep.message USING btree (((partition_id + 0)), "left"(transaction_id, 11) COLLATE "C", hashtext(transaction_id));
 
 create table lockstep.message_archive (
@@ -1400,7 +1401,8 @@ AS $function$
         ('intake_bundle', 'intake',
             '((coalesce(left(options #>> ''{headers,lockstep-bundle}'', 129), "lockstep".bundle_of(headers)) collate "C"),'
             ' (-queue_id), (-id)) where options #>> ''{headers,lockstep-bundle}'' is not null'
-            ' or strpos(headers, ''"lockstep-bundle"'') > 0')) as w (name, of_table, definition)
+            ' or strpos(headers, ''"lockstep-bundle"'') > 0'),
+        ('message_not_for_all', 'message', '(partition_id, message_offset) where only_group is not null')) as w (name, of_table, definition)
     where not exists (select from pg_index i where i.indexrelid = to_regclass('"lockstep".' || w.name) and i.indisvalid)
 $function$;
 

@@ -892,6 +892,35 @@ paths:
       parameters:
         - {name: messageId, in: path, required: true, description: As the push returned it, schema: {type: string}, example: 0199a7c2-9b40-7d21-a3f7-5c1e8d2b6a90}
       responses: {}
+  /api/v1/resources/queues/{queue}/jobs/{transactionId}:
+    get:
+      operationId: getJobStatus
+      tags: [Messages]
+      summary: Shows the state of a job, by its transactionId
+      description: >-
+        Of several messages with this name, the one that was pushed last. The call first waits for the queue's earlier pushes in SQL.
+        After 5 seconds, or while the partition has buffered messages, it returns 503 `retry`.
+      parameters:
+        - {name: transactionId, in: path, required: true, description: As it was pushed, schema: {type: string}, example: export-7}
+        - {name: partition, in: query, description: The partition of the job, schema: {type: string, default: Default}, example: customer-123}
+      responses:
+        '200': {$ref: '#/components/responses/JobStatus'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+    delete:
+      operationId: cancelJob
+      tags: [Messages]
+      summary: Cancels a job that is delayed, waiting or retrying
+      description: >-
+        After `cancelled` the message is never delivered again, and its transactionId is free. Other outcomes change nothing. The call
+        finds the job as GET does, and waits for the transaction of a handler.
+      parameters:
+        - {name: transactionId, in: path, required: true, description: As it was pushed, schema: {type: string}, example: export-7}
+        - {name: partition, in: query, description: The partition of the job, schema: {type: string, default: Default}, example: customer-123}
+        - {$ref: '#/components/parameters/header.Idempotency-Key'}
+      responses:
+        '200': {$ref: '#/components/responses/JobCancellation'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '422': {$ref: '#/components/responses/IdempotencyKeyReused'}
   /api/v1/resources/queues/{queue}/states:
     get:
       operationId: getQueueStates
@@ -2932,6 +2961,29 @@ components:
                     subject: {type: [string, 'null'], description: The names in the request}
                     status: {type: integer, description: Of the response}
                     detail: {type: [string, 'null'], description: The start of the query and the body}
+    JobStatus:
+      description: The first state that applies. An unknown queue or job is `absent`
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [state, dueAt, standings]
+            properties:
+              state: {type: string, enum: [absent, delayed, dead, running, retrying, waiting, settled]}
+              dueAt: {$ref: '#/components/schemas/InstantOrNull'}
+              standings:
+                type: array
+                description: One for each group; empty unless the message is stored in its partition
+                items: {$ref: '#/components/schemas/Standing'}
+    JobCancellation:
+      description: The first outcome that applies
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [outcome]
+            properties:
+              outcome: {type: string, enum: [absent, running, finished, cancelled]}
     LeaseEnded:
       description: The lease has ended
       content:
@@ -4010,7 +4062,7 @@ components:
         queue: {type: string}
         partition: {type: string}
         partitionId: {type: string}
-        status: {type: string, enum: [pending, processing, completed, dead_letter], description: The group that is furthest behind decides}
+        status: {type: string, enum: [pending, processing, completed, dead_letter, cancelled], description: The group that is furthest behind decides}
         queueStatus: {type: [string, 'null'], description: The status for queue mode alone}
         busStatus:
           type: object

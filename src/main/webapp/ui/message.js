@@ -1,5 +1,6 @@
 // One message and its way: pushed, delivered, settled or dead.
 import { encode, path } from './api.js'
+import { cancelJob } from './cancel-job.js'
 import { replay } from './dead-letters.js'
 import { count, group, number, relative } from './format.js'
 import { blocks, maySkip, skip } from './partition.js'
@@ -51,6 +52,7 @@ const place = ({ partitionId, transactionId }, { offset }) => html`<a href=${to(
 const gaveUp = ({ error, skipReason, retryCount }) => html`${skipReason == null ? `gave up on it${retryCount ? ` after ${count(retryCount, 'retry', 'retries')}` : ''}`
   : html`did not settle it: an operator skipped it${retryCount ? ` after ${count(retryCount, 'retry', 'retries')}` : nothing}${skipReason ? html` (“${skipReason}”)` : nothing}`}${skipReason != null && error === (skipReason || 'Skipped') ? nothing : html`. The last error: <q>${error}</q>`}`
 
+const isCancelled = message => message.status === 'cancelled'
 const progressOf = (one, message) => message.consumerGroups.find(known => known.name === one.consumerGroup)
 
 const failure = ({ lastError }) => lastError ? html` The last error, ${relative(lastError.at)}: <q>${lastError.error}</q>` : nothing
@@ -76,7 +78,8 @@ function standing(now, one, message) {
   const past = otherwise => replay ? ['replayed', html`did not settle it, and got it again as ${place(message, replay)}`] : otherwise
   const [state, text] = {
     dead: () => ['dead', dead ? gaveUp(dead) : 'gave up on it'],
-    excluded: () => ['excluded', message.onlyGroup ? `does not receive it: it was replayed for ${group(message.onlyGroup)} alone` : 'does not receive it: the filter does not match'],
+    excluded: () => ['excluded', isCancelled(message) ? 'does not receive it: it was cancelled'
+      : message.onlyGroup ? `does not receive it: it was replayed for ${group(message.onlyGroup)} alone` : 'does not receive it: the filter does not match'],
     earlier: () => past(['earlier', 'began after it was pushed, and is past it']),
     // without dead letters, an expired message leaves no trace
     settled: () => past(now.expired && !message.queueConfig?.deadLetterQueue ? ['earlier', 'has settled it, or dropped it when it expired'] : ['settled', 'has settled it']),
@@ -89,7 +92,12 @@ function standing(now, one, message) {
 
 /** The first of these that a group has is the state of the message. */
 const STATES = ['dead', 'running', 'retrying', 'waiting', 'settled', 'earlier', 'excluded']
-const stateOf = ({ standings }) => STATES.find(state => standings.some(one => one.state === state)) ?? 'waiting'
+const stateOf = message => isCancelled(message) ? 'cancelled'
+  : STATES.find(state => message.standings.some(one => one.state === state)) ?? 'waiting'
+
+/** No group has started or finished it, and its transactionId names no later message. */
+const mayCancel = message => !isCancelled(message) && message.status !== 'dead_letter' && !message.copies.some(copy => copy.offset > message.offset)
+  && !message.standings.some(one => one.state === 'running' || one.state === 'settled')
 
 /** What happened to the message, in the order of time. */
 function events({ message, groups, traces, steps }) {
@@ -118,7 +126,7 @@ export function view(data, { me }) {
   const isReplayed = message.status === 'completed' && message.copies.some(copy => copy.onlyGroup && copy.offset > message.offset)
   return html`${heading(html`<span class="code">${named(message.transactionId)}</span>`, {
     above: html`<a href=${to(['queues', message.queue])}>${named(message.queue)}</a><a href=${to(['partitions', message.partitionId])}>${named(message.partition)}</a>`, beside: blocked.length ? badge('failed', `blocks ${blocked.map(one => group(one.consumerGroup)).join(', ')}`) : badge(isReplayed ? 'replayed' : message.status === 'dead_letter' ? 'dead' : stateOf(message)),
-    actions: html`${!blocked.length && message.standings.some(one => one.inOrder && one.state === 'waiting') ? html`<a class="button" href=${to(['partitions', message.partitionId])}>See what blocks${icon('right')}</a>` : nothing}${!me.mayOperate ? nothing : html`${skippable.map(one => html`<button @click=${() => (one.work ? skipOpen : skip)(message.partitionId, one, message)}>${skippable.length > 1 ? `Skip for ${group(one.consumerGroup)}…` : 'Skip the message…'}</button>`)}${letters.map(one => html`<button @click=${() => replay(`api/v1/dlq/${one.deadLetter.id}/replay`, readable)}>${letters.length > 1 ? `Replay for ${group(one.name)}…` : 'Replay…'}</button>`)}${message.errorMessage && !letters.length ? html`<button @click=${() => replay(`api/v1/messages/${encode(message.partitionId)}/${encode(message.transactionId)}/retry`, readable)}>Replay…</button>` : nothing}<button @click=${() => pushAgain(message)}>Push again…</button>`}`
+    actions: html`${!blocked.length && message.standings.some(one => one.inOrder && one.state === 'waiting') ? html`<a class="button" href=${to(['partitions', message.partitionId])}>See what blocks${icon('right')}</a>` : nothing}${!me.mayOperate ? nothing : html`${skippable.map(one => html`<button @click=${() => (one.work ? skipOpen : skip)(message.partitionId, one, message)}>${skippable.length > 1 ? `Skip for ${group(one.consumerGroup)}…` : 'Skip the message…'}</button>`)}${letters.map(one => html`<button @click=${() => replay(`api/v1/dlq/${one.deadLetter.id}/replay`, readable)}>${letters.length > 1 ? `Replay for ${group(one.name)}…` : 'Replay…'}</button>`)}${message.errorMessage && !letters.length ? html`<button @click=${() => replay(`api/v1/messages/${encode(message.partitionId)}/${encode(message.transactionId)}/retry`, readable)}>Replay…</button>` : nothing}${mayCancel(message) ? html`<button @click=${() => cancelJob(message.queue, message)}>Cancel…</button>` : nothing}<button @click=${() => pushAgain(message)}>Push again…</button>`}`
   })}
     <div class="two"><div>${section('Payload', message.payloadAvailable === false ? hidden(me) : payload(message.data))}${message.headers ? section('Headers', payload(message.headers)) : nothing}</div>
     <div>${section('What happened', html`<ol class="events">${events(data).map(one => html`<li>${mark(one.state)}<div><b>${one.title}</b> ${one.text}${one.at ? html`<small>${when(one.at)}</small>` : nothing}</div></li>`)}</ol>

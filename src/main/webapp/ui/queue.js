@@ -117,7 +117,7 @@ const partitions = (rows, query) => html`${rows.length === LIMIT || query.partit
 
 /** Settled for all groups, unless a later copy shows that one gave the message up and got it again. */
 const status = (one, rows) => one.status === 'completed' && rows.some(copy => copy.onlyGroup && copy.partitionId === one.partitionId && copy.offset > one.offset
-  && copy.transactionId === one.transactionId) ? 'replayed' : one.state ?? one.status
+  && copy.transactionId === one.transactionId) ? 'replayed' : one.status === 'cancelled' ? one.status : one.state ?? one.status
 
 /** Messages with their state, as links. */
 export const messages = (rows, ofQueue, blocking = []) => html`<table class="rows"><thead><tr><th scope="col">Message</th><th scope="col">State</th>${ofQueue ? html`<th scope="col">Partition</th>` : nothing}<th scope="col" class="n">Offset</th><th scope="col" class="n">Pushed</th></tr></thead>

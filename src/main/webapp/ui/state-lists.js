@@ -1,6 +1,7 @@
 // The messages of one state, with what an operator can do to each.
 import { ask } from './actions.js'
 import { encode } from './api.js'
+import { cancelJob } from './cancel-job.js'
 import { replay } from './dead-letters.js'
 import { group, number, relative } from './format.js'
 import { to } from './route.js'
@@ -73,20 +74,21 @@ export const delayedList = (queue, rows, me, isWork) => table(rows, one => one.i
 const nextAttempt = one => one.expired ? 'never: it has expired' : one.nextAttemptAt ? when(one.nextAttemptAt)
   : one.conflation ? 'if it is the newest' : one.inOrder && !one.next ? 'in its turn' : 'due'
 
-function actions(one) {
+function actions(queue, one) {
   const isRunning = one.state === 'running'
   return html`${one.state === 'retrying' && one.nextAttemptAt ? button('Retry now', () => retry(one)) : nothing}
     ${isRunning ? button('Release', () => release(one)) : nothing}
-    ${one.state !== 'waiting' && (one.next || !one.inOrder) ? button('Skip', () => skipOpen(one.partitionId, one, one)) : nothing}`
+    ${one.state !== 'waiting' && (one.next || !one.inOrder) ? button('Skip', () => skipOpen(one.partitionId, one, one)) : nothing}
+    ${isRunning ? nothing : button('Cancel', () => cancelJob(queue, one))}`
 }
 
-export function unsettledList(rows, me, isWork) {
+export function unsettledList(queue, rows, me, isWork) {
   const { state } = rows[0]
   return table(rows, one => `${one.partitionId}/${one.offset}`, link, [...place(rows, isWork),
     state === 'waiting' ? ['Pushed', 'n', one => when(one.createdAt)] : ['Attempts', 'n', one => number(one.deliveries)],
     state === 'running' ? ['Lease ends', 'n', one => when(one.leaseExpiresAt)] : ['Next attempt', 'n', nextAttempt],
     ...state === 'waiting' ? [] : [['Last error', 'failure', one => error(one.lastError?.error)]]
-  ], one => me.mayOperate ? actions(one) : nothing)
+  ], one => me.mayOperate ? actions(queue, one) : nothing)
 }
 
 export const deadList = (rows, me, isWork) => table(rows, one => one.id, link,

@@ -93,7 +93,7 @@ export function byState({ counts, list, asked }, { query, me }, workers, isWork)
   const one = chosenGroup(counts, query)
   const { state } = query
   const rows = () => state === 'delayed' ? delayedList(counts.queue, list.messages, me, isWork)
-    : state === 'dead' ? deadList(list.messages, me, isWork) : unsettledList(list.messages, me, isWork)
+    : state === 'dead' ? deadList(list.messages, me, isWork) : unsettledList(counts.queue, list.messages, me, isWork)
   return html`${choice(counts, one)}
     <nav class="tiles states" aria-label="Messages by state">${Object.keys(STATES).map(name => tile(counts, one, name, query))}</nav>
     ${!Object.hasOwn(STATES, state ?? '') ? nothing : html`<div class="of-state">${asked !== askedBy(query)

@@ -35,7 +35,7 @@ const STATES = {
   completed: ['good', 'ok', 'settled'], dead_letter: ['dead', 'cross', 'dead letter'], replayed: ['dead', 'half', 'replayed'], urgent: ['bad', 'block', 'urgent'], notice: ['warn', 'half', 'notice'],
   running: ['busy', 'disc', 'running'], done: ['good', 'ok', 'done'], stopped: ['quiet', 'bars', 'stopped'], failed: ['bad', 'cross', 'failed'],
   waiting: ['quiet', 'ring', 'waiting'], settled: ['good', 'ok', 'settled'], dead: ['dead', 'cross', 'dead letter'],
-  excluded: ['quiet', 'dash', 'for no group'], earlier: ['quiet', 'dash', 'passed over']
+  excluded: ['quiet', 'dash', 'for no group'], earlier: ['quiet', 'dash', 'passed over'], cancelled: ['quiet', 'cross', 'cancelled']
 }
 const SHAPES = {
   ok: svg`<path d="M2.5 6.5 5 9l4.5-5.5" class="stroke"></path>`, dash: svg`<path d="M3 6h6" class="stroke"></path>`,

@@ -200,7 +200,7 @@ class ArchitectureTest {
         .layer("delivery").definedBy(packages("group cursor ack limit claim workqueue ready pop hold"))
         .layer("features").definedBy(packages("kv timer schedule bundle stream intake deadletter retention"))
         .layer("ways in").definedBy(packages("transaction worker pull"))
-        .layer("operate").definedBy(packages("browse observe history admin application"))
+        .layer("operate").definedBy(packages("browse jobs observe history admin application"))
         .whereLayer("log").mayNotAccessAnyLayer()
         .whereLayer("delivery").mayOnlyAccessLayers("log")
         .whereLayer("features").mayOnlyAccessLayers("log", "delivery")

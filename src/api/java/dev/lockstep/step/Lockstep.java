@@ -35,4 +35,9 @@ public interface Lockstep {
     default void applyAtCommit(Step step) {
         apply(step);
     }
+
+    /** Reads the status of jobs, and cancels them. These calls do not join the caller's transaction. */
+    default Jobs jobs() {
+        throw new UnsupportedOperationException("jobs");
+    }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.queues.Queues;
 import dev.lockstep.step.Bundle;
+import dev.lockstep.step.Jobs;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.KeyOperation;
 import dev.lockstep.step.KeyResult;
@@ -320,6 +321,11 @@ public final class LockstepClient implements RemoteLockstep {
     @Override
     public boolean extendLease(ReceivedMessage message, int seconds) {
         return queues().extend(message.ack().leaseId(), seconds);
+    }
+
+    @Override
+    public Jobs jobs() {
+        return new RemoteJobs(calls);
     }
 
     /** Temporary queues and groups, peeks, and takes of chosen messages. */

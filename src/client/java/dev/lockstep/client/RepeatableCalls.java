@@ -45,10 +45,15 @@ final class RepeatableCalls {
 
     /** Returns the body of the response, or throws a {@link CallFailedException}. */
     JsonNode send(String method, String path, String body, Duration wait) {
+        return send(method, path, body, Map.of(), wait);
+    }
+
+    /** The same with headers, which each repetition has too. */
+    JsonNode send(String method, String path, String body, Map<String, String> headers, Duration wait) {
         long firstFailure = 0;
         for (int attempt = 1;; attempt++) {
             try {
-                return once(method, path, body, wait);
+                return logWarnings(attempt(method, path, body, headers, wait));
             } catch (CallFailedException e) {
                 firstFailure = attempt == 1 ? System.nanoTime() : firstFailure;
                 if (!PASSING.contains(e.status()) || !calls.awaitRepetition(attempt, firstFailure)) {
@@ -60,15 +65,22 @@ final class RepeatableCalls {
 
     /** Like {@link #send}, for a call whose repetition would get another answer. */
     JsonNode once(String method, String path, String body, Duration wait) {
-        JsonNode response = onceWithoutWarnings(method, path, body, wait);
-        response.path("warnings").forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning.asText()));
-        return response;
+        return logWarnings(onceWithoutWarnings(method, path, body, wait));
     }
 
     /** For a call with a field that older servers ignore. */
     JsonNode onceWithoutWarnings(String method, String path, String body, Duration wait) {
+        return attempt(method, path, body, Map.of(), wait);
+    }
+
+    private static JsonNode logWarnings(JsonNode response) {
+        response.path("warnings").forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning.asText()));
+        return response;
+    }
+
+    private JsonNode attempt(String method, String path, String body, Map<String, String> headers, Duration wait) {
         try {
-            return read(calls.send(method, path, body, Map.of(), wait));
+            return read(calls.send(method, path, body, headers, wait));
         } catch (IOException e) {
             throw new CallFailedException(0, "unreachable", "no response from " + calls.server(), e);
         } catch (InterruptedException e) {

@@ -37,7 +37,7 @@ public record DeliveryStatus(String consumerGroup, DeliveryStatus.State state, S
         @JsonProperty("settled") SETTLED,
         /** The group began after it was pushed, and is past it. */
         @JsonProperty("earlier") EARLIER,
-        /** The group's filter does not match it, or it was replayed for another group. */
+        /** The group's filter does not match it, it was replayed for another group, or it was cancelled. */
         @JsonProperty("excluded") EXCLUDED
     }
 

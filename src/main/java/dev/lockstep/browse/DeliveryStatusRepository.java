@@ -42,13 +42,15 @@ public class DeliveryStatusRepository extends PipelineRepository {
     private static final int AROUND = 60;
     /** The most pairs of a message and a group that {@link #states} looks at. */
     private static final int MAX_PAIRS = 5000;
+    /** The most groups of a message that lists and details show. */
+    private static final long MAX_GROUPS = 1000;
 
     private static final String GROUPS = """
         select p.id, array(
           select c.consumer_group from lockstep.cursor c where c.partition_id = p.id
           union
           select g.name from lockstep.consumer_group g where g.queue_id = p.queue_id
-          order by 1 limit 1000) as groups
+          order by 1 limit ?) as groups
         from unnest(?) as a (id) cross join lateral %s p""".formatted(Newest.of("lockstep.partition", "id", "a.id"));
 
     private static final String STANDINGS = """
@@ -119,13 +121,23 @@ public class DeliveryStatusRepository extends PipelineRepository {
 
     /** For each group that reads the partition or is registered on its queue. */
     List<DeliveryStatus> ofMessage(long partitionId, long offset) {
-        return of(groups(Set.of(partitionId)).getOrDefault(partitionId, List.of()).stream()
+        return ofMessage(partitionId, offset, MAX_GROUPS);
+    }
+
+    private List<DeliveryStatus> ofMessage(long partitionId, long offset, long maxGroups) {
+        return of(groups(Set.of(partitionId), maxGroups).getOrDefault(partitionId, List.of()).stream()
             .map(group -> new Pair(partitionId, group, offset)).toList());
+    }
+
+    /** Like {@link #ofMessage}, however many groups there are. The caller has checked the tenant. */
+    public List<DeliveryStatus> ofMessageInAllGroups(long partitionId, long offset) {
+        return ofMessage(partitionId, offset, Long.MAX_VALUE);
     }
 
     /** The state of each message over all groups. Null if there are too many groups. */
     @Nullable List<State> states(List<MessageView> messages) {
-        Map<Long, List<String>> groups = groups(messages.stream().map(DeliveryStatusRepository::partitionId).collect(Collectors.toSet()));
+        Map<Long, List<String>> groups =
+            groups(messages.stream().map(DeliveryStatusRepository::partitionId).collect(Collectors.toSet()), MAX_GROUPS);
         List<Pair> pairs = messages.stream().flatMap(message -> groups.getOrDefault(partitionId(message), List.of()).stream()
             .map(group -> new Pair(partitionId(message), group, message.offset()))).limit(MAX_PAIRS + 1L).toList();
         if (pairs.size() > MAX_PAIRS) {
@@ -133,7 +145,8 @@ public class DeliveryStatusRepository extends PipelineRepository {
         }
         Map<String, State> first = of(pairs).stream().collect(Collectors.toMap(one -> one.partitionId() + "/" + one.offset(),
             DeliveryStatus::state, BinaryOperator.minBy(Comparator.<State>naturalOrder())));
-        return messages.stream().map(message -> first.getOrDefault(message.partitionId() + "/" + message.offset(), State.WAITING)).toList();
+        return messages.stream().map(message -> first.getOrDefault(message.partitionId() + "/" + message.offset(),
+            message.status().equals(MessageRowRepository.CANCELLED) ? State.EXCLUDED : State.WAITING)).toList();
     }
 
     /** By filtered group that reads in order, the offsets near the slowest position that it does not get. */
@@ -150,9 +163,9 @@ public class DeliveryStatusRepository extends PipelineRepository {
         return Long.parseLong(message.partitionId());
     }
 
-    private Map<Long, List<String>> groups(Set<Long> partitionIds) {
+    private Map<Long, List<String>> groups(Set<Long> partitionIds, long most) {
         Map<Long, List<String>> groups = new HashMap<>();
-        select(GROUPS, row -> groups.put(row.getLong("id"), Columns.texts(row, "groups")), SqlArray.bigints(partitionIds));
+        select(GROUPS, row -> groups.put(row.getLong("id"), Columns.texts(row, "groups")), most, SqlArray.bigints(partitionIds));
         return groups;
     }
 

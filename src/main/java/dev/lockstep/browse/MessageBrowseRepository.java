@@ -5,6 +5,7 @@ import dev.lockstep.browse.MessageViews.MessageList;
 import dev.lockstep.browse.MessageViews.Readers;
 import dev.lockstep.group.AtWork;
 import dev.lockstep.group.SharedCursors;
+import dev.lockstep.message.CancellationRepository;
 import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.database.Pipeline;
@@ -87,11 +88,14 @@ public class MessageBrowseRepository extends PipelineRepository {
 
     // and the messages in them that have another status
 
-    /** As a scalar it is an index look-up; as an anti-join it might read all dead letters of the partition for each message. */
+    /**
+     * Nor cancelled. As a scalar it is an index look-up; as an anti-join it might read all dead letters of the partition for each message.
+     */
     private static final String NOT_DEAD = """
         and (select true from lockstep.dead_letter d where d.partition_id = m.partition_id and d.message_offset = m.message_offset
                                               and d.message_offset >= 0 limit 1) is null
-        """;
+        and %s
+        """.formatted(CancellationRepository.isNotCancelled("m"));
     private static final String HAS_SETTLED = SharedCursors.hasSettled("c", "m");
     private static final String NOT_OPEN = NOT_DEAD + """
         and (select true from lockstep.cursor c where c.partition_id = m.partition_id and c.scanned is not null and not %s limit 1) is null

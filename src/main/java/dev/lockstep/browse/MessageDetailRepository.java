@@ -7,6 +7,7 @@ import dev.lockstep.browse.MessageViews.GroupProgress;
 import dev.lockstep.browse.MessageViews.MessageDetail;
 import dev.lockstep.browse.MessageViews.Readers;
 import dev.lockstep.group.SharedCursors;
+import dev.lockstep.message.CancellationRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.database.Pipeline;
@@ -43,10 +44,11 @@ public class MessageDetailRepository extends PipelineRepository {
             from lockstep.partition p
             cross join (select cast(? as text) as transaction_id) sought
             join lockstep.message m on m.message_offset >= p.log_start and m.message_offset <> ? and %s
-            where p.id = ?
+            where p.id = ? and %s
             order by m.message_offset desc
             limit 100) newest
-        order by message_offset""".formatted(TransactionIds.same("m", "p.id", "sought.transaction_id"));
+        order by message_offset"""
+        .formatted(TransactionIds.same("m", "p.id", "sought.transaction_id"), CancellationRepository.isNotCancelled("m"));
 
     private static final String GROUPS = """
         select c.consumer_group, c.committed, %s as consumed, %s as lease_until, m.message_offset as failed_offset,

@@ -4,6 +4,7 @@ import dev.lockstep.browse.MessageViews.BusStatus;
 import dev.lockstep.browse.MessageViews.MessageView;
 import dev.lockstep.browse.MessageViews.StoredAt;
 import dev.lockstep.group.SharedCursors;
+import dev.lockstep.message.CancellationRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.json.WireTime;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class MessageRowRepository {
+    /** The status of a cancelled message, whatever its groups have done. */
+    static final String CANCELLED = "cancelled";
     static final String BYTES = PayloadRows.MESSAGE + " + octet_length(transaction_id)";
 
     /** Message {@code m} in partition {@code p} of queue {@code q}, with {@link #PROGRESS}; the payload is an expression. */
@@ -56,6 +59,9 @@ public class MessageRowRepository {
         MessageStatus.Progress progress = new MessageStatus.Progress(row.getBoolean("dead"), row.getInt("groups"), row.getInt("consumed"),
             row.getBoolean("queue_mode"), row.getBoolean("queue_mode_consumed"), leasedUntil != null, row.getBoolean("queue_mode_leased"));
         MessageStatus queueStatus = progress.queueStatus();
+        String onlyGroup = row.getString("only_group");
+        boolean isCancelled = CancellationRepository.NO_GROUP.equals(onlyGroup);
+        Function<MessageStatus, String> shown = status -> isCancelled ? CANCELLED : status.wireName();
         UUID id = Columns.uuid(row, "message_id");
         long offset = row.getLong("message_offset");
         String queue = row.getString("queue");
@@ -66,10 +72,10 @@ public class MessageRowRepository {
             : cipher.decryptJson(stored, new PayloadCipher.Place(tenant, queue, partition, id));
         MessageView view = new MessageView(id, row.getString("transaction_id"), "%016x".formatted(row.getLong("hash")), payload,
             Columns.uuid(row, "trace_id"), row.getString("producer_sub"), createdAt.apply(Columns.instant(row, "created_at")), offset,
-            queue, partition, row.getString("partition_id"), progress.status().wireName(),
-            queueStatus == null ? null : queueStatus.wireName(), new BusStatus(progress.consumed(), progress.groups()),
+            queue, partition, row.getString("partition_id"), shown.apply(progress.status()),
+            queueStatus == null ? null : shown.apply(queueStatus), new BusStatus(progress.consumed(), progress.groups()),
             queue + "/" + partition, row.getString("namespace"), row.getString("task"), row.getLong("priority"), stored != null,
-            WireTime.millis(leasedUntil), encrypted, new StoredAt(offset, 0), row.getString("only_group"), row.getString("headers"),
+            WireTime.millis(leasedUntil), encrypted, new StoredAt(offset, 0), isCancelled ? null : onlyGroup, row.getString("headers"),
             row.getObject("own_priority", Integer.class), WireTime.micros(Columns.instant(row, "expires_at")));
         return new Row(view, row.getLong("queue_id"), progress);
     }

@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Has the indexes of bundles built after an upgrade, in a thread of its own: that may last longer than a job may be silent. */
+/** Has the deferred indexes built after an upgrade, in a thread of its own: that may last longer than a job may be silent. */
 @NullMarked
 @ApplicationScoped
 public class IndexJob implements PeriodicJob {
@@ -51,7 +51,7 @@ public class IndexJob implements PeriodicJob {
             indexes.build();
             indexes.check();
         } catch (RuntimeException e) {
-            run.failed("an index for bundles could not be built", e);
+            run.failed("an index could not be built", e);
         }
     }
 

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param notBefore when the delay of a retry or a reservation ends, null without one
  * @param largestMessage the bytes of the largest message that was ever stored here
  * @param measured null if the next messages are too small to be measured
- * @param notForGroup which of the next {@link #LOOK_AHEAD} messages another group alone gets; null if there are none up to the end
+ * @param notForGroup which of the next messages that a claim can reach, {@link #LOOK_AHEAD} at most, are cancelled or for another group
+ *     alone; null if there are none up to the end, and if a filter or a shared cursor judges each message
  * @param cap null if the queue does not limit deliveries without an ack
  * @param limitValue what the next message counts for if a field of the payload decides that, empty without the field
  * @param sharing null if the partition is read in order

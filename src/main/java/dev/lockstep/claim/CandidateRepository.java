@@ -57,7 +57,7 @@ public class CandidateRepository extends PipelineRepository {
     /**
      * Where the next messages may be large, {@code measured} has how many of them fit into one claim, and their bytes: a length is read
      * without the text itself. {@code limit_run} has what the next message counts for if a field of the payload decides that, and the first
-     * offset behind it that counts for something else.
+     * offset behind it that counts for something else. {@code not_for_group} looks beyond one batch only if the claim can reach that far.
      */
     private static final String FOR_FEW_QUEUES = """
         case when q.delayed_processing > 0 then
@@ -72,10 +72,14 @@ public class CandidateRepository extends PipelineRepository {
                    where m.partition_id = p.id and m.message_offset >= greatest(s.next_read, p.log_start)
                      and m.message_offset < greatest(s.next_read, p.log_start) + least(b.messages, b.most / b.per_message)) n
              where n.bytes <= b.most) end as measured,
-        case when p.only_group_end > greatest(s.next_read, p.log_start) then
+        case when p.only_group_end > greatest(s.next_read, p.log_start) and c.scanned is null and g.message_filter is null then
             array(select m.message_offset from lockstep.message m
                   where m.partition_id = p.id and m.message_offset >= greatest(s.next_read, p.log_start)
-                    and m.message_offset < greatest(s.next_read, p.log_start) + b.ahead and m.only_group <> a.consumer_group
+                    and m.only_group <> a.consumer_group and m.message_offset < greatest(s.next_read, p.log_start) + (
+                        select case when coalesce(g.conflation, b.conflates) or exists (
+                            select from lockstep.message n where n.partition_id = p.id
+                              and n.message_offset = greatest(s.next_read, p.log_start) and n.only_group <> a.consumer_group)
+                        then b.ahead else least(b.ahead, b.messages) end)
                   order by m.message_offset) end as not_for_group,
         case when q.limit_key like '/%' and q.max_leased + q.rate_limit > 0 then
             (select array[coalesce(m.limit_key::text, ''), coalesce(
@@ -106,7 +110,7 @@ public class CandidateRepository extends PipelineRepository {
                  then lockstep.first_offset_since(p.id, p.log_start, p.next_offset, clock_timestamp() - d.delay + interval '1 microsecond')
                  else p.next_offset end as ripe_end,
             case when q.window_buffer > 0 then p.last_created_at + d.quiet end as quiet_at,
-            coalesce(g.conflation, ? and q.ordered) as conflation,
+            coalesce(g.conflation, b.conflates and q.ordered) as conflation,
             r.age is not null and coalesce(
                 (select m.created_at < clock_timestamp() - r.age + interval '2 minutes' from lockstep.message m
                  where m.partition_id = p.id and m.message_offset = greatest(s.next_read, p.log_start)), true) as is_aging,
@@ -120,7 +124,8 @@ public class CandidateRepository extends PipelineRepository {
             %s as reserved_until, (select clock_timestamp()) as now,
             %s
         from (%s) as a (consumer_group, partition_id)
-        cross join (select ?::bigint as messages, ?::bigint as share, ?::bigint as most, ?::bigint as per_message, ?::bigint as ahead) b
+        cross join (select ?::bigint as messages, ?::bigint as share, ?::bigint as most, ?::bigint as per_message, ?::bigint as ahead,
+            ?::boolean as conflates) b
         cross join lateral %s p
         cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
         left join lateral %s c on true
@@ -188,14 +193,14 @@ public class CandidateRepository extends PipelineRepository {
         boolean queueMode = request.group().equals(Ack.QUEUE_MODE);
         List<Object> locking = new ArrayList<>(List.of(request.group()));
         locking.addAll(List.of(chosen));
-        List<Object> loading = new ArrayList<>(List.of(request.conflation()));
-        loading.addAll(locking);
+        List<Object> loading = new ArrayList<>(locking);
         long partitions = requests.stream().mapToLong(PopRequest::partitions).max().orElseThrow();
         loading.add(requests.stream().mapToLong(PopRequest::batch).max().orElseThrow());
         loading.add(ClaimDecision.MAX_BATCHED_BYTES / partitions);
         loading.add(ClaimDecision.MAX_BYTES);
         loading.add((long) Candidate.BYTES_PER_MESSAGE);
         loading.add(Candidate.LOOK_AHEAD);
+        loading.add(request.conflation());
         loading.add((queueMode ? SubscriptionMode.ALL : request.subscription().mode()).wireName());
         loading.add(request.subscription().from());
         loading.add(tenant);
@@ -238,7 +243,7 @@ public class CandidateRepository extends PipelineRepository {
             isLocked ? ClaimDecision.latest(locked.notBefore(), Columns.instant(row, "reserved_until")) : null,
             isLocked ? locked.attemptOffset() : null, isLocked ? locked.attemptCount() : 0, isLocked ? locked.failures() : 0,
             row.getLong("largest_message"), filter == null ? measured(row) : null,
-            filter == null ? Columns.longs(row, "not_for_group") : null, isLocked ? cap(row) : null,
+            Columns.longs(row, "not_for_group"), isLocked ? cap(row) : null,
             run == null ? null : run.get(0), sharing(row, askedAt),
             MatchWindow.of(filter, row.getBoolean("may_expire"), row.getBoolean("has_gaps")));
     }

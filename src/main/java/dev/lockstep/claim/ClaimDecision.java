@@ -296,7 +296,8 @@ public final class ClaimDecision {
         if (start >= end) {
             passed.add(new Passed(candidate, start - 1));
             if (start < candidate.nextOffset()) {
-                later.add(new Later(candidate.partitionId(), BUSY));
+                unscanned++;
+                later.add(new Later(candidate.partitionId(), Duration.ZERO));
             }
             return;
         }

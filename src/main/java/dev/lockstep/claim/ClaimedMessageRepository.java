@@ -2,7 +2,9 @@ package dev.lockstep.claim;
 
 import dev.lockstep.claim.Claims.MessageRow;
 import dev.lockstep.message.AttributesRepository;
+import dev.lockstep.message.CancellationRepository;
 import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.ConcurrentChangeException;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
@@ -30,7 +32,7 @@ public class ClaimedMessageRepository {
         from unnest(?, ?, ?) as a (partition_id, first, last)
         cross join lateral (
             select partition_id, message_offset, message_id, transaction_id, payload, created_at, encrypted, trace_id, producer_sub,
-                trace_context, headers, %s
+                trace_context, headers, only_group, %s
             from lockstep.message where partition_id = a.partition_id and message_offset between a.first and a.last
             order by message_offset offset 0) m""".formatted(TTL);
 
@@ -44,9 +46,15 @@ public class ClaimedMessageRepository {
     @Inject
     private PayloadCipher cipher;
 
-    /** Adds the statement that reads the batches of ordered partitions. */
+    /**
+     * Adds the statement that reads the batches of ordered partitions. It fails as contention if a message was cancelled after it was
+     * chosen, which happens to the first pop of a group: that has no cursor to lock.
+     */
     Rows<MessageRow> read(Pipeline pipeline, Claims claims) {
         return pipeline.query(OF_RANGES, row -> {
+            if (CancellationRepository.NO_GROUP.equals(row.getString("only_group"))) {
+                throw new ConcurrentChangeException("a message was cancelled while it was being claimed");
+            }
             long partitionId = row.getLong("partition_id");
             return message(row, row.getLong("ttl"), (id, payload) -> cipher.decryptJson(payload, claims.place(partitionId, id)));
         }, claims.batches());

@@ -57,7 +57,7 @@ public final class Backlog {
         where v.queue_id = r.queue_id and v.consumer_group = r.name and v.partition_id = p.id and v.end_offset > n.next_read""";
 
     /**
-     * For a group without a filter: how many messages before it were replayed for another group. They have no index, so they are looked for
+     * For a group without a filter: how many messages before it were cancelled, or replayed for another group. They are counted
      * only among the next thousand. One with a priority that a shared cursor has scanned is subtracted as {@code ahead}.
      */
     private static final String OF_OTHERS = """

@@ -1,5 +1,6 @@
 package dev.lockstep.group;
 
+import dev.lockstep.message.CancellationRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -25,9 +26,14 @@ public class VerdictRepository extends PipelineRepository {
         "select from lockstep.consumer_group where queue_id = ? and name = ? and message_filter = ? for key share skip locked";
 
     private static final String ROWS = "lockstep.filter_verdict where queue_id = ? and consumer_group = ? and partition_id = ?";
+    /** A match may have been cancelled since it was recorded. */
     private static final String READ = """
-        select first_offset, end_offset, array(select n from unnest(matches) n where n >= ? and n < ? limit ?) as matches
-        from %s and end_offset > ? order by end_offset limit ?""".formatted(ROWS);
+        select first_offset, end_offset, array(
+            select n from unnest(matches) n
+            where n >= ? and n < ? and not exists (select from lockstep.message m
+                where m.partition_id = filter_verdict.partition_id and m.message_offset = n and m.only_group = '%s' offset 0)
+            limit ?) as matches
+        from %s and end_offset > ? order by end_offset limit ?""".formatted(CancellationRepository.NO_GROUP, ROWS);
     private static final String FORGET = "delete from " + ROWS + " and end_offset <= ?";
     private static final String FORGET_UNLESS_CONTINUED =
         "delete from %1$s and ? <> (select end_offset from %1$s order by end_offset desc limit 1)".formatted(ROWS);

@@ -5,11 +5,13 @@ import dev.lockstep.platform.contention.LockWaits;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.platform.security.Caller;
+import dev.lockstep.step.Jobs;
 import dev.lockstep.step.Lockstep;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepResult;
 import jakarta.annotation.Resource;
+import jakarta.ejb.EJB;
 import jakarta.ejb.Local;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -38,6 +40,8 @@ public class LockstepService implements Lockstep {
     private StepRules rules;
     @Inject
     private StepsAtCommit atCommit;
+    @EJB
+    private Jobs jobs;
     @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
     private TransactionSynchronizationRegistry transaction;
 
@@ -55,6 +59,11 @@ public class LockstepService implements Lockstep {
             atCommit.add(call);
             return null;
         });
+    }
+
+    @Override
+    public Jobs jobs() {
+        return jobs;
     }
 
     private StepResult check(Step step, Function<StepCall, StepResult> then) {

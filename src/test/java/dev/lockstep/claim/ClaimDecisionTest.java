@@ -87,7 +87,8 @@ class ClaimDecisionTest {
     void looksAgainBehindManyMessagesOfAnotherGroup() {
         Long[] others = LongStream.range(0, Candidate.LOOK_AHEAD).boxed().toArray(Long[]::new);
         ClaimDecision decision = decide(request(9, 1), new Partition(7, 0, 5000).notForGroup(others));
-        later(SOON, decision);
+        later(Duration.ZERO, decision);
+        assertTrue(decision.mayFindMore());
         assertEquals(Candidate.LOOK_AHEAD - 1, decision.passed().get(0).end());
     }
 

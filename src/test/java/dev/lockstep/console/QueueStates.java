@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.jobs.TestJobs;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Json;
@@ -120,6 +121,45 @@ interface QueueStates {
         browser().awaitText(".of-state", "No message is delayed");
         browser().leave();
         Http.ofTestServer().delete("/api/v1/resources/queues/" + queue);
+    }
+
+    @Test
+    default void cancelsAWaitingOrRetryingMessage() {
+        TestJobs jobs = TestJobs.create(Broker.ofTestServer(), true).configure("dedupWindowSeconds", 0)
+            .push("export-1", "export-2", "export-3").push(Map.of("delayMs", 3_600_000), "export-3");
+        JsonNode first = jobs.pop();
+        String page = "#/messages/" + first.get("partitionId").asText();
+        browser().wide("light");
+        browser().open(page + "/export-1");
+        browser().awaitText(".events", "is processing it");
+        assertFalse(texts(".heading .actions").contains("Cancel"));
+        fail(first, "failed", "no paper");
+
+        browser().open("#/queues/" + jobs.queue() + "?group=g&state=retrying");
+        awaitTexts(".jobs tbody th > .code:first-child", "export-1");
+        look("cancel-in-list");
+        act("Cancel…", "Cancel the message", "Cancelled.");
+        browser().awaitText(".of-state", "No message is retrying");
+
+        browser().open(page + "/export-3");
+        browser().awaitText(".events", "as offset 2");
+        browser().press("Cancel…");
+        browser().awaitText("#results", "names another message");
+
+        browser().open(page + "/export-2");
+        browser().awaitText(".events", "as offset 1");
+        browser().press("Cancel…");
+        browser().await("dialog[open]");
+        browser().picture("cancel-dialog");
+        browser().press("Cancel the message");
+        browser().awaitText(".events", "g does not receive it: it was cancelled");
+        assertEquals("cancelled Push again…", texts(".heading > .state, .heading .actions"));
+        look("cancelled-message");
+
+        assertEquals(List.of("export-3"), jobs.rest("g", ""));
+        assertEquals("delayed", jobs.state("export-3"));
+        browser().leave();
+        Http.ofTestServer().delete("/api/v1/resources/queues/" + jobs.queue());
     }
 
     @Test

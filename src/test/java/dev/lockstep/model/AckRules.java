@@ -23,6 +23,7 @@ record AckRules(Reader reader) {
         reader.mayShare();
         List<Task> named = reader.tasks(task -> task.message.id().equals(id) && (offset == null || offset == task.offset()));
         List<Task> held = named.stream().filter(reader::isLeased).filter(task -> lease == null || task.hasLease(lease)).toList();
+        require(!success || reader.partition.ids.contains(id), "the ack of %s is accepted after its cancellation", id);
         if (!held.isEmpty()) {
             require(success, "the ack of %s is refused", held);
             settle(oneOf(held), ack);

@@ -44,6 +44,8 @@ enum Action {
     TIMER(10, history -> history.waiter.act()),
     LATE_GROUP(6, Action::lateGroup),
     BESIDE(6, Action::beside),
+    JOB_STATUS(5, JobSender::status),
+    CANCEL(6, JobSender::cancel),
     REPLAY(4, Action::replay),
     BACKOFF(2, Action::backoff),
     RETRY_LIMIT(1, Action::retryLimit),
@@ -71,20 +73,24 @@ enum Action {
 
     /** An operator acts while a consumer or producer makes its call. */
     private static void beside(History history) {
-        Action operator = history.dice.of(PURGE, PURGE, SEEK, SEEK, SKIP, RETRY, RELEASE);
+        Action operator = history.dice.of(PURGE, PURGE, SEEK, SEEK, SKIP, RETRY, RELEASE, CANCEL, CANCEL, CANCEL);
         history.beside(operator, history.dice.of(POP, POP, POP, ACK, ACK, SQL_ACK, TAKE, PUSH));
     }
 
     private static void work(History history) {
         if (history.consumers == History.Consumers.POPS) {
             history.popper.work();
-        } else if (history.consumers.areOfClient()) {
+            return;
+        }
+        history.consumerRuns = true;
+        if (history.consumers.areOfClient()) {
             new ClientRun(history, history.anyGroup()).work();
         } else if (history.consumers == History.Consumers.LIST_HANDLERS) {
             new ListHandlerRun(history, history.anyGroup()).work();
         } else {
             new HandlerRun(history, history.anyGroup()).work();
         }
+        history.consumerRuns = false;
     }
 
     private static void depth(History history) {

@@ -89,7 +89,7 @@ final class Bundles {
 
     /** A job has the state of its latest copy. */
     private boolean counts(String bundle, String group, Message message) {
-        return isIn(bundle, message) && !isCopyForAnother(group, message) && replays.stream()
+        return isIn(bundle, message) && !queue.jobs.isCancelled(message) && !isCopyForAnother(group, message) && replays.stream()
             .noneMatch(copy -> copy.number() == message.number() && copy.offset() > message.offset() && !isCopyForAnother(group, copy));
     }
 

@@ -34,7 +34,7 @@ final class ClientRun extends TransactionRun {
     private Ack result = Ack.COMPLETED;
 
     ClientRun(History history, String group) {
-        super(history, group, List.of(Action.PUSH, Action.PUSH, Action.SEEK, Action.PURGE));
+        super(history, group, List.of(Action.PUSH, Action.PUSH, Action.SEEK, Action.PURGE, Action.CANCEL, Action.CANCEL));
     }
 
     @Override

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 final class HandlerRun {
     private static final List<Action> WITHOUT_LOCKS = List.of(Action.PUSH, Action.FILTER);
     private static final List<Action> UNDER_A_LEASE = List.of(Action.PUSH, Action.FILTER, Action.ORDER, Action.SKIP, Action.RELEASE,
-        Action.RETENTION);
+        Action.RETENTION, Action.CANCEL, Action.CANCEL);
     /** A message that a handler gives back may rest for a moment. */
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
@@ -87,6 +87,9 @@ final class HandlerRun {
         if (isLast && history.dice.percent(40)) {
             return overtake(got, lease, result, holdsLock);
         }
+        if (isLast && holdsLock && history.dice.percent(40)) {
+            return endBesideCancellation(got, lease, result);
+        }
         if (isLast && history.dice.percent(60)) {
             history.dice.among(holdsLock ? WITHOUT_LOCKS : UNDER_A_LEASE).run(history);
         }
@@ -124,6 +127,16 @@ final class HandlerRun {
                 finish(model, group, got, lease, result);
             }
         });
+        return next;
+    }
+
+    /** A cancellation waits for the handler's transaction, and until its failure is recorded. */
+    private JsonNode endBesideCancellation(Got got, Lease lease, Ack result) {
+        history.tell(model -> finish(model, group, got, lease, result));
+        CompletableFuture<Void> call = CompletableFuture.runAsync(() -> Action.CANCEL.run(history), code -> new Thread(code).start());
+        history.queue.awaitEndOrLock(call);
+        JsonNode next = send(result, false);
+        call.join();
         return next;
     }
 

@@ -41,6 +41,8 @@ final class History {
     final Popper popper = new Popper(this);
     final Waiter waiter = new Waiter(this);
     Dice dice;
+    /** Whether a handler or a client is consuming, and may have prefetched messages. */
+    boolean consumerRuns;
     /** The dead letters after the last step. */
     List<Letters.Seen> letters = List.of();
     private final long seed;
@@ -127,7 +129,7 @@ final class History {
         Action.PUSH.run(this);
         // only now do pops create cursors
         if (dice.percent(50) && !LEFT_OUT.contains(Action.BESIDE.name())) {
-            beside(dice.of(Action.PURGE, Action.PURGE, Action.SEEK), Action.POP);
+            beside(dice.of(Action.PURGE, Action.PURGE, Action.SEEK, Action.CANCEL, Action.CANCEL), Action.POP);
         }
     }
 

@@ -63,6 +63,11 @@ final class Letters {
         }
     }
 
+    /** A cancelled message does not become a dead letter. */
+    void forgetExpiry(Place place) {
+        expired.remove(place);
+    }
+
     void visit(String group, String partition) {
         unfiled(group, partition).forEach(message -> reached.add(Place.of(group, message)));
     }

@@ -12,7 +12,7 @@ import java.util.Locale;
 final class ListHandlerRun extends TransactionRun {
     /** A handler acks after its call, so it is still called for a prefetched message that a seek or a purge has taken away. */
     ListHandlerRun(History history, String group) {
-        super(history, group, List.of(Action.PUSH));
+        super(history, group, List.of(Action.PUSH, Action.CANCEL));
     }
 
     @Override

@@ -44,6 +44,7 @@ final class Model {
     final List<Message> delayed = new ArrayList<>();
     final Letters letters = new Letters();
     final Bundles bundles = new Bundles(this);
+    final JobRules jobs = new JobRules(this);
     /** What handlers have committed. */
     final List<String> work = new ArrayList<>();
 
@@ -57,7 +58,7 @@ final class Model {
         long end;
     }
 
-    private record Original(long offset, long windowStart) {
+    private record Original(long offset, long windowStart, Original earlier) {
     }
 
     Model(List<Boolean> choices) {
@@ -105,6 +106,7 @@ final class Model {
         boolean isDuplicate = isDuplicate(message, partition);
         require(status == null || status.equals(isDuplicate ? "duplicate" : "queued"), "the push of %s is %s", message.id(), status);
         if (!isDuplicate) {
+            jobs.pushed(message);
             partition.ids.add(message.id());
             if (message.createdAt() > now) {
                 delayed.add(message.sentTo(receivers(message)));
@@ -117,6 +119,9 @@ final class Model {
     /** The id of a deleted message is kept for the window that the queue had then, so a longer window may not find it. */
     private boolean isDuplicate(Message message, Partition partition) {
         Original original = partition.originals.get(message.id());
+        while (original != null && jobs.isCancelled(message.partition(), original.offset())) {
+            original = original.earlier();
+        }
         boolean waits = delayed.stream().anyMatch(one -> one.partition().equals(message.partition()) && one.id().equals(message.id()));
         return dedupWindow > 0 && (waits || original != null && original.windowStart() + dedupWindow > now
             && (!hasChangedWindow || partition.stored.containsKey(original.offset()) || either()));
@@ -145,7 +150,8 @@ final class Model {
 
     private void append(Message message) {
         Partition partition = partitions.get(message.partition());
-        partition.originals.put(message.id(), new Original(partition.end, message.isReplay() ? now : Math.min(message.createdAt(), now)));
+        partition.originals.put(message.id(), new Original(partition.end, message.isReplay() ? now : Math.min(message.createdAt(), now),
+            partition.originals.get(message.id())));
         store(message);
     }
 
@@ -165,7 +171,9 @@ final class Model {
         } else {
             append(again.sentTo(receivers(again)));
         }
-        bundles.replay(partitions.get(again.partition()).stored.lastEntry().getValue(), onlyFailedGroup);
+        Message stored = partitions.get(again.partition()).stored.lastEntry().getValue();
+        bundles.replay(stored, onlyFailedGroup);
+        jobs.replayed(stored);
     }
 
     /** Going back to order is refused while a message is leased or waits for a retry, and may be while any is unsettled. */
@@ -252,7 +260,8 @@ final class Model {
     @Override
     public String toString() {
         return "at minute " + now + ", dead letters " + letters + ", " + work.size() + " committed by handlers, timers " + bundles
-            + ", delayed " + delayed + partitions.values().stream().map(one -> ", stored " + one.stored.keySet() + " of " + one.ids)
+            + ", cancelled " + jobs + ", delayed " + delayed
+            + partitions.values().stream().map(one -> ", stored " + one.stored.keySet() + " of " + one.ids)
                 .collect(Collectors.joining())
             + readers().map(reader -> "\n" + reader).collect(Collectors.joining());
     }

@@ -57,7 +57,8 @@ record PopRules(Reader reader) {
         List<Task> due = deliverable(false);
         Model.Partition partition = reader.partition;
         boolean isPlain = reader.queue.maxDeliveries == 0 && !reader.isRegainingOrder && partition.stored.values().stream()
-            .allMatch(message -> message.expiresAt() == Message.NEVER && Collections.frequency(partition.ids, message.id()) == 1);
+            .allMatch(message -> message.expiresAt() == Message.NEVER && Collections.frequency(partition.ids, message.id()) == 1
+                && !reader.queue.jobs.isCancelled(message));
         require(got.size() >= Math.min(due.size(), isPlain ? batch : 1) && got.size() <= batch, "%s can be delivered", due);
         if (got.isEmpty() && reader.tasks(task -> !reader.shared || !task.wasDelivered).isEmpty()) {
             long firstUnripe = partition.stored.values().stream().filter(message -> !isRipe(message)).mapToLong(Message::offset)

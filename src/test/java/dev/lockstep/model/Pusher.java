@@ -70,6 +70,7 @@ final class Pusher {
     private static String anyId(History history, String partition, int number, List<Message> ofThisPush, Way way) {
         Model.Partition known = history.model().partitions.get(partition);
         List<String> ids = new ArrayList<>(known == null ? List.of() : known.ids);
+        history.model().jobs.freedId(partition).ifPresent(ids::add);
         ofThisPush.stream().filter(other -> other.partition().equals(partition)).map(Message::id).forEach(ids::add);
         String id = ids.isEmpty() || !history.features.contains(Feature.REPEATED_IDS) || history.dice.percent(60) ? null
             : history.dice.among(ids.subList(Math.max(0, ids.size() - 2), ids.size()));

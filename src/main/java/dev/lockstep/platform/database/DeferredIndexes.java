@@ -98,7 +98,7 @@ public class DeferredIndexes {
 
     private void buildAll(Statement statement) throws SQLException {
         for (List<String> next = row(statement, schema.sql(COMMANDS)); !next.isEmpty(); next = row(statement, schema.sql(COMMANDS))) {
-            LOG.log(System.Logger.Level.INFO, "Building an index for bundles, while its table stays in use: " + next.get(1));
+            LOG.log(System.Logger.Level.INFO, "Building an index, while its table stays in use: " + next.get(1));
             for (String command : next) {
                 UnlimitedCommand.execute(statement, command);
             }

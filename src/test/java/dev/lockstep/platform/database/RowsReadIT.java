@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Counts the rows that calls read: they must be few, however large the tables are and however old the oldest snapshot is. */
 @TestMethodOrder(OrderAnnotation.class)
 @FullTier(Cost.STARTS)
-class RowsReadIT implements WhatLiesAround {
+class RowsReadIT implements WhatLiesAround, JobsAmongMany {
     private static TestDatabase database;
     private static ServerProcess server;
     private static Broker broker;

@@ -105,7 +105,7 @@ class RouteLevelsTest {
         rows.put("(DELETE /api/v1/(dlq|archive)|POST /api/v1/dlq/delete)", AccessLevel.ADMIN);
         rows.put("POST /api/v1/(push|timers)", AccessLevel.WRITE_ONLY);
         rows.put("GET /api/v1/pop(/.*)?", AccessLevel.READ_WRITE);
-        rows.put("(POST|DELETE) /api/v1/resources/queues/[^/]+/delayed/.+", AccessLevel.READ_WRITE);
+        rows.put("(POST|DELETE) /api/v1/resources/queues/[^/]+/(delayed|jobs)/.+", AccessLevel.READ_WRITE);
         rows.put("POST /api/v1/(resources/kv/list|consumer-groups/positions|fetch(/offsets)?|partitions/changed)", AccessLevel.READ_ONLY);
         rows.put("GET /api/v1/me", AccessLevel.ANY_ROLE);
         rows.put("GET /api/v1/(attention|bundles|kv|timers|resources|messages|consumer-groups|dlq|traces|status|analytics)(/.*)?", AccessLevel.READ_ONLY);

@@ -71,6 +71,9 @@ interface TenantLists {
         TestCaller other = visitor().of(UUID.randomUUID());
         assertEquals(List.of("{\"found\":false}", "{\"found\":false}"),
             List.of(other.post(delayed + "/run", Map.of()).text(), other.send("DELETE", delayed, null).text()));
+        String job = "/api/v1/resources/queues/" + MARK + "/jobs/" + MARK + "later";
+        assertEquals(List.of("absent", "absent", "delayed"), List.of(other.get(job).json().get("state").asText(),
+            other.send("DELETE", job, null).json().get("outcome").asText(), owner.get(job).json().get("state").asText()));
         assertFalse(other.get("/api/v1/search?q=" + later).text().contains(MARK));
         assertEquals("queued", pushed.at("/1/status").asText());
         JsonNode message = owner.get("/api/v1/pop/queue/" + MARK + "?subscriptionMode=all&consumerGroup=" + MARK).json().at("/messages/0");

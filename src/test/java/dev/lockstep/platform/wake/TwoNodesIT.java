@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.jobs.TestJobs;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.FullTier;
 import dev.lockstep.testing.FullTier.Cost;
@@ -104,6 +105,35 @@ class TwoNodesIT {
 
         assertEquals(WORKERS * 400 + " true",
             text("select count(*) || ' ' || bool_and(payload = message_offset::text)" + messagesOf("intake")));
+    }
+
+    /** One node cancels while the other appends and delivers. */
+    @Test
+    @Order(2)
+    void aPushInSqlThatIsCancelledAtOnceIsEitherCancelledOrDelivered() {
+        for (boolean ordered : List.of(true, false)) {
+            TestJobs sender = TestJobs.create(new Broker(here.http()), ordered);
+            TestJobs consumer = new TestJobs(new Broker(there.http()), sender.queue());
+            List<String> notCancelled = new ArrayList<>();
+            List<String> delivered = new ArrayList<>();
+            try (SqlSession sql = SqlSession.open(here.database())) {
+                for (int n = 0; n < 20; n++) {
+                    String name = "export-" + n;
+                    sql.run("select lockstep.push(?, ?::text, null, ?)", sender.queue(), '"' + name + '"', name).commit();
+                    String waits = "autoAck=true&wait=true&timeout=100";
+                    CompletableFuture<List<JsonNode>> popped = n % 4 == 0 ? CompletableFuture.completedFuture(List.of())
+                        : CompletableFuture.supplyAsync(() -> consumer.pop("g", waits));
+                    String outcome = sender.cancel(name);
+                    assertTrue(outcome.equals("cancelled") || n % 4 > 0 && outcome.equals("finished"), outcome);
+                    if (outcome.equals("finished")) {
+                        notCancelled.add(name);
+                    }
+                    popped.join().forEach(message -> delivered.add(message.get("data").asText()));
+                }
+            }
+            assertEquals(notCancelled, delivered);
+            assertEquals(notCancelled, consumer.rest("later", ""));
+        }
     }
 
     @Test

@@ -1,0 +1,16 @@
+package dev.lockstep.step;
+
+import org.jspecify.annotations.NullMarked;
+
+/** The outcome of {@link Jobs#cancel}: the first of these that applies. Only {@link #CANCELLED} has changed anything. */
+@NullMarked
+public enum Cancellation {
+    /** There is no such job. See {@link JobStatus.State#ABSENT}. */
+    ABSENT,
+    /** A group has leased or prefetched the job. */
+    RUNNING,
+    /** A group has settled the job, or has it as a dead letter. */
+    FINISHED,
+    /** The job is never delivered again, and its transactionId is free. */
+    CANCELLED
+}

@@ -1,0 +1,121 @@
+package dev.lockstep.jobs;
+
+import dev.lockstep.jobs.JobRepository.IntakeMark;
+import dev.lockstep.platform.database.DatabaseFailure;
+import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.idempotency.IdempotencyKey;
+import dev.lockstep.platform.idempotency.IdempotentCalls;
+import dev.lockstep.platform.metrics.Metrics;
+import dev.lockstep.step.Cancellation;
+import io.micrometer.core.instrument.Counter;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Inject;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the calls for jobs, over HTTP and in the server. It waits between transactions, so it must not be called inside one. */
+@NullMarked
+@ApplicationScoped
+public class JobCalls {
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long FIRST_PAUSE_MILLIS = 5;
+    private static final long LONGEST_PAUSE_MILLIS = 50;
+    /** A call keeps its thread while it waits. Half of the node's request threads stay free for other calls. */
+    private static final Semaphore WAITING = new Semaphore(32);
+
+    @Inject
+    private JobService service;
+    @Inject
+    private JobRepository jobs;
+    @Inject
+    private Transactions transactions;
+    @Inject
+    private IdempotentCalls idempotent;
+    @Inject
+    private Metrics metrics;
+    private Counter cancelled;
+
+    /** The response to a cancellation, which is kept for its {@code Idempotency-Key}. */
+    public record Cancelled(String outcome) {
+
+        Cancellation toCancellation() {
+            return Cancellation.valueOf(outcome.toUpperCase(Locale.ROOT));
+        }
+    }
+
+    void start(@Observes @Initialized(ApplicationScoped.class) Object started) {
+        // creates the bean, so that the metric exists before the first call
+    }
+
+    @PostConstruct
+    void register() {
+        cancelled = metrics.counter("lockstep.messages.cancelled", "Jobs that were cancelled by their transactionId");
+    }
+
+    JobView status(JobName name) {
+        awaitEarlierPushes(name);
+        return transactions.prepare(() -> service.status(name));
+    }
+
+    Cancelled cancel(JobName name, @Nullable IdempotencyKey key) {
+        idempotent.check(key, () -> awaitEarlierPushes(name));
+        Cancelled response = await(() -> tryToCancel(name, key), "consumers are taking or settling messages of the partition");
+        if (response.toCancellation() == Cancellation.CANCELLED) {
+            cancelled.increment();
+        }
+        return response;
+    }
+
+    private Optional<Cancelled> tryToCancel(JobName name, @Nullable IdempotencyKey key) {
+        try {
+            return Optional.of(idempotent.commit(key, () -> new Cancelled(service.cancel(name).name().toLowerCase(Locale.ROOT))));
+        } catch (RuntimeException e) {
+            if (DatabaseFailure.of(e) != DatabaseFailure.CONTENTION) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Neither the intake nor the buffer can be searched by name. Pushes move from the first to the second. */
+    private void awaitEarlierPushes(JobName name) {
+        Optional<IntakeMark> mark = transactions.prepare(() -> jobs.markIntake(name));
+        if (mark.isPresent()) {
+            await(() -> mark.filter(last -> transactions.prepare(() -> jobs.hasPassed(last))),
+                "earlier pushes in SQL have not reached the queue yet");
+        }
+        if (transactions.prepare(() -> jobs.hasBuffered(name))) {
+            throw new Refusal(ErrorCode.RETRY, "push maintenance has buffered messages for the partition");
+        }
+    }
+
+    /** Repeats an attempt until it has a result, or refuses the call with the reason. */
+    private static <T> T await(Supplier<Optional<T>> attempt, String reason) {
+        long start = System.nanoTime();
+        Optional<T> result = attempt.get();
+        if (result.isEmpty() && WAITING.tryAcquire()) {
+            try {
+                for (long pause = FIRST_PAUSE_MILLIS; result.isEmpty() && System.nanoTime() - start < PATIENCE_NANOS; pause *= 2) {
+                    pause = Math.min(pause, LONGEST_PAUSE_MILLIS);
+                    Thread.sleep(pause);
+                    result = attempt.get();
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } finally {
+                WAITING.release();
+            }
+        }
+        return result.orElseThrow(() -> new Refusal(ErrorCode.RETRY, reason));
+    }
+}

@@ -1,0 +1,89 @@
+package dev.lockstep.jobs;
+
+import dev.lockstep.browse.DeliveryStatus;
+import dev.lockstep.browse.DeliveryStatus.State;
+import dev.lockstep.cursor.CursorState;
+import dev.lockstep.step.Cancellation;
+import dev.lockstep.step.JobStatus;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Decides the state of a job from the standings of its groups, whether it can be cancelled, and what that does to their cursors. */
+@NullMarked
+record JobDecision(Job job, List<DeliveryStatus> standings) {
+
+    /** What a cancellation does to the cursor of a group that has not settled the job. */
+    enum CursorChange {
+        NONE,
+        /** The job is the group's next message. The cursor moves over it, and forgets its lease, failures and back-off. */
+        PASS,
+        /** The job has failed behind other messages of a batch, which inherit neither its failures nor its back-off. */
+        FORGIVE,
+        /** An expired lease includes the job. A handler could still resume that lease. */
+        END_LEASE
+    }
+
+    JobView view() {
+        if (job instanceof Job.Delayed delayed && !delayed.isDue()) {
+            return new JobView(JobStatus.State.DELAYED, delayed.dueAt(), standings);
+        }
+        return new JobView(state(), null, standings);
+    }
+
+    private JobStatus.State state() {
+        if (job instanceof Job.Absent) {
+            return JobStatus.State.ABSENT;
+        }
+        if (isDead()) {
+            return JobStatus.State.DEAD;
+        }
+        if (has(State.RUNNING)) {
+            return JobStatus.State.RUNNING;
+        }
+        if (has(State.RETRYING)) {
+            return JobStatus.State.RETRYING;
+        }
+        return has(State.SETTLED) && !has(State.WAITING) ? JobStatus.State.SETTLED : JobStatus.State.WAITING;
+    }
+
+    Cancellation outcome() {
+        if (job instanceof Job.Absent) {
+            return Cancellation.ABSENT;
+        }
+        if (has(State.RUNNING)) {
+            return Cancellation.RUNNING;
+        }
+        return isDead() || has(State.SETTLED) ? Cancellation.FINISHED : Cancellation.CANCELLED;
+    }
+
+    /** Whether the job is finished and no group will get it, so that no transaction can change the outcome. */
+    boolean isOver() {
+        return outcome() == Cancellation.FINISHED && standings.stream().noneMatch(JobDecision::isAwaited);
+    }
+
+    static CursorChange change(DeliveryStatus standing, CursorState cursor) {
+        CursorState.Lease lease = cursor.lease();
+        if (!isAwaited(standing) || cursor.isShared() || (lease != null && lease.end() < standing.offset())) {
+            return CursorChange.NONE;
+        }
+        if (standing.next()) {
+            return CursorChange.PASS;
+        }
+        if (standing.lastError() != null) {
+            return CursorChange.FORGIVE;
+        }
+        return lease == null ? CursorChange.NONE : CursorChange.END_LEASE;
+    }
+
+    private static boolean isAwaited(DeliveryStatus standing) {
+        return standing.state() == State.WAITING || standing.state() == State.RETRYING;
+    }
+
+    private boolean isDead() {
+        return job instanceof Job.DeadLetter || (job instanceof Job.Stored stored && stored.isDead());
+    }
+
+    private boolean has(State state) {
+        return standings.stream().anyMatch(standing -> standing.state() == state);
+    }
+}

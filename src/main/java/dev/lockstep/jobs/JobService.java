@@ -1,0 +1,115 @@
+package dev.lockstep.jobs;
+
+import dev.lockstep.append.DelayedMessageService;
+import dev.lockstep.browse.DeliveryStatus;
+import dev.lockstep.browse.DeliveryStatusRepository;
+import dev.lockstep.cursor.CursorLockRepository.CursorRow;
+import dev.lockstep.cursor.CursorState;
+import dev.lockstep.cursor.CursorWriteRepository;
+import dev.lockstep.cursor.CursorWrites.Move;
+import dev.lockstep.cursor.OpenMessageWriteRepository;
+import dev.lockstep.jobs.JobLockRepository.Locks;
+import dev.lockstep.message.CancellationRepository;
+import dev.lockstep.platform.database.ConcurrentChangeException;
+import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.upgrade.OlderFormat;
+import dev.lockstep.platform.upgrade.OlderNodes;
+import dev.lockstep.platform.wake.AfterCommit;
+import dev.lockstep.platform.wake.PartitionsReady;
+import dev.lockstep.step.Cancellation;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** The transactions that read and cancel a job. Pushes that have not reached their partition are left to {@link JobCalls}. */
+@NullMarked
+@Stateless
+@TransactionAttribute(TransactionAttributeType.REQUIRED)
+public class JobService {
+    @Inject
+    private JobRepository jobs;
+    @Inject
+    private JobLockRepository locking;
+    @Inject
+    private DeliveryStatusRepository standings;
+    @Inject
+    private DelayedMessageService delays;
+    @Inject
+    private OlderNodes olderNodes;
+    @Inject
+    private AfterCommit afterCommit;
+
+    public JobView status(JobName name) {
+        return read(name).view();
+    }
+
+    /**
+     * Cancels a job unless it is running or finished.
+     *
+     * @throws ConcurrentChangeException if a new transaction has to decide
+     */
+    public Cancellation cancel(JobName name) {
+        JobDecision seen = read(name);
+        if (seen.job() instanceof Job.Stored stored && !seen.isOver()) {
+            return cancel(name, stored);
+        }
+        if (seen.job() instanceof Job.Delayed delayed && !delays.cancel(name.tenant(), name.queue(), delayed.messageId())) {
+            throw changed();
+        }
+        return seen.outcome();
+    }
+
+    private Cancellation cancel(JobName name, Job.Stored job) {
+        Locks locks = locking.lock(job);
+        JobDecision decision = read(name);
+        if (decision.outcome() != Cancellation.CANCELLED) {
+            return decision.outcome();
+        }
+        if (!locks.isComplete() || !decision.job().equals(job)) {
+            throw changed();
+        }
+        olderNodes.requireNone(OlderFormat.SIX, "the cancellation of a job that is not delayed");
+        Pipeline writing = new Pipeline();
+        for (CursorRow cursor : locks.cursors()) {
+            decision.standings().stream().filter(standing -> standing.consumerGroup().equals(cursor.key().group()))
+                .forEach(standing -> free(writing, cursor, standing));
+        }
+        OpenMessageWriteRepository.close(writing, locks.open());
+        CancellationRepository.cancel(writing, job.partitionId(), job.offset());
+        jobs.run(writing);
+        afterCommit.fire(List.of(new PartitionsReady(name.tenant(), name.queue(), job.queueId(), null, List.of(job.partitionId()))));
+        return Cancellation.CANCELLED;
+    }
+
+    private static void free(Pipeline writing, CursorRow cursor, DeliveryStatus standing) {
+        CursorState state = cursor.state();
+        switch (JobDecision.change(standing, state)) {
+            case PASS -> CursorWriteRepository.move(writing, List.of(Move.to(cursor.key(), standing.offset(), 0)));
+            case FORGIVE -> CursorWriteRepository.move(writing, List.of(Move.to(cursor.key(), state.committed(), 0)));
+            case END_LEASE ->
+                CursorWriteRepository.settle(writing, Map.of(cursor.key(), state.released(state.committed(), state.retriesUsed())));
+            case NONE -> { }
+        }
+    }
+
+    /** The standings have a snapshot of their own, so they count only if the job is the same before and after it. */
+    private JobDecision read(JobName name) {
+        Job job = jobs.find(name);
+        while (job instanceof Job.Stored stored) {
+            List<DeliveryStatus> ofGroups = standings.ofMessageInAllGroups(stored.partitionId(), stored.offset());
+            job = jobs.find(name);
+            if (job.equals(stored)) {
+                return new JobDecision(job, ofGroups);
+            }
+        }
+        return new JobDecision(job, List.of());
+    }
+
+    private static ConcurrentChangeException changed() {
+        return new ConcurrentChangeException("a job or its consumers changed while it was being cancelled");
+    }
+}

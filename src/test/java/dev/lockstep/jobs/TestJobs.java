@@ -1,0 +1,97 @@
+package dev.lockstep.jobs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.Http.Response;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** A new queue whose jobs have their names as payloads. */
+public record TestJobs(Broker broker, String queue) {
+
+    public static TestJobs create(Broker broker, boolean ordered) {
+        return new TestJobs(broker, Broker.unique("jobs")).configure("ordered", ordered);
+    }
+
+    public TestJobs configure(String option, Object value) {
+        ok(broker.http().post("/api/v1/configure", Map.of("queue", queue, "options", Map.of(option, value))));
+        return this;
+    }
+
+    public TestJobs push(String... names) {
+        return push(Map.of(), names);
+    }
+
+    public TestJobs push(Map<String, Object> fields, String... names) {
+        Response pushed = broker.push(Stream.of(names).<Map<String, Object>>map(name -> {
+            Map<String, Object> item = new HashMap<>(Map.of("queue", queue, "transactionId", name, "payload", name));
+            item.putAll(fields);
+            return item;
+        }).toList());
+        assertEquals(List.of("queued"), pushed.json().findValuesAsText("status").stream().distinct().toList(), pushed::text);
+        return this;
+    }
+
+    public String path(String name) {
+        return "/api/v1/resources/queues/" + queue + "/jobs/" + name;
+    }
+
+    public JsonNode status(String name) {
+        return ok(broker.http().get(path(name)));
+    }
+
+    public String state(String name) {
+        return status(name).get("state").asText();
+    }
+
+    public String cancel(String name) {
+        return cancelAsync(name).join();
+    }
+
+    CompletableFuture<String> cancelAsync(String name) {
+        return broker.http().sendAsync("DELETE", path(name), null).thenApply(response -> ok(response).get("outcome").asText());
+    }
+
+    /** A group that is new starts with the first message. */
+    public List<JsonNode> pop(String group, String query) {
+        return Broker.messages(broker.pop(queue, "subscriptionMode=all&consumerGroup=" + group + "&" + query));
+    }
+
+    /** Waits for the next message of the group {@code g}. */
+    public JsonNode pop() {
+        return pop("g", "batch=1&wait=true&timeout=30000").get(0);
+    }
+
+    /** Returns whether the ack was accepted. */
+    boolean ack(JsonNode message, String status, Map<String, Object> fields) {
+        Map<String, Object> ack = new HashMap<>(fields);
+        Stream.of("transactionId", "partitionId", "leaseId", "consumerGroup").forEach(field -> ack.put(field, message.get(field)));
+        ack.put("status", status);
+        return ok(broker.http().post("/api/v1/ack", ack)).at("/0/success").asBoolean();
+    }
+
+    /** The payloads of all that the group still gets. */
+    public List<String> rest(String group, String query) {
+        List<String> all = new ArrayList<>();
+        for (int size = -1; size < all.size();) {
+            size = all.size();
+            all.addAll(names(pop(group, "autoAck=true&" + query)));
+        }
+        return all;
+    }
+
+    static List<String> names(List<JsonNode> messages) {
+        return messages.stream().map(message -> message.get("data").asText()).toList();
+    }
+
+    static JsonNode ok(Response response) {
+        assertEquals(200, response.status(), response::text);
+        return response.json();
+    }
+}

@@ -1,0 +1,53 @@
+package dev.lockstep.model;
+
+import static dev.lockstep.model.ServedQueue.fields;
+import static dev.lockstep.model.ServedQueue.ok;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A sender who asks for the status of jobs, and cancels them. */
+record JobSender(History history, String partition, String id) {
+
+    /** Mostly for a job that is not settled. Empty if the name may mean several jobs. */
+    private static Optional<JobSender> ofAnyJob(History history) {
+        String partition = history.anyPartition();
+        Model model = history.model();
+        List<String> ids = new ArrayList<>();
+        model.partitions.get(partition).readers.values().forEach(reader -> reader.open.values().stream().limit(3)
+            .forEach(task -> ids.add(task.message.id())));
+        if (ids.isEmpty() || history.dice.percent(30)) {
+            ids.addAll(model.partitions.get(partition).ids);
+            ids.add(model.jobs.freedId(partition).orElse("unknown"));
+        }
+        String id = history.dice.among(ids);
+        return Optional.of(new JobSender(history, partition, id))
+            .filter(any -> history.judge.isSure(state -> state.jobs.isUnambiguous(partition, id)));
+    }
+
+    static void status(History history) {
+        ofAnyJob(history).ifPresent(JobSender::status);
+    }
+
+    static void cancel(History history) {
+        ofAnyJob(history).ifPresent(JobSender::cancel);
+    }
+
+    private void status() {
+        String state = ok(history.queue.get(path(), fields("partition", partition))).path("state").asText();
+        history.log("status of %s/%s -> %s", partition, id, state);
+        history.tell(model -> model.jobs.status(partition, id, state));
+    }
+
+    private void cancel() {
+        boolean consumerRuns = history.consumerRuns;
+        String outcome = ok(history.queue.delete(path() + "?partition=" + partition)).path("outcome").asText();
+        history.log("cancel %s/%s -> %s", partition, id, outcome);
+        history.tell(model -> model.jobs.cancel(partition, id, outcome, consumerRuns));
+    }
+
+    private String path() {
+        return "resources/queues/" + history.queue.name + "/jobs/" + id;
+    }
+}

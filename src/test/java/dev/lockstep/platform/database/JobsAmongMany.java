@@ -1,0 +1,87 @@
+package dev.lockstep.platform.database;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.jobs.TestJobs;
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.TestDatabase;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The status of a job and its cancellation do not read the backlog, and a cancelled job costs the pops before it nothing. */
+interface JobsAmongMany {
+    int ROUNDS = 10;
+
+    Broker broker();
+
+    TestDatabase database();
+
+    /** Makes PostgreSQL add up what the server has read. */
+    void flushCounts();
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    default void theCallsForAJobReadAsFewRowsAmongManyAsAmongFew(boolean ordered) {
+        long amongFew = rowsOfCalls(backlog(100, ordered));
+        long amongMany = rowsOfCalls(backlog(100_000, ordered));
+
+        // the periodic jobs read a few rows meanwhile
+        assertTrue(amongFew >= 2 * ROUNDS && amongMany <= amongFew + ROUNDS, amongFew + " rows among few, and " + amongMany);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "true, true", "false, false"})
+    default void aPopBeforeACancelledJobReadsNoMoreRows(boolean ordered, boolean isAnalyzed) {
+        database().execute("truncate lockstep.message");
+        TestJobs jobs = backlog(5000, ordered);
+        if (isAnalyzed) {
+            database().execute("analyze lockstep.message");
+        }
+        long without = rowsOfPops(jobs);
+        IntStream.of(50, 500, 4000).forEach(n -> assertEquals("cancelled", jobs.cancel("j" + n)));
+        long before = rowsOfPops(jobs);
+
+        assertTrue(without >= ROUNDS && before < without + ROUNDS, without + " rows without cancelled jobs, and " + before);
+    }
+
+    /** The group {@code g} has settled the first job. */
+    private TestJobs backlog(int size, boolean ordered) {
+        TestJobs jobs = TestJobs.create(broker(), ordered);
+        for (int first = 0; first < size; first += 10_000) {
+            jobs.push(IntStream.range(first, Math.min(size, first + 10_000)).mapToObj(n -> "j" + n).toArray(String[]::new));
+        }
+        settleNext(jobs);
+        return jobs;
+    }
+
+    private void settleNext(TestJobs jobs) {
+        assertEquals(200, broker().ack(jobs.pop(), "completed").status());
+    }
+
+    private long rowsOfCalls(TestJobs jobs) {
+        return rows(() -> IntStream.range(50, 50 + ROUNDS).forEach(n -> {
+            assertEquals("waiting", jobs.state("j" + n));
+            assertEquals("cancelled", jobs.cancel("j" + n));
+        }));
+    }
+
+    private long rowsOfPops(TestJobs jobs) {
+        return rows(() -> IntStream.range(0, ROUNDS).forEach(n -> settleNext(jobs)));
+    }
+
+    private long rows(Runnable work) {
+        long before = rowsSoFar();
+        work.run();
+        return rowsSoFar() - before;
+    }
+
+    private long rowsSoFar() {
+        flushCounts();
+        return database().number("""
+            select sum(seq_tup_read + (select sum(idx_tup_read) from pg_stat_user_indexes i where i.relid = t.relid))
+            from pg_stat_user_tables t where relname in ('message', 'delayed_message')""");
+    }
+}
