@@ -64,12 +64,12 @@ final class HandlerRun {
         history.tell(model -> require(work.equals(model.work), "handlers have committed %s, not %s", work, model.work));
     }
 
-    /** A handler that fails names its delay, and one that gives a message back cannot. */
+    /** A handler that fails names its delay, and one that gives a message back with a delay snoozes. */
     static Ack anyResult(History history) {
         Ack ack = history.dice.percent(25) ? Ack.COMPLETED : history.popper.anyAck();
         return switch (ack.status()) {
             case FAILED -> new Ack(Status.FAILED, ack.delay() == null ? 0 : ack.delay(), "");
-            case RETRY -> new Ack(Status.RETRY, null, ack.error());
+            case RETRY -> new Ack(Status.RETRY, ack.delay(), ack.delay() == null ? ack.error() : "");
             default -> ack;
         };
     }

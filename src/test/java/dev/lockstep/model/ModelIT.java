@@ -37,7 +37,7 @@ class ModelIT {
     }
 
     @Test
-    void handlersWithSeveralMessagesInATransaction() throws Exception {
+    void listHandlers() throws Exception {
         compare(Consumers.LIST_HANDLERS, true);
     }
 
