@@ -9,9 +9,11 @@ import org.junit.jupiter.api.Test;
 
 /** A call that exceeds its timeout fails its attempt, and holds nothing up. */
 public interface TimeoutCases extends Cases {
+    /** On Payara a transactional call keeps its slot until it returns, so the only slot of these consumers would stay taken. */
     @Test
     default void aCallThatIgnoresItsTimeoutIsLeftBehind() {
-        variants().with(Trait.TIMEOUT).together(Run::startWarm, run -> {
+        boolean isPayara = "payara".equals(System.getProperty("test.server"));
+        variants().with(Trait.TIMEOUT).where(variant -> !isPayara || !variant.has(Trait.TRANSACTIONAL)).together(Run::startWarm, run -> {
             run.push("ok", "hang | ok", "ok", "hang").assertCommitted("0@1", "1@2", "2@1");
             run.assertDead(Map.of(3, "the handler timed out after 1 s"));
             run.openGate();

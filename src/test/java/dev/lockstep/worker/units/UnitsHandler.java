@@ -6,6 +6,7 @@ import dev.lockstep.step.Step;
 import dev.lockstep.step.Timer;
 import dev.lockstep.till.Till;
 import dev.lockstep.worker.spi.HandlerContext;
+import dev.lockstep.worker.spi.HandlerDeployment;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.ListHandler;
 import dev.lockstep.worker.spi.MessageHandler;
@@ -84,6 +85,10 @@ public class UnitsHandler implements MessageHandler<String> {
             }
             return HandlerResult.completed();
         }
+    }
+
+    @ApplicationScoped
+    public static class Handlers extends HandlerDeployment {
     }
 
     @Entity(name = "units_draft")
