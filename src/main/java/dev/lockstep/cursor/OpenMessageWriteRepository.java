@@ -241,6 +241,12 @@ public final class OpenMessageWriteRepository {
             SqlArray.texts(all, one -> one.cursor().group()), SqlArray.bigints(all, Closed::offset), SqlArray.uuids(all, Closed::token));
     }
 
+    /** Closes one leased message by a function that carries its own planner settings. It has a row if the message had that lease. */
+    public static Rows<Boolean> closeByFunction(Pipeline pipeline, Closed one) {
+        return pipeline.call("select where lockstep.close_open_message(?, ?, ?, ?)", row -> true, one.cursor().partitionId(),
+            one.cursor().group(), one.offset(), one.token());
+    }
+
     /** Adds the statement that extends a lease of a tenant, or of any. It has a row with the earliest end if the lease is live. */
     public static Rows<Instant> extend(Pipeline pipeline, @Nullable UUID tenant, LeaseId lease, long seconds) {
         return pipeline.query(EXTEND, row -> Columns.instant(row, "until"), seconds, lease.token(), SqlArray.bigints(lease.partitionIds()),

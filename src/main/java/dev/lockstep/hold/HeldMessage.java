@@ -51,7 +51,7 @@ public sealed interface HeldMessage {
      */
     record Locked(Taken taken, DatabaseSession session, boolean isSettled, @Nullable LeasedBatch lease) implements HeldMessage {
         @Override
-        public Supplier<Optional<String>> complete(Pipeline pipeline, List<HeldMessage> all) {
+        public Supplier<Optional<String>> complete(Pipeline pipeline, List<HeldMessage> all, boolean prefersFunctions) {
             if (isSettled) {
                 HeldRepository.endGuard(pipeline);
                 return HeldRepository.session(pipeline)::first;
@@ -76,11 +76,13 @@ public sealed interface HeldMessage {
     /** A message that nothing but its lease holds: in regular mode, and on a work queue in both modes. */
     record Leased(Taken taken, @Nullable DatabaseSession session, LeasedBatch lease) implements HeldMessage {
         @Override
-        public Supplier<Optional<String>> complete(Pipeline pipeline, List<HeldMessage> all) {
+        public Supplier<Optional<String>> complete(Pipeline pipeline, List<HeldMessage> all, boolean prefersFunctions) {
             HeldRepository.endGuard(pipeline);
             Rows<String> now = HeldRepository.session(pipeline);
-            Rows<Void> closed = OpenMessageWriteRepository.close(pipeline,
-                all.stream().map(one -> new Closed(one.taken().cursor(), one.message().offset(), one.token())).toList());
+            List<Closed> open = all.stream().map(one -> new Closed(one.taken().cursor(), one.message().offset(), one.token())).toList();
+            // the function saves the two statements that set and restore the planner's settings
+            Rows<?> closed = prefersFunctions && open.size() == 1 ? OpenMessageWriteRepository.closeByFunction(pipeline, open.get(0))
+                : OpenMessageWriteRepository.close(pipeline, open);
             return () -> now.first().filter(any -> closed.count() == all.size());
         }
 
@@ -156,7 +158,7 @@ public sealed interface HeldMessage {
      *
      * @return once the pipeline has run, the settings of the session; empty unless the worker still had all of the messages
      */
-    Supplier<Optional<String>> complete(Pipeline pipeline, List<HeldMessage> all);
+    Supplier<Optional<String>> complete(Pipeline pipeline, List<HeldMessage> all, boolean prefersFunctions);
 
     /** Adds the statements that give messages of this one's lease back, outside the handler's transaction. No attempt counts. */
     void undo(Pipeline pipeline, List<HeldMessage> all, long delayMillis);

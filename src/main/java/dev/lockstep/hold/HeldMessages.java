@@ -16,6 +16,7 @@ import dev.lockstep.hold.HandlerQueue.Found;
 import dev.lockstep.hold.HeldRepository.DatabaseSession;
 import dev.lockstep.platform.database.BeforeCommit;
 import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.Planner;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.wake.AfterCommit;
@@ -50,6 +51,8 @@ public class HeldMessages {
     private ReservationRepository reservations;
     @Inject
     private BeforeCommit beforeCommit;
+    @Inject
+    private Planner planner;
     @Inject
     private AckNotifier notifier;
     @Inject
@@ -151,7 +154,7 @@ public class HeldMessages {
      */
     public BooleanSupplier complete(Pipeline pipeline, List<HeldMessage> all) {
         HeldMessage message = all.get(all.size() - 1);
-        Supplier<Optional<String>> session = message.complete(pipeline, all);
+        Supplier<Optional<String>> session = message.complete(pipeline, all, planner.prefersFunctions());
         notifier.countCompletedAfterCommit(all.size());
         if (message.lease() != null && message.lease().holdsOthersBack()) {
             afterCommit.fire(List.of(message.lease().released()));

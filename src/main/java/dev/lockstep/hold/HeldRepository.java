@@ -14,12 +14,15 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.WeakHashMap;
+import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 
@@ -38,6 +41,13 @@ public class HeldRepository extends PipelineRepository {
         concat_ws('|', current_user, current_setting('search_path'), current_setting('TimeZone'), current_setting('DateStyle'),
             current_setting('IntervalStyle'), current_setting('statement_timeout'), current_setting('lock_timeout'),
             current_setting('default_transaction_read_only'), current_setting('work_mem'), pg_my_temp_schema()) as session""";
+
+    /** Whether nobody has changed what {@link #SESSION} shows since the login. */
+    private static final String IS_AS_AT_LOGIN = """
+        select current_user = session_user and not exists (
+            select from pg_catalog.pg_settings
+            where source = 'session' and name in ('search_path', 'TimeZone', 'DateStyle', 'IntervalStyle', 'statement_timeout',
+                'lock_timeout', 'default_transaction_read_only', 'work_mem'))""";
 
     /** Makes a COMMIT fail that the handler sends itself. After its own ROLLBACK there is nothing to close. */
     static final String GUARD = "declare lockstep_guard cursor with hold for select lockstep.refuse_commit()";
@@ -67,15 +77,21 @@ public class HeldRepository extends PipelineRepository {
 
     private static final RowReader<String> SETTINGS = row -> row.getString("session");
 
+    /** The settings of each connection at its login. Empty for one that had others when a handler first got it. */
+    private final Map<PGConnection, Optional<String>> atLogin = Collections.synchronizedMap(new WeakHashMap<>());
+
     /**
      * The database session of a handler's transaction.
      *
-     * @param settings at the beginning of the transaction
+     * @param settings which the handler must leave behind: those at the beginning of its transaction, or at the login
      */
     public record DatabaseSession(String settings, String applicationName, PGConnection driver) {
         static DatabaseSession of(ResultSet row) throws SQLException {
-            PGConnection driver = row.getStatement().getConnection().unwrap(PGConnection.class);
-            return new DatabaseSession(row.getString("session"), driver.getParameterStatus("application_name"), driver);
+            return new DatabaseSession(row.getString("session"), row.getStatement().getConnection().unwrap(PGConnection.class));
+        }
+
+        DatabaseSession(String settings, PGConnection driver) {
+            this(settings, driver.getParameterStatus("application_name"), driver);
         }
 
         /**
@@ -110,11 +126,19 @@ public class HeldRepository extends PipelineRepository {
 
     /** Begins the transaction of a handler whose messages only their lease holds. */
     DatabaseSession guard() {
-        Pipeline pipeline = Pipeline.ofCommand(GUARD);
-        Rows<DatabaseSession> session = pipeline.query("select " + SESSION, DatabaseSession::of);
-        run(pipeline);
+        run(Pipeline.ofCommand(GUARD));
         planner.share();
-        return session.list().get(0);
+        PGConnection driver = entities.unwrap(Session.class).doReturningWork(connection -> connection.unwrap(PGConnection.class));
+        return new DatabaseSession(atLogin.getOrDefault(driver, Optional.empty()).orElseGet(() -> readSettings(driver)), driver);
+    }
+
+    private String readSettings(PGConnection driver) {
+        Pipeline pipeline = new Pipeline();
+        Rows<String> settings = session(pipeline);
+        Rows<Boolean> isAsAtLogin = atLogin.containsKey(driver) ? Rows.none() : pipeline.call(IS_AS_AT_LOGIN, row -> row.getBoolean(1));
+        run(pipeline);
+        isAsAtLogin.first().ifPresent(is -> atLogin.put(driver, settings.first().filter(any -> is)));
+        return settings.list().get(0);
     }
 
     /** Runs the statements of a claim, and behind them what a handler needs. */
@@ -171,6 +195,7 @@ public class HeldRepository extends PipelineRepository {
 
     /** Resets the session's settings and drops its temporary tables, so that the next user of the connection does not meet them. */
     void resetSession(DatabaseSession session) {
+        atLogin.remove(session.driver());
         RESET_SESSION.forEach(statement -> run(Pipeline.ofCommand(statement)));
         // the driver sets the name after the login, so the reset has removed it
         runAlone(pipeline -> pipeline.call("select set_config('application_name', ?, false)", row -> true, session.applicationName()));

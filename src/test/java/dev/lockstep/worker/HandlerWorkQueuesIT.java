@@ -161,6 +161,16 @@ class HandlerWorkQueuesIT {
         ScriptedMessages.await().until(() -> events("succeeded") >= succeeded + 12 && events("started") >= started + 12);
     }
 
+    /** The plain messages in between let the server learn the settings of its connections. */
+    @Test
+    void aHandlerLeavesNothingInTheDatabaseSession() {
+        use("scripted");
+        String isClean = "sql:select 1 / (current_setting('work_mem') <> '7777kB')::int|";
+        push(null, IntStream.range(0, 30)
+            .mapToObj(i -> insert + isClean + (i % 3 == 2 ? "sql:set work_mem = '7777kB'|" : "") + "completed").toList());
+        assertEquals(Collections.nCopies(30, "1"), awaitAttempts(30));
+    }
+
     @Test
     void aWorkQueueThatCountsDeliveriesHasListsToo() {
         use("quiet-lists");
