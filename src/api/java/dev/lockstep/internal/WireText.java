@@ -1,23 +1,12 @@
 package dev.lockstep.internal;
 
 import java.util.function.IntFunction;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /** Rules for text that leaves the JVM. The JDK silently writes {@code ?} for what it cannot encode, which makes different names equal. */
 @NullMarked
 public final class WireText {
-    /** Why an idempotency key is rejected. */
-    public static final String KEY_RULE = "Idempotency-Key must be one text of 1 to 255 visible ASCII characters, without spaces";
-    /** The quotes that the standard puts around a key do not count. */
-    private static final Pattern KEY = Pattern.compile("[!-~]{1,255}|\"[!#-~]{1,255}\"");
-
     private WireText() {
-    }
-
-    /** Whether the server accepts this value of the header {@code Idempotency-Key}. */
-    public static boolean isIdempotencyKey(String key) {
-        return KEY.matcher(key).matches();
     }
 
     /** Whether an HTTP header carries these characters unchanged. */

@@ -106,8 +106,8 @@ final class StepJson {
 
     /** The messages of a pop that may have several. */
     static List<ReceivedMessage> receivedAll(JsonNode messages) {
-        return PoppedAcks.pair(stream(messages).map(StepJson::received).toList(), ReceivedMessage::ack, one -> one.message().offset(),
-            (one, ack) -> new ReceivedMessage(one.message(), one.attempt(), ack));
+        return PoppedAcks.pair(stream(messages).map(StepJson::received).toList(), ReceivedMessage::ack,
+            (one, ack) -> ack.offset(one.message().offset()), (one, ack) -> new ReceivedMessage(one.message(), one.attempt(), ack));
     }
 
     static Stream<JsonNode> stream(JsonNode array) {

@@ -12,12 +12,16 @@ import java.net.http.HttpConnectTimeoutException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** One step on its way to the server. Each call for it has the same body and key, so it is committed once. */
 @NullMarked
 final class Submission {
+    /** What the server accepts. The quotes that the standard puts around a key do not count. */
+    private static final Pattern VALID_KEY = Pattern.compile("[!-~]{1,255}|\"[!#-~]{1,255}\"");
+
     private final Calls calls;
     private final Step step;
     private final String body;
@@ -33,8 +37,8 @@ final class Submission {
      * @throws StepRefusedException if the server would reject the key
      */
     Submission(Calls calls, Step step, ObjectNode body, @Nullable String key, @Nullable String traceparent) {
-        if (key != null && !WireText.isIdempotencyKey(key)) {
-            throw new StepRefusedException("bad_request", WireText.KEY_RULE);
+        if (key != null && !VALID_KEY.matcher(key).matches()) {
+            throw new StepRefusedException("bad_request", "an idempotency key has 1 to 255 visible ASCII characters, without spaces");
         }
         this.calls = calls;
         this.step = step;

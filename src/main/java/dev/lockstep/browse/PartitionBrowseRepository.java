@@ -44,7 +44,8 @@ public class PartitionBrowseRepository extends PipelineRepository {
     /** The delay of a failed message, delayed processing and the window buffer all hold back the next message. */
     private static final String GROUPS = Backlog.inPartitions("p.id = ?") + """
         select b.consumer_group, b.next_read, b.unsettled, b.lease_id, greatest(c.lease_start, b.next_read) as lease_from, c.lease_end,
-               c.lease_acquired_at, c.lease_until, coalesce(c.retries_used, 0) as retries_used, q.retry_limit + 1 as attempts,
+               c.lease_acquired_at, c.lease_until, coalesce(c.retries_used, 0) as retries_used,
+               least(q.retry_limit, 9223372036854775806) + 1 as attempts,
                case when c.attempt_offset = b.next_read then c.attempt_count else 0 end as deliveries,
                case when c.attempt_offset = b.next_read and c.expired_offset = b.next_read then c.expired_count else 0 end as expired,
                q.max_deliveries, b.last_consumed_at, b.leased, b.retrying, w.retry_at,

@@ -41,7 +41,8 @@ public class StatisticsRepository extends PipelineRepository {
         written("'lockstep.dead_letter'"), written("'lockstep.schedule'"), OldestSnapshotRepository.COLUMNS);
 
     private static final String QUEUES = """
-        select q.id, q.tenant, q.name, q.namespace, q.task, q.lease_time, q.delayed_processing + q.window_buffer as delay,
+        select q.id, q.tenant, q.name, q.namespace, q.task, least(q.lease_time, 3155760000) as lease_time,
+            least(q.delayed_processing, 3155760000) + least(q.window_buffer, 3155760000) as delay,
                coalesce(p.pushed, 0) as pushed, q.ordered, q.keep_without_readers, q.encryption_enabled,
                case when p.has_delayed then %s else 0 end as delayed
         from lockstep.queue q

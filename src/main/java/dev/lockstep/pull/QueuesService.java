@@ -98,7 +98,7 @@ public class QueuesService implements Queues {
     @Override
     public List<Leased> popMany(String queue, String group, int leaseSeconds, int most) {
         return call(queue, group, () -> PoppedAcks.pair(pulls.pop(Caller.ANONYMOUS, queue, group, most, leaseSeconds), QueuesService::ack,
-            PoppedMessage::offset, QueuesService::leased));
+            (message, ack) -> ack.offset(message.offset()), QueuesService::leased));
     }
 
     @Override

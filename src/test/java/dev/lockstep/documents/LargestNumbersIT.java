@@ -75,12 +75,29 @@ class LargestNumbersIT {
 
     @Test
     void everyRouteThatReadsServesTheLargestPosition() {
-        ApiDocument document = ApiDocument.of(http);
         Scenario scenario = new Scenario(http);
         StepRequest step = new StepRequest();
         List.of("Default", "customer-123").forEach(partition ->
             step.position(scenario.fill("orders"), scenario.fill("billing"), partition, Long.MAX_VALUE));
         assertTrue(broker.commit(step).json().get("success").asBoolean());
+        assertAllIsReadable(scenario);
+    }
+
+    @Test
+    void everyRouteThatReadsServesTheLargestOptions() {
+        Scenario scenario = new Scenario(http);
+        Map<String, Object> options = new LinkedHashMap<>(Map.of("retentionEnabled", true));
+        List.of("leaseTime", "retryLimit", "dedupWindowSeconds", "delayedProcessing", "windowBuffer", "retentionSeconds",
+            "completedRetentionSeconds", "maxWaitTimeSeconds", "maxDeliveries", "maxBacklog")
+            .forEach(option -> options.put(option, Long.MAX_VALUE));
+        for (String queue : List.of("orders", "invoices")) {
+            assertEquals(200, http.post("/api/v1/configure", Map.of("queue", scenario.fill(queue), "options", options)).status());
+        }
+        assertAllIsReadable(scenario);
+    }
+
+    private void assertAllIsReadable(Scenario scenario) {
+        ApiDocument document = ApiDocument.of(http);
         check("a refresh", http.post("/api/v1/stats/refresh", Map.of()));
         document.operations().values().stream().filter(operation -> operation.verb().equals("GET"))
             .map(operation -> ExampleCalls.path(document, operation, scenario).replaceFirst("timeout=\\d+", "timeout=1"))

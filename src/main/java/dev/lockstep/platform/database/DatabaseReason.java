@@ -21,6 +21,10 @@ public final class DatabaseReason {
         return DatabaseFailure.of(failure) != DatabaseFailure.DISCONNECTED ? text : text + of(failure).map(why -> ": " + why).orElse("");
     }
 
+    public static Optional<String> sqlState(Throwable failure) {
+        return report(failure).map(SQLException::getSQLState);
+    }
+
     static Optional<String> of(Throwable failure) {
         return report(failure).map(SQLException::getMessage);
     }

@@ -1,6 +1,5 @@
 package dev.lockstep.platform.error;
 
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,20 +23,25 @@ public final class FaultLog {
         this.what = what;
     }
 
-    /** @param where distinguishes this failure from others of its kind */
-    public void add(String where, Throwable thrown) {
+    /**
+     * Logs a failure, unless one of its kind was logged within the last minute.
+     *
+     * @param where distinguishes this failure from others of its kind
+     * @param code tells kinds apart that are thrown at the same place, such as an SQLSTATE
+     */
+    public void add(String where, String code, Throwable thrown) {
         if (kinds.size() >= MAX_KINDS) {
             kinds.clear();
         }
-        kinds.computeIfAbsent(kind(thrown), any -> new FailureLog(log, what)).add(where, thrown);
+        kinds.computeIfAbsent(kind(code, thrown), any -> new FailureLog(log, what)).add(where, thrown);
     }
 
     /** What was thrown, and through which of Lockstep's code. Messages do not count, because they contain names and numbers. */
-    private static List<Object> kind(Throwable thrown) {
-        List<Object> kind = new ArrayList<>();
+    private static List<Object> kind(String code, Throwable thrown) {
+        List<Object> kind = new ArrayList<>(List.of(code));
         Throwable cause = thrown;
         for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
-            kind.add(cause instanceof SQLException sql ? "SQLSTATE " + sql.getSQLState() : cause.getClass().getName());
+            kind.add(cause.getClass().getName());
             kind.add(Stream.of(cause.getStackTrace()).filter(frame -> frame.getClassName().startsWith("dev.lockstep."))
                 .toList().hashCode());
             cause = cause.getCause();

@@ -1,6 +1,5 @@
 package dev.lockstep.platform.idempotency;
 
-import dev.lockstep.internal.WireText;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.Caller;
@@ -24,7 +23,9 @@ import java.util.stream.Stream;
  * @param status the HTTP status of the route if the call is committed
  */
 public record IdempotencyKey(UUID tenant, String sent, UUID fingerprint, int status) {
+    static final int MAX_LENGTH = 255;
     private static final String HEADER = "Idempotency-Key";
+    private static final Pattern VALID = Pattern.compile("[!-~]{1," + MAX_LENGTH + "}");
     private static final Pattern QUOTED = Pattern.compile("\"([^\"]+)\"");
 
     /** The key without the quotes that the standard puts around it; unique in its tenant. */
@@ -52,8 +53,9 @@ public record IdempotencyKey(UUID tenant, String sent, UUID fingerprint, int sta
         if (sent.isEmpty()) {
             return null;
         }
-        if (sent.size() > 1 || !WireText.isIdempotencyKey(sent.get(0))) {
-            throw new Refusal(ErrorCode.BAD_REQUEST, WireText.KEY_RULE);
+        if (sent.size() > 1 || !VALID.matcher(unquoted(sent.get(0))).matches()) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, HEADER + " must be one text of 1 to " + MAX_LENGTH
+                + " visible ASCII characters, without spaces");
         }
         return new IdempotencyKey(caller.tenant(), sent.get(0), fingerprint(request, body), status);
     }

@@ -77,6 +77,6 @@ public class FailureMapper implements ExceptionMapper<Throwable> {
     }
 
     static void logFault(String path, Throwable thrown) {
-        FAULTS.add(path, thrown);
+        FAULTS.add(path, DatabaseReason.sqlState(thrown).orElse(""), thrown);
     }
 }

@@ -3,7 +3,6 @@ package dev.lockstep.platform.error;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ResourceBundle;
@@ -52,10 +51,10 @@ class FailureLogTest {
         Lines lines = new Lines();
         FaultLog faults = new FaultLog(lines, "it failed");
         for (int i = 0; i < 100; i++) {
-            faults.add("pop", new IllegalStateException("queue " + i));
-            faults.add("push", new IllegalStateException("queue " + i));
+            faults.add("pop", "", new IllegalStateException("queue " + i));
+            faults.add("push", "", new IllegalStateException("queue " + i));
             for (String state : List.of("22003", "22008")) {
-                faults.add(state, new IllegalStateException(new SQLException("out of range", state)));
+                faults.add(state, state, new IllegalStateException("out of range"));
             }
         }
         assertEquals(Stream.of("pop", "push", "22003", "22008").map("it failed: %s (1 so far)"::formatted).toList(), lines.lines);
