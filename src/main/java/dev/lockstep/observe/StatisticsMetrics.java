@@ -7,9 +7,9 @@ import dev.lockstep.observe.StatisticsRepository.DeadLetterRow;
 import dev.lockstep.observe.StatisticsRepository.GroupRow;
 import dev.lockstep.observe.StatisticsRepository.TimerRow;
 import dev.lockstep.platform.metrics.Metrics;
+import dev.lockstep.platform.metrics.Metrics.GaugeRows;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.step.Ack;
-import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
 import jakarta.annotation.PostConstruct;
@@ -32,10 +32,10 @@ class StatisticsMetrics {
     private static final String OTHER = "other";
 
     private final Metrics metrics;
-    private MultiGauge messages;
-    private MultiGauge oldest;
-    private MultiGauge deadLetters;
-    private MultiGauge delayed;
+    private GaugeRows messages;
+    private GaugeRows oldest;
+    private GaugeRows deadLetters;
+    private GaugeRows delayed;
     private volatile Statistics statistics;
     private volatile double oldestSnapshotSeconds = Double.NaN;
 
@@ -149,8 +149,8 @@ class StatisticsMetrics {
 
     /** @param maxBacklogs how many backlogs have series of their own */
     void show(Figures figures, int maxBacklogs) {
-        deadLetters.register(QueueSeries.deadLetters(figures, maxBacklogs), true);
-        delayed.register(QueueSeries.delayed(figures, maxBacklogs), true);
+        deadLetters.replace(QueueSeries.deadLetters(figures, maxBacklogs));
+        delayed.replace(QueueSeries.delayed(figures, maxBacklogs));
         show(Statistics.of(figures, maxBacklogs));
     }
 
@@ -163,8 +163,8 @@ class StatisticsMetrics {
             counts.add(Row.of(labels.tags(), backlog.messages()));
             ages.add(Row.of(labels.tags(), read, now -> backlog.messages() == 0 ? 0 : backlog.oldestSeconds() + secondsSince(now)));
         });
-        messages.register(counts, true);
-        oldest.register(ages, true);
+        messages.replace(counts);
+        oldest.replace(ages);
         statistics = read;
     }
 

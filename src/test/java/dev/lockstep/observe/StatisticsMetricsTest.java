@@ -7,7 +7,9 @@ import dev.lockstep.observe.StatisticsMetrics.GroupBacklog;
 import dev.lockstep.observe.StatisticsMetrics.Statistics;
 import dev.lockstep.platform.metrics.MetricsText;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +48,19 @@ class StatisticsMetricsTest {
         assertEquals(11, meters.value("lockstep_backlog_messages{group=\"g\",queue=\"q\uFFFD\"}"));
         assertEquals(1.5, meters.value("lockstep_backlog_oldest_seconds{group=\"g\",queue=\"q\uFFFD\"}"), 1);
         assertEquals(3, meters.value("lockstep_backlog_messages{group=\"other\",queue=\"other\"}"));
+    }
+
+    @Test
+    void aScrapeBesideARenewalHasEachSeriesOnce() {
+        Statistics read =
+            statistics(IntStream.range(0, 200).mapToObj(n -> new GroupBacklog("q" + n, "g", n, 1)).toArray(GroupBacklog[]::new));
+        metrics.show(read);
+
+        CompletableFuture<Void> renewals = CompletableFuture.runAsync(() -> IntStream.range(0, 100).forEach(n -> metrics.show(read)));
+        do {
+            assertEquals(200, meters.lines("lockstep_backlog_messages").size());
+        } while (!renewals.isDone());
+        renewals.join();
     }
 
     @Test

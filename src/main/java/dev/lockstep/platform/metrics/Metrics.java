@@ -16,6 +16,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
 
 /**
@@ -28,6 +30,28 @@ public class Metrics {
     private static final int MAX_LABEL_CHARACTERS = 100;
 
     private final PrometheusMeterRegistry registry = FormerMetrics.keptIn(new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
+
+    /** Series are replaced one by one, and a scrape meanwhile would miss some and see others twice. Fair, so that neither side starves. */
+    private final ReadWriteLock series = new ReentrantReadWriteLock(true);
+
+    /** Gauges with one name, whose labels change. */
+    public final class GaugeRows {
+        private final MultiGauge gauges;
+
+        private GaugeRows(MultiGauge gauges) {
+            this.gauges = gauges;
+        }
+
+        /** A scrape sees either all earlier rows, or all of these. */
+        public void replace(List<MultiGauge.Row<?>> rows) {
+            series.writeLock().lock();
+            try {
+                gauges.register(rows, true);
+            } finally {
+                series.writeLock().unlock();
+            }
+        }
+    }
 
     /** Counters with one name and one label, whose values are the constants of an enum. */
     public static final class EnumCounter<E extends Enum<E>> {
@@ -75,8 +99,8 @@ public class Metrics {
     }
 
     /** Creates a gauge whose labels may change. The caller limits their number. */
-    public MultiGauge gauges(String name, String description) {
-        return MultiGauge.builder(name).description(description).tags(Tags.of(cell())).register(registry);
+    public GaugeRows gauges(String name, String description) {
+        return new GaugeRows(MultiGauge.builder(name).description(description).tags(Tags.of(cell())).register(registry));
     }
 
     /** The label of the cell that the thread works for, if there are several. */
@@ -105,10 +129,19 @@ public class Metrics {
 
     /** All metrics in the text format of Prometheus. */
     String text() {
-        return registry.scrape();
+        return read(registry::scrape);
     }
 
     List<Meter> all() {
-        return registry.getMeters();
+        return read(registry::getMeters);
+    }
+
+    private <T> T read(Supplier<T> scrape) {
+        series.readLock().lock();
+        try {
+            return scrape.get();
+        } finally {
+            series.readLock().unlock();
+        }
     }
 }
