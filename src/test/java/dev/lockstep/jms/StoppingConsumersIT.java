@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.jms.broker.BackgroundTask;
 import dev.lockstep.jms.message.Failures;
 import dev.lockstep.testing.FullTier;
 import dev.lockstep.testing.FullTier.Cost;
@@ -25,14 +26,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.junit.jupiter.api.Test;
@@ -88,6 +92,69 @@ class StoppingConsumersIT extends MessagingCase {
         assertTrue(result(staysInterrupted));
         relay.letGo();
         assertCounted(jms.createConsumer(queue), "a:1");
+    }
+
+    @Test
+    void receiveNoWaitWaitsForASlowAnswer() throws Exception {
+        Relay relay = kept(new Relay());
+        MessageConsumer consumer = started(relay.factory()).createSession().createConsumer(queue);
+        send(queue, "a");
+        relay.hold("leaseId");
+        CompletableFuture<Message> received = aside(consumer::receiveNoWait);
+        relay.awaitHeld();
+
+        await().during(BackgroundTask.GRACE.multipliedBy(3).dividedBy(2)).atMost(Duration.ofSeconds(5)).until(() -> !received.isDone());
+        relay.letGo();
+
+        assertEquals("a:1", counted(result(received)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"receive", "stop", "close", "roll back"})
+    void keepsAMessageThatArrivesLateForTheNextReceive(String next) throws Exception {
+        Relay relay = kept(new Relay());
+        Connection connection = started(relay.factory());
+        Session session = connection.createSession(Session.SESSION_TRANSACTED);
+        MessageConsumer consumer = session.createConsumer(queue);
+        send(queue, "a", "b");
+        assertEquals("a", text(consumer.receive(PATIENCE)));
+        relay.hold("leaseId");
+        assertNull(consumer.receive(100));
+        relay.awaitHeld();
+        relay.letGo();
+        await().until(() -> Thread.getAllStackTraces().values().stream().flatMap(Stream::of)
+            .noneMatch(frame -> frame.getClassName().endsWith("MessagePoller")));
+        assertEquals(2, leased());
+
+        if (next.equals("receive")) {
+            relay.set(Relay.Mode.FREEZE);
+            assertEquals("b:1", counted(consumer.receive(100)));
+        } else if (next.equals("roll back")) {
+            session.rollback();
+            assertEquals(Set.of("a:2", "b:1"), Set.of(counted(consumer.receive(PATIENCE)), counted(consumer.receive(PATIENCE))));
+            assertEquals(1, relay.calls("/pull/release"));
+        } else {
+            Failures.run(next.equals("stop") ? connection::stop : consumer::close);
+            await().atMost(SOON).until(() -> leased() == 1);
+            assertCounted(jms.createConsumer(queue), "b:1");
+        }
+    }
+
+    @Test
+    void pollingWithoutAServerTellsTheExceptionListener() throws Exception {
+        Relay relay = kept(new Relay());
+        Connection connection = started(new LockstepConnectionFactory(relay.client().patience(Duration.ofMillis(1500))));
+        BlockingQueue<JMSException> told = new LinkedBlockingQueue<>();
+        connection.setExceptionListener(told::add);
+        MessageConsumer consumer = connection.createSession().createConsumer(queue);
+        relay.set(Relay.Mode.REFUSE);
+
+        assertNull(consumer.receive(1));
+        await().atMost(SOON).until(() -> told.size() == 1);
+
+        assertEquals("http_503", assertThrows(JMSException.class, consumer::receiveNoWait).getErrorCode());
+        await().atMost(SOON).until(() -> told.size() == 2);
+        assertEquals("http_503", told.remove().getErrorCode());
     }
 
     @Test
@@ -220,7 +287,6 @@ class StoppingConsumersIT extends MessagingCase {
         relay.set(away);
         aside(() -> {
             assertNull(consumer.receive(100));
-            assertNull(consumer.receiveNoWait());
             connection.close();
             return true;
         }).get(SOON.toSeconds(), TimeUnit.SECONDS);

@@ -208,6 +208,16 @@ public final class Provider {
         }, RENEWAL_SECONDS, RENEWAL_SECONDS, TimeUnit.SECONDS);
     }
 
+    /** Whether a lease of this age lasts until a renewal that is scheduled now. */
+    public static boolean renewsInTime(Duration age) {
+        return age.toSeconds() + RENEWAL_SECONDS < LEASE_SECONDS;
+    }
+
+    /** Runs a short action later, unless the result is cancelled. */
+    public Future<?> runAfter(Duration delay, Runnable action) {
+        return renewals.schedule(action, delay.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
     /** Runs work whose failure needs no retry, because the lease or the resource expires anyway. */
     public static void attempt(Failures.Action cleanup) {
         try {

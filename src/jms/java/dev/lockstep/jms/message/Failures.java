@@ -99,6 +99,13 @@ public final class Failures {
             .map(Exception.class::cast).filter(cause -> code(cause).equals("forbidden")).findFirst().map(Failures::of);
     }
 
+    /** Whether a call has failed because the server did not answer, or stayed unavailable. */
+    public static boolean isOutage(JMSException failure) {
+        Throwable cause = failure.getCause();
+        return cause instanceof StepFailedException
+            || (cause instanceof CallFailedException failed && (failed.status() == 0 || failed.status() >= 502));
+    }
+
     private static String code(Exception thrown) {
         if (thrown instanceof StepFailedException failed) {
             return failed.isOutcomeUnknown() ? "outcome_unknown" : failed.code();

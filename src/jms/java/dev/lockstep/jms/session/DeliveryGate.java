@@ -3,6 +3,8 @@ package dev.lockstep.jms.session;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -18,6 +20,7 @@ final class DeliveryGate {
     }
 
     private final List<Poll> polls = new ArrayList<>();
+    private final Set<Runnable> stopActions = ConcurrentHashMap.newKeySet();
     private volatile boolean started;
 
     synchronized void start() {
@@ -31,7 +34,17 @@ final class DeliveryGate {
 
     void stop() {
         started = false;
+        stopActions.forEach(Runnable::run);
         await(consumer -> !started);
+    }
+
+    /** For a consumer that has a message outside a poll. */
+    void addStopAction(Runnable action) {
+        stopActions.add(action);
+    }
+
+    void removeStopAction(Runnable action) {
+        stopActions.remove(action);
     }
 
     /** Begins a poll. False if the connection stays stopped for so long, or the consumer ends. */

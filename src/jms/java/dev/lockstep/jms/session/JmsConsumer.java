@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -97,7 +98,7 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
             if (enter(wait.get())) {
                 try {
                     Optional<Transport.Joined> joined = session.joined();
-                    Optional<Receipt> next = poller.next(wait.get(), () -> timeout < 0 || left.getAsLong() > 0, timeout < 0);
+                    Optional<Receipt> next = poll(wait.get(), () -> timeout < 0 || left.getAsLong() > 0, timeout < 0);
                     if (next.isPresent()) {
                         return handOver(next.get(), joined, body);
                     }
@@ -113,6 +114,17 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
     @Override
     public @Nullable Message receiveNoWait() throws JMSException {
         return receive(NO_WAIT, null);
+    }
+
+    private Optional<Receipt> poll(Duration wait, BooleanSupplier hasTime, boolean needsAnswer) throws JMSException {
+        try {
+            return poller.next(wait, hasTime, needsAnswer);
+        } catch (JMSException e) {
+            if (Failures.isOutage(e)) {
+                session.connection.report(e);
+            }
+            throw e;
+        }
     }
 
     private Message handOver(Receipt receipt, Optional<Transport.Joined> joined, @Nullable Class<?> body) throws JMSException {

@@ -10,26 +10,38 @@ import dev.lockstep.jms.message.Failures;
 import jakarta.jms.JMSException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether the application gets a message that was leased for a consumer. It does only if a thread still waits for it, is not
- * interrupted, and the consumer may still deliver. Otherwise the message is released, as if it had never been leased.
+ * Decides whether the application gets a message that was leased for a consumer. It does only if a thread waits for it, is not interrupted,
+ * and the consumer may still deliver. Otherwise the message is released, as if it had never been leased.
  *
- * <p>The pop is a {@link BackgroundTask}, so the waiting thread can leave at any time. Its next wait takes over a running pop.
+ * <p>The pop is a {@link BackgroundTask}, so the waiting thread can leave at any time. Its next wait takes over a running pop. A message
+ * that arrives after a timeout is kept for that wait, for the time of one lease. Otherwise a slow server would never deliver.
  */
 @NullMarked
 final class MessagePoller {
+    private static final Duration KEEP = Duration.ofSeconds(Provider.LEASE_SECONDS);
+
+    /** @param givenBack how often the session had given messages back when the pop began */
+    private record Arrival(Receipt receipt, long givenBack) {
+    }
+
     private final Receiver receiver;
     private final SessionWork session;
     private final TaskGroup tasks;
     private final BooleanSupplier mayDeliver;
+    private final Runnable onStop = this::wake;
     private volatile boolean isAwaited;
+    private boolean hasTimedOut;
     private @Nullable BackgroundTask pop;
-    private @Nullable Receipt arrived;
+    private @Nullable Arrival arrived;
+    /** Releases a message that has arrived late; null without one. */
+    private @Nullable Future<?> endOfKeeping;
     private @Nullable JMSException failure;
 
     MessagePoller(Receiver receiver, SessionWork session, TaskGroup tasks, BooleanSupplier mayDeliver) {
@@ -43,22 +55,26 @@ final class MessagePoller {
      * The next message. Waits for it so long, and for the server's answer at most {@link BackgroundTask#GRACE} longer.
      *
      * @param hasTime asked after each message that is not for this consumer
-     * @param looksAtAll whether it waits for as long as the server answers, to get behind such messages
+     * @param needsAnswer whether it waits until the server has answered or the call has failed, so that nothing means an empty queue
      */
-    synchronized Optional<Receipt> next(Duration wait, BooleanSupplier hasTime, boolean looksAtAll) throws JMSException {
+    synchronized Optional<Receipt> next(Duration wait, BooleanSupplier hasTime, boolean needsAnswer) throws JMSException {
+        if (arrived != null && isOutdated(arrived)) {
+            take().ifPresent(this::release);
+        }
         isAwaited = true;
         try {
-            await(System.nanoTime() + wait.toNanos(), hasTime, looksAtAll);
+            await(System.nanoTime() + wait.toNanos(), hasTime, needsAnswer);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             isAwaited = false;
         }
-        Optional<Receipt> next = Optional.ofNullable(arrived);
+        Optional<Receipt> next = take();
         JMSException failed = failure;
-        arrived = null;
         failure = null;
-        if (!mayDeliver.getAsBoolean() || Thread.currentThread().isInterrupted()) {
+        boolean wasEnded = !mayDeliver.getAsBoolean() || Thread.currentThread().isInterrupted();
+        hasTimedOut = !wasEnded;
+        if (wasEnded) {
             next.ifPresent(this::release);
             return Optional.empty();
         }
@@ -68,7 +84,13 @@ final class MessagePoller {
         return next;
     }
 
-    private void await(long end, BooleanSupplier hasTime, boolean looksAtAll) throws InterruptedException {
+    /** A message that was kept must not overtake those that the session has given back since, nor outlive its expiration. */
+    private boolean isOutdated(Arrival kept) {
+        long expiration = Failures.get(kept.receipt().message()::getJMSExpiration);
+        return kept.givenBack() != session.timesGivenBack() || (expiration > 0 && expiration <= System.currentTimeMillis());
+    }
+
+    private void await(long end, BooleanSupplier hasTime, boolean needsAnswer) throws InterruptedException {
         // a pop that was taken over may have looked before this call
         boolean hasLooked = false;
         while (mayDeliver.getAsBoolean() && arrived == null && failure == null && (pop != null || !hasLooked)) {
@@ -77,7 +99,7 @@ final class MessagePoller {
                 hasLooked = true;
                 pop = start(Duration.ofNanos(Math.max(0, left)), hasTime);
             }
-            long patience = Math.max(left, Math.min(pop.nanosLeft(), looksAtAll ? Long.MAX_VALUE : left + BackgroundTask.GRACE.toNanos()));
+            long patience = needsAnswer ? Long.MAX_VALUE : Math.max(left, Math.min(pop.nanosLeft(), left + BackgroundTask.GRACE.toNanos()));
             if (patience <= 0) {
                 return;
             }
@@ -88,9 +110,12 @@ final class MessagePoller {
     /** Starts a pop after the pending acks of the session, because an ack may unblock the next message of a group. */
     private BackgroundTask start(Duration wait, BooleanSupplier hasTime) {
         KeepAlive needed = receiver.hold();
+        long givenBack = session.timesGivenBack();
+        long start = System.nanoTime();
         return tasks.startAfter(() -> {
             try {
-                receiver.next(wait, () -> isAwaited && hasTime.getAsBoolean()).filter(receipt -> !offer(receipt))
+                receiver.next(wait, () -> isAwaited && hasTime.getAsBoolean())
+                    .filter(receipt -> !offer(new Arrival(receipt, givenBack), Duration.ofNanos(System.nanoTime() - start)))
                     .ifPresent(receiver::release);
             } catch (JMSException | RuntimeException e) {
                 fail(Failures.of(e));
@@ -101,17 +126,48 @@ final class MessagePoller {
         }, session.settlements);
     }
 
-    private synchronized boolean offer(Receipt receipt) {
-        arrived = isAwaited ? receipt : null;
-        return isAwaited;
+    /** @param age of the pop. The lease is no older */
+    private synchronized boolean offer(Arrival arrival, Duration age) {
+        if (!isAwaited) {
+            if (!hasTimedOut || !Provider.renewsInTime(age)) {
+                return false;
+            }
+            // before the question, so that a stop either is seen here or calls back
+            session.connection.gate.addStopAction(onStop);
+            if (!mayDeliver.getAsBoolean()) {
+                session.connection.gate.removeStopAction(onStop);
+                return false;
+            }
+            endOfKeeping = session.connection.provider.runAfter(KEEP, () -> releaseIfKept(arrival));
+        }
+        arrived = arrival;
+        return true;
+    }
+
+    private synchronized void releaseIfKept(Arrival arrival) {
+        if (!isAwaited && arrival.equals(arrived)) {
+            take().ifPresent(this::release);
+        }
+    }
+
+    private Optional<Receipt> take() {
+        if (endOfKeeping != null) {
+            endOfKeeping.cancel(false);
+            endOfKeeping = null;
+            session.connection.gate.removeStopAction(onStop);
+        }
+        Optional<Receipt> taken = Optional.ofNullable(arrived).map(Arrival::receipt);
+        arrived = null;
+        return taken;
     }
 
     private synchronized void fail(JMSException thrown) {
         if (isAwaited) {
             failure = thrown;
+        } else if (mayDeliver.getAsBoolean()) {
+            session.connection.report(thrown);
         } else {
-            Provider.LOG.log(System.Logger.Level.WARNING, "A receive had returned without a message when its call failed: {0}",
-                thrown.toString());
+            Provider.LOG.log(System.Logger.Level.WARNING, "A consumer had stopped when its call failed: {0}", thrown.toString());
         }
     }
 
@@ -125,8 +181,11 @@ final class MessagePoller {
         return session.settlements.start(() -> receiver.release(receipt));
     }
 
-    /** Lets the thread that waits see that the consumer may not deliver any more. */
+    /** Lets the thread that waits see that the consumer may not deliver any more. If so, a message that was kept is released. */
     synchronized void wake() {
+        if (arrived != null && !mayDeliver.getAsBoolean()) {
+            releaseIfKept(arrived);
+        }
         notifyAll();
     }
 }

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.NullMarked;
@@ -42,6 +43,7 @@ final class SessionWork {
     private final Provider provider;
     private final List<PendingSend> unsent = new ArrayList<>();
     private final List<Receipt> unacknowledged = new ArrayList<>();
+    private final AtomicLong timesGivenBack = new AtomicLong();
     private volatile boolean closed;
 
     SessionWork(ConnectionState connection, int mode) {
@@ -184,7 +186,16 @@ final class SessionWork {
     }
 
     private Optional<BackgroundTask> startGivingBack(List<Receipt> receipts, @Nullable String failure) {
-        return receipts.isEmpty() ? Optional.empty() : Optional.of(settlements.start(() -> Receipt.giveBack(provider, receipts, failure)));
+        if (receipts.isEmpty()) {
+            return Optional.empty();
+        }
+        timesGivenBack.incrementAndGet();
+        return Optional.of(settlements.start(() -> Receipt.giveBack(provider, receipts, failure)));
+    }
+
+    /** How often received messages have gone back to their queues. */
+    long timesGivenBack() {
+        return timesGivenBack.get();
     }
 
     /** The lock is not held during a call, so that a close in another thread does not wait for the server. */
