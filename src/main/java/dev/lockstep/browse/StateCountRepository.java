@@ -34,7 +34,7 @@ public class StateCountRepository extends PipelineRepository {
         from (select consumer_group from lockstep.dead_letter where queue_id = ? order by failed_at desc, id desc limit %d) d
         group by consumer_group""".formatted(MAX_COUNTED);
 
-    private static final String QUEUE = Backlog.of(Backlog.OF_QUEUE) + """
+    private static final String QUEUE = Backlog.partitionsOf(Backlog.OF_QUEUE) + """
 
         select %s as delayed, (select sum(stored)::bigint from part) as stored
         from lockstep.queue q where q.id = ?""".formatted(DelayedBrowseRepository.COUNT);

@@ -72,7 +72,10 @@ public final class Backlog {
             select p.id, p.queue_id, p.name, p.log_start, p.next_offset, p.last_created_at, p.created_at, p.swept_end, p.expiring_end,
                 p.only_group_end, %s as stored, 0 as incoming, null::timestamptz as incoming_since
             from lockstep.partition p where %s
-        ), queue_group as materialized (
+        )""";
+
+    private static final String QUEUE_GROUP = """
+        , queue_group as materialized (
             %s
         )""";
 
@@ -92,8 +95,6 @@ public final class Backlog {
                        where payload is not null and coalesce(options -> 'delayMs', '0') in ('0', 'null')
                          and queue_id in (select queue_id from chosen_queue)
                        group by queue_id, partition_name) i on i.queue_id = p.queue_id and i.name = p.name
-        ), queue_group as materialized (
-            %3$s
         )""";
 
     private static final String ONE_GROUP = "select distinct p.queue_id, ?::text as name from part p";
@@ -137,23 +138,28 @@ public final class Backlog {
     private Backlog() {
     }
 
+    /** Only {@code part}. Citus rejects a statement that defines {@code backlog} and does not read it. */
+    public static String partitionsOf(String queues) {
+        return OF_QUEUES.formatted(StoredMessages.count("p"), queues);
+    }
+
     /** The backlogs of all groups on the queues whose {@code p.queue_id} meets a condition, with pushes that are not appended yet. */
     public static String of(String queues) {
-        return OF_QUEUES.formatted(StoredMessages.count("p"), queues, ALL_GROUPS) + BACKLOG;
+        return partitionsOf(queues) + QUEUE_GROUP.formatted(ALL_GROUPS) + BACKLOG;
     }
 
     /** The backlogs of one group, whose name is the parameter after those of the condition. */
     public static String ofGroup(String queues) {
-        return OF_QUEUES.formatted(StoredMessages.count("p"), queues, ONE_GROUP) + BACKLOG;
+        return partitionsOf(queues) + QUEUE_GROUP.formatted(ONE_GROUP) + BACKLOG;
     }
 
     /** The backlogs of all groups in the partitions {@code p} that meet a condition. */
     public static String inPartitions(String partitions) {
-        return OF_PARTITIONS.formatted(StoredMessages.count("p"), partitions, ALL_GROUPS) + BACKLOG;
+        return OF_PARTITIONS.formatted(StoredMessages.count("p"), partitions) + QUEUE_GROUP.formatted(ALL_GROUPS) + BACKLOG;
     }
 
     /** The same for one group. */
     public static String ofGroupInPartitions(String partitions) {
-        return OF_PARTITIONS.formatted(StoredMessages.count("p"), partitions, ONE_GROUP) + BACKLOG;
+        return OF_PARTITIONS.formatted(StoredMessages.count("p"), partitions) + QUEUE_GROUP.formatted(ONE_GROUP) + BACKLOG;
     }
 }

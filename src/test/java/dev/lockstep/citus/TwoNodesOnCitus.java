@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.citus.MoveRaces.Pair;
+import dev.lockstep.documents.ExampleCalls;
 import dev.lockstep.http.HttpCases;
 import dev.lockstep.platform.database.OldCell;
 import dev.lockstep.testing.Broker;
@@ -93,6 +94,18 @@ class TwoNodesOnCitus {
     @TestFactory
     List<DynamicContainer> httpCases() throws IOException {
         return HttpCases.against(first.http());
+    }
+
+    /** The examples are about queues with leased, waiting and dead messages. */
+    @TestFactory
+    Stream<DynamicTest> everyGetRoute() {
+        ExampleCalls examples = ExampleCalls.on(first.http());
+        first.http().post("/api/v1/system/steps", Map.of("enabled", false));
+        return examples.calls().stream().filter(call -> call.verb().equals("GET"))
+            .map(call -> DynamicTest.dynamicTest(call.operation(), () -> {
+                Response response = first.http().get(call.path());
+                assertTrue(response.status() < 500, response.status() + " " + response.text());
+            }));
     }
 
     @TestFactory

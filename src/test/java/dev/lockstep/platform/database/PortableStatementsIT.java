@@ -101,6 +101,22 @@ class PortableStatementsIT {
             .map(Map.Entry::getKey).toList());
     }
 
+    /**
+     * Citus replaces a table that the plan does not read with an empty query, which has no system columns. A statement that is part of
+     * another is checked there.
+     */
+    @Test
+    void aStatementWithSystemColumnsUsesAllItsCommonTableExpressions() {
+        Pattern query = Pattern.compile("(\\w+) as (?:materialized )?\\(\\s*\\(?select");
+        assertEquals(List.of(), statements.entrySet().stream()
+            .filter(statement -> Pattern.compile("\\.(xmax|xmin|ctid)\\b").matcher(statement.getValue()).find())
+            .filter(statement -> statement.getValue().startsWith("with ") && statements.values().stream()
+                .noneMatch(other -> other.length() > statement.getValue().length() && other.contains(statement.getValue())))
+            .flatMap(statement -> query.matcher(statement.getValue()).results().map(found -> found.group(1))
+                .filter(name -> !Pattern.compile("\\b(from|join|using) " + name + "\\b").matcher(statement.getValue()).find())
+                .map(name -> statement.getKey() + " does not use " + name)).toList());
+    }
+
     /** Logical replication copies a schema to another machine. */
     @Test
     void everyTableCanBeReplicated() {
