@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
-/** Reads the options of a queue that Java code declares. Nobody would see a warning, so whatever cannot be used as it is is refused. */
+/** Reads the options of a queue that Java code declares. Warnings are easily missed, so a value that cannot be used is refused. */
 @NullMarked
 public final class DeclaredQueue {
     private DeclaredQueue() {
@@ -30,6 +30,7 @@ public final class DeclaredQueue {
             require(!all.containsKey(parts[0]) || Objects.equals(all.get(parts[0]), one.get(parts[0])), parts[0] + " has two values");
             all.putAll(one);
         }
+        OptionWarnings.ofDeletionBeforeDelivery(all.keySet(), QueueOptions.configured().with(all));
         return new ConfigureRequest(parse(queue, Map.of()).queue(), false, all, null, null);
     }
 

@@ -58,19 +58,24 @@ final class OptionWarnings {
         if (named.contains("dlqAfterMaxRetries") && !Objects.equals(values.get("dlqAfterMaxRetries"), values.get("deadLetterQueue"))) {
             Warnings.add("dlqAfterMaxRetries has no effect: use deadLetterQueue");
         }
-        ofDeletionBeforeDelivery(named, values, "maxWaitTimeSeconds");
-        if (Boolean.TRUE.equals(values.get("retentionEnabled"))) {
-            ofDeletionBeforeDelivery(named, values, "retentionSeconds", "retentionEnabled");
-        }
+        ofDeletionBeforeDelivery(named, options);
     }
 
     /** Warns of each option that holds all messages back until they are old enough to be deleted. */
-    private static void ofDeletionBeforeDelivery(Set<String> named, Map<String, Object> values, String deletion, String... switches) {
+    static void ofDeletionBeforeDelivery(Set<String> named, QueueOptions options) {
+        Map<String, Object> values = options.values();
+        ofDeletion(named, values, "maxWaitTimeSeconds");
+        if (Boolean.TRUE.equals(values.get("retentionEnabled"))) {
+            ofDeletion(named, values, "retentionSeconds", "retentionEnabled");
+        }
+    }
+
+    private static void ofDeletion(Set<String> named, Map<String, Object> values, String deletion, String... switches) {
         long age = seconds(values, deletion);
         boolean isDeletionNamed = named.contains(deletion) || Stream.of(switches).anyMatch(named::contains);
         for (String delay : List.of("delayedProcessing", "windowBuffer")) {
             if (age > 0 && seconds(values, delay) >= age && (isDeletionNamed || named.contains(delay))) {
-                Warnings.add("%s (%d) is not less than %s (%d), so messages can be deleted before they are delivered"
+                Warnings.addOrLog("%s (%d) is not less than %s (%d), so messages can be deleted before they are delivered"
                     .formatted(delay, seconds(values, delay), deletion, age));
             }
         }
