@@ -84,14 +84,18 @@ public final class Warnings {
         return text.substring(0, MAX_SHOWN_CHARACTERS - (Character.isLowSurrogate(text.charAt(MAX_SHOWN_CHARACTERS)) ? 1 : 0)) + "...";
     }
 
-    /** What a parser warns of, for input that comes with no call. */
+    /** What a parser warns of, apart from the warnings of the current call. */
     public static List<String> of(Runnable parser) {
+        Warnings outer = CURRENT.get();
         Warnings warnings = begin(null, Map.of());
         try {
             parser.run();
             return List.copyOf(warnings.sentences);
         } finally {
             end();
+            if (outer != null) {
+                CURRENT.set(outer);
+            }
         }
     }
 
