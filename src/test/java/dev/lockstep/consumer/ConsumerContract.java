@@ -5,11 +5,9 @@ public interface ConsumerContract extends
     AttemptCases,
     BackoffCases,
     CallbackCases,
-    ListCases,
     OrderCases,
     OutageCases,
     OutcomeCases,
-    SnoozeCases,
     StopCases,
-    TimeoutCases {
+    TransactionCases {
 }

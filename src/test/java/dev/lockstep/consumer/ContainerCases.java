@@ -2,11 +2,7 @@ package dev.lockstep.consumer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.lockstep.step.Push;
-import dev.lockstep.step.Step;
 import java.util.Collections;
-import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What only handlers and message-driven beans can do. */
@@ -40,19 +36,6 @@ public interface ContainerCases extends Cases {
             run.startWarm().push("sql:" + increment, "newTransaction:" + increment + "; newTransaction:" + increment)
                 .assertCommitted("0@1", "1@1");
             assertEquals(3, run.database.number("select attempt from public.consumer_row where run = ?", "counter-" + run.id));
-        });
-    }
-
-    @Test
-    default void anUnreadablePayloadCostsOnlyItsOwnMessageOfAList() {
-        variants().with(Trait.LISTS).each(run -> {
-            Step step = new Step();
-            Stream.of(run.id + " 0 ok", List.of("no text"), run.id + " 1 ok")
-                .forEach(payload -> step.push(Push.to(run.queue, payload).partition(run.has(Trait.ORDERED) ? "p0" : null)));
-            run.retryLimit(0).startWithLists().client.apply(step);
-            run.assertCommitted("0@1", "1@1");
-            assertEquals(List.of("[\"no text\"]"),
-                run.client.deadLetters(run.queue, 10, 0).stream().map(dead -> dead.payload().text()).toList());
         });
     }
 

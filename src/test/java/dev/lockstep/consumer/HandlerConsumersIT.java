@@ -1,15 +1,22 @@
 package dev.lockstep.consumer;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.lockstep.step.Push;
+import dev.lockstep.step.Step;
 import dev.lockstep.testing.LockstepArchive;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Test;
 
 /** The contract for handlers in the server. */
 @ArquillianTest
 @RunAsClient
-class HandlerConsumersIT implements ConsumerContract, ContainerCases {
+class HandlerConsumersIT implements FullContract, ContainerCases {
     @Deployment(name = "lockstep", order = 1, testable = false)
     static WebArchive lockstep() {
         return LockstepArchive.with();
@@ -23,5 +30,18 @@ class HandlerConsumersIT implements ConsumerContract, ContainerCases {
     @Override
     public Variants variants() {
         return Variants.of(new HandlerDriver());
+    }
+
+    @Test
+    void anUnreadablePayloadCostsOnlyItsOwnMessageOfAList() {
+        variants().with(Trait.LISTS).each(run -> {
+            Step step = new Step();
+            Stream.of(run.id + " 0 ok", List.of("no text"), run.id + " 1 ok")
+                .forEach(payload -> step.push(Push.to(run.queue, payload).partition(run.has(Trait.ORDERED) ? "p0" : null)));
+            run.retryLimit(0).startWithLists().client.apply(step);
+            run.assertCommitted("0@1", "1@1");
+            assertEquals(List.of("[\"no text\"]"),
+                run.client.deadLetters(run.queue, 10, 0).stream().map(dead -> dead.payload().text()).toList());
+        });
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 /** The contract for the consumers outside the server: the Java client and Spring listeners. */
 @ArquillianTest
 @RunAsClient
-class RemoteConsumersIT implements ConsumerContract {
+class RemoteConsumersIT implements FullContract {
     private static ClientDriver client;
     private static SpringDriver spring;
 

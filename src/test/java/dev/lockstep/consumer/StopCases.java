@@ -8,10 +8,9 @@ import dev.lockstep.step.Step;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What a stop leaves behind, and how a job learns of it. */
+/** What a stop leaves behind. */
 public interface StopCases extends Cases {
     @Test
     default void aStopUnderLoadLeavesNoLeaseAndCostsNoAttempt() {
@@ -44,44 +43,6 @@ public interface StopCases extends Cases {
             if (run.has(Trait.TRANSACTIONAL)) {
                 assertEquals(List.of(), run.committed());
             }
-        });
-    }
-
-    @Test
-    default void aStopRaisesTheSignalAndACallThatEndsInTimeIsAcked() {
-        variants().with(Trait.STOP_SIGNAL).each(run -> {
-            run.start().push("untilStopped").awaitGate();
-            assertEquals(List.of(), run.notes("stopped"));
-            run.stop();
-            assertEquals(List.of("0"), run.notes("stopped"));
-            run.assertCommitted("0@1");
-        });
-    }
-
-    /** The jobs wait before the consumer starts, so that several of them get one lease. */
-    @Test
-    default void anOperatorWhoTakesOneMessageStopsOnlyItsJob() {
-        variants().with(Trait.STOP_SIGNAL).where(variant -> !variant.has(Trait.TRANSACTIONAL) && !variant.has(Trait.MAX_IN_FLIGHT))
-            .each(run -> {
-                run.concurrency(4).partitions(4).leaseSeconds(4).push(4, job -> "untilStopped | ok").start();
-                await().until(() -> run.notes("gate").size() == 4);
-                run.control("release", 1);
-                run.control("skip", 2);
-                await().until(() -> run.notes("stopped").size() >= 2 && run.calls().contains("1@2"));
-                run.openGate();
-                run.awaitSettled().assertDead(Map.of(2, ""));
-                assertEquals(List.of("1 lost", "2 lost"), run.notes("stopped").stream().sorted().toList());
-            });
-    }
-
-    @Test
-    default void aTransactionalCallIsNotStoppedByTheEndOfItsLease() {
-        variants().with(Trait.STOP_SIGNAL, Trait.TRANSACTIONAL).together(run -> run.leaseSeconds(2).startWarm(), run -> {
-            run.push("work:3000; untilStopped").awaitGate();
-            run.openGate();
-            run.awaitSettled();
-            assertEquals(List.of(0), run.committedJobs());
-            assertEquals(List.of(), run.notes("stopped"));
         });
     }
 

@@ -20,15 +20,16 @@ public class FeeHandler implements ListHandler<Debit> {
 
     @Override
     public HandlerResult onMessages(List<Debit> debits, HandlerContext context) {
+        HandlerResult result = HandlerResult.completed();
         for (Debit debit : debits) {
             context.execute("insert into bank_fee values (?, ?)", debit.account(), debit.id());
             context.increment("fees", "all", 1);
             context.increment("charged", debit.account(), debit.amount());
-            HandlerResult result = Teller.result(calls.nextEnding("fee", debit));
-            if (!HandlerResult.completed().equals(result)) {
+            result = Teller.result(calls.nextEnding("fee", debit));
+            if (!HandlerResult.completed().equals(result) && !HandlerResult.archived().equals(result)) {
                 return result;
             }
         }
-        return HandlerResult.completed();
+        return result;
     }
 }

@@ -1,0 +1,10 @@
+package dev.lockstep.consumer;
+
+/** Adds what a message-driven bean cannot do. */
+public interface FullContract extends
+    ConsumerContract,
+    ListCases,
+    SnoozeCases,
+    StopSignalCases,
+    TimeoutCases {
+}
