@@ -177,6 +177,13 @@ final class HandlerCall {
         }
     }
 
+    /** Reports that the call's result has no effect, because another consumer may have the message. */
+    void reportLeaseLost(Disposition disposition) {
+        reportFailure(disposition);
+        fire(Kind.ABANDONED, "the lease is lost", disposition.failure());
+        log(System.Logger.Level.WARNING, "the lease is lost, so the result has no effect and the job may run twice", null);
+    }
+
     /** Reports that a list was rolled back, and that its messages come again one by one. */
     void reportSplit(Disposition disposition) {
         fire(Kind.ABANDONED, "its list was rolled back: " + disposition.reason(), null);

@@ -4,6 +4,7 @@ import dev.lockstep.hold.HandlerQueue;
 import dev.lockstep.hold.HandlerQueue.Found;
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.hold.Recheck;
+import dev.lockstep.worker.Assignment.Ending;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,8 +18,19 @@ final class LockingSource implements MessageSource {
     private final HandlerQueue queue;
     private final Services services;
     private final MessageSource fallback;
-    /** For each partition whose list was rolled back, how many messages still need a list of their own. */
-    private final Map<Long, Integer> repeatedAlone = new ConcurrentHashMap<>();
+    /** For each partition, the offsets of a list that was rolled back. Each of these messages needs a list of its own. */
+    private final Map<Long, Offsets> repeatedAlone = new ConcurrentHashMap<>();
+
+    private record Offsets(long first, long last) {
+        /** Whether some of these messages may still follow what a poll has found. A partition may wait for a retry or a lock. */
+        boolean continuesAfter(Found found) {
+            if (found.messages().isEmpty()) {
+                return found.recheck() instanceof Recheck.After;
+            }
+            long offset = found.messages().get(0).message().offset();
+            return first <= offset && offset < last;
+        }
+    }
 
     /** The fallback takes over if the database finds that a lease is needed, for example because the queue's options have changed. */
     LockingSource(RunningHandler worker, HandlerQueue queue, Services services, MessageSource fallback) {
@@ -30,26 +42,23 @@ final class LockingSource implements MessageSource {
 
     @Override
     public Poll poll(long partitionId) {
-        int alone = repeatedAlone.getOrDefault(partitionId, 0);
-        int most = alone > 0 ? 1 : worker.plan().messagesPerCall();
+        int most = repeatedAlone.containsKey(partitionId) ? 1 : worker.plan().messagesPerCall();
         Optional<Found> locked = lock(partitionId, most);
         if (locked.filter(found -> found.messages().isEmpty() && found.recheck().equals(Recheck.NOW)).isPresent()) {
             // the first transaction had to create or move the cursor
             locked = lock(partitionId, most);
         }
-        // after a timeout, the cursor stays locked until the database has noticed the closed connection
-        boolean isBusy = locked.filter(found -> found.recheck() instanceof Recheck.After).isPresent();
-        if (!isBusy) {
+        Offsets list = repeatedAlone.get(partitionId);
+        if (list != null && locked.filter(list::continuesAfter).isEmpty()) {
             repeatedAlone.remove(partitionId);
         }
-        return locked.map(found -> assign(partitionId, alone, found)).orElseGet(() -> fallback.poll(partitionId));
+        return locked.map(found -> assign(partitionId, found)).orElseGet(() -> fallback.poll(partitionId));
     }
 
-    private Poll assign(long partitionId, int alone, Found found) {
+    private Poll assign(long partitionId, Found found) {
         List<HeldMessage> all = found.messages();
         List<HeldMessage> messages = all.size() > 1 && all.get(0).isRedelivered() ? all.subList(0, 1) : all;
-        return new Poll(Assignment.of(messages, ending ->
-            end(partitionId, ending instanceof Assignment.Split ? messages.size() : alone - 1, ending.recheck())), found.recheck());
+        return new Poll(Assignment.of(messages, ending -> end(partitionId, messages, ending)), found.recheck());
     }
 
     /** Leaves the transaction open if it has found messages. Empty if they must be leased. */
@@ -64,10 +73,11 @@ final class LockingSource implements MessageSource {
         return found;
     }
 
-    private void end(long partitionId, int leftAlone, Recheck recheck) {
-        if (leftAlone > 0 && recheck.equals(Recheck.NOW)) {
-            repeatedAlone.put(partitionId, leftAlone);
+    private void end(long partitionId, List<HeldMessage> messages, Ending ending) {
+        if (ending instanceof Assignment.Split) {
+            repeatedAlone.put(partitionId,
+                new Offsets(messages.get(0).message().offset(), messages.get(messages.size() - 1).message().offset()));
         }
-        queue.release(partitionId, recheck);
+        queue.release(partitionId, ending.recheck());
     }
 }

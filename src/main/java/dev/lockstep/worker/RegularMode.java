@@ -111,7 +111,7 @@ public class RegularMode {
     private boolean settle(Lease lease, HandlerCall call, Disposition disposition) {
         if (call.isLeaseLost()) {
             lease.releases().awaitRedelivery(call.held());
-            call.reportAbandoned(disposition, "the lease is lost");
+            call.reportLeaseLost(disposition);
             return false;
         }
         if (disposition.action() == Action.ABANDON) {
@@ -133,7 +133,11 @@ public class RegularMode {
                 return settle(lease, call, uncounted.judge(call, call.dispositionOfStep(e)));
             }
             lease.redeliver();
-            call.reportAbandoned(disposition, isLost ? "the lease is lost" : Disposition.text(e));
+            if (isLost) {
+                call.reportLeaseLost(disposition);
+            } else {
+                call.reportAbandoned(disposition, Disposition.text(e));
+            }
             return false;
         }
     }

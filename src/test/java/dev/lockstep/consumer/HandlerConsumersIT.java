@@ -33,6 +33,17 @@ class HandlerConsumersIT implements FullContract, ContainerCases {
     }
 
     @Test
+    void theMessagesOfAFailedListStayAloneBehindARetry() {
+        variants().with(Trait.LISTS, Trait.ORDERED).each(run -> {
+            run.startWithLists().push("ok", "throw | ok", "ok", "throw | ok", "ok").assertCommitted("0@1", "1@2", "2@1", "3@2", "4@1");
+            assertEquals(List.of("0@1", "1@1", "0@1", "1@1", "1@2", "2@1", "3@1", "3@2", "4@1"), run.calls());
+            run.push("ok", "ok").awaitSettled();
+            assertEquals(1, run.database.number("select count(distinct writer) from public.consumer_row where run = ? and job > 4",
+                run.id));
+        });
+    }
+
+    @Test
     void anUnreadablePayloadCostsOnlyItsOwnMessageOfAList() {
         variants().with(Trait.LISTS).each(run -> {
             Step step = new Step();

@@ -148,6 +148,15 @@ class HandlerWorkQueuesIT {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"once", "onceNow"})
+    void ofEqualMarkersInAListOnlyTheFirstIsApplied(String marker) {
+        use("quiet-lists");
+        String marked = insert + marker + ":" + word + "|completed";
+        push("named", List.of(marked, marked, marked, insert + "completed"));
+        assertEquals(List.of("1", "1"), awaitAttempts(2));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"Default", "named"})
     void aListArchivesAndCountsEachOfItsMessages(String partition) {
         use("quiet-lists");

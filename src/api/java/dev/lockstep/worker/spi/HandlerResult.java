@@ -58,7 +58,7 @@ public record HandlerResult(Kind kind, Duration delay, String reason) {
      * @throws IllegalArgumentException if the delay is negative or longer
      */
     public static HandlerResult snooze(Duration delay) {
-        return new HandlerResult(Kind.ABANDON, requireDelay(delay), "snoozed");
+        return new HandlerResult(Kind.ABANDON, requireDelay(delay, "worker_snooze"), "snoozed");
     }
 
     /** Whether this is a result of {@link #snooze}. */
@@ -68,8 +68,13 @@ public record HandlerResult(Kind kind, Duration delay, String reason) {
 
     /** @throws IllegalArgumentException if the delay is null, negative or longer than {@value #MAX_DELAY_MILLIS} ms */
     public static Duration requireDelay(Duration delay) {
+        return requireDelay(delay, "worker_retry");
+    }
+
+    private static Duration requireDelay(Duration delay, String operation) {
         if (delay == null || delay.isNegative() || delay.compareTo(Duration.ofMillis(MAX_DELAY_MILLIS)) > 0) {
-            throw new IllegalArgumentException("invalid_input in worker_retry: a delay is 0 to " + MAX_DELAY_MILLIS + " ms, not " + delay);
+            throw new IllegalArgumentException("invalid_input in " + operation + ": a delay is 0 to " + MAX_DELAY_MILLIS + " ms, not "
+                + delay);
         }
         return delay;
     }
