@@ -131,7 +131,12 @@ class TwoNodesIT {
                     popped.join().forEach(message -> delivered.add(message.get("data").asText()));
                 }
             }
-            assertEquals(notCancelled, delivered);
+            // a pop that times out while it claims puts its message back
+            Awaitility.await().atMost(Duration.ofSeconds(30)).pollInSameThread().until(() -> {
+                delivered.addAll(consumer.rest("g", ""));
+                return delivered.size() >= notCancelled.size();
+            });
+            assertEquals(notCancelled.stream().sorted().toList(), delivered.stream().sorted().toList());
             assertEquals(notCancelled, consumer.rest("later", ""));
         }
     }
