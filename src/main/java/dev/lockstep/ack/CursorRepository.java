@@ -63,13 +63,13 @@ public class CursorRepository extends PipelineRepository {
     private static final String FOUND = """
         select a.partition_id, a.consumer_group, a.transaction_id, m.message_offset,
             exists (select from lockstep.dead_letter d where d.partition_id = a.partition_id and d.message_offset = m.message_offset
-                and d.consumer_group = a.consumer_group and d.message_offset >= 0) as is_dead_letter,
+                and d.consumer_group = a.consumer_group and d.message_offset >= 0 offset 0) as is_dead_letter,
             m.only_group is not null as only_group%s
         from unnest(?, ?, ?%s) as a (partition_id, consumer_group, transaction_id%s)
         cross join lateral (
             select s.message_offset, s.encrypted, s.payload, s.message_id, s.only_group, s.expires_at
             from lockstep.message s
-            where %s and (s.only_group is null or s.only_group = a.consumer_group)) m%s
+            where %s and (s.only_group is null or s.only_group = a.consumer_group) offset 0) m%s
         order by m.message_offset""";
     private static final String ACKED = TransactionIds.same("s", "a.partition_id", "a.transaction_id");
     private static final String MESSAGES = FOUND.formatted("", "", "", ACKED, "");
@@ -85,7 +85,7 @@ public class CursorRepository extends PipelineRepository {
         left join lateral (
             select q.tenant, q.name as queue, p.name as partition
             from %s p
-            join lockstep.queue q on q.id = p.queue_id
+            cross join lateral (select tenant, name from lockstep.queue where id = p.queue_id offset 0) q
             where a.may_fail and m.encrypted) place on true""".formatted(Newest.of("lockstep.partition", "id", "a.partition_id")));
 
     private record FoundRow(MessageKey key, FoundMessage message) {

@@ -40,12 +40,13 @@ public class DeadLetterWriteRepository extends PipelineRepository {
             case when a.error is null or w.is_of_pop then coalesce(o.detail, f.detail) else w.detail end, a.skip_reason, a.retry_count
         from (select ?::boolean as is_of_pop, ?::text as detail) w
         cross join unnest(?, ?, ?, ?, ?, ?, ?) as a (partition_id, message_offset, consumer_group, error, skip_reason, retry_count, payload)
-        join lockstep.message m on m.partition_id = a.partition_id and m.message_offset = a.message_offset
+        cross join lateral (
+            select * from lockstep.message where partition_id = a.partition_id and message_offset = a.message_offset offset 0) m
         cross join lateral %1$s p
-        left join lockstep.failed_attempt f on f.partition_id = a.partition_id and f.consumer_group = a.consumer_group
-            and f.message_offset = a.message_offset
-        left join lockstep.failed_attempt l on l.partition_id = a.partition_id and l.consumer_group = a.consumer_group
-            and a.message_offset = any (l.later_offsets)
+        left join lateral (select * from lockstep.failed_attempt where partition_id = a.partition_id
+            and consumer_group = a.consumer_group and message_offset = a.message_offset offset 0) f on true
+        left join lateral (select * from lockstep.failed_attempt where partition_id = a.partition_id
+            and consumer_group = a.consumer_group and a.message_offset = any (later_offsets) offset 0) l on true
         left join lateral (select o.error, o.detail from lockstep.open_message o where o.partition_id = a.partition_id
             and o.consumer_group = a.consumer_group and o.message_offset = a.message_offset offset 0) o on true
         order by m.partition_id, m.message_offset, a.consumer_group collate "C"

@@ -48,7 +48,7 @@ public final class OpenMessageRepository {
 
     private static final String FACTS = """
         select a.partition_id, a.consumer_group, a.transaction_id, a.message_offset, c.scanned is not null and %s as is_settled,
-            (select q.max_leased > 0 or q.ordered from %s p join lockstep.queue q on q.id = p.queue_id) as is_limited
+            (select (select q.max_leased > 0 or q.ordered from lockstep.queue q where q.id = p.queue_id) from %s p) as is_limited
         from %s cross join lateral %s c""".formatted(SharedCursors.hasSettled("c", "a"),
             Newest.of("lockstep.partition", "id", "a.partition_id"), ACKED, Cursors.NEWEST);
 

@@ -51,7 +51,7 @@ public class CandidateRepository extends PipelineRepository {
         from (%s) as a (consumer_group, partition_id)
         cross join lateral %s newest
         join lockstep.cursor c on c.ctid = newest.place
-        order by c.partition_id
+        order by a.partition_id
         for no key update of c skip locked""";
 
     /**
@@ -129,7 +129,8 @@ public class CandidateRepository extends PipelineRepository {
         cross join lateral %s p
         cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
         left join lateral %s c on true
-        left join lockstep.consumer_group g on g.queue_id = p.queue_id and g.name = a.consumer_group
+        left join lateral (select * from lockstep.consumer_group where queue_id = p.queue_id and name = a.consumer_group offset 0) g
+            on true
         cross join lateral (
             select make_interval(secs => least(q.delayed_processing, 3155760000)) as delay,
                    make_interval(secs => least(q.window_buffer, 3155760000)) as quiet) d

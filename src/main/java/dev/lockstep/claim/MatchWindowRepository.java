@@ -21,8 +21,8 @@ public class MatchWindowRepository extends PipelineRepository {
         cross join unnest(?) as a (message_offset)
         left join lateral (
             select * from lockstep.message where partition_id = w.partition_id and message_offset = a.message_offset offset 0) m on true
-        left join lockstep.failed_attempt f on f.partition_id = w.partition_id and f.consumer_group = w.consumer_group
-            and f.message_offset = a.message_offset
+        left join lateral (select * from lockstep.failed_attempt where partition_id = w.partition_id
+            and consumer_group = w.consumer_group and message_offset = a.message_offset offset 0) f on true
         where m.message_id is null or %s"""
         .formatted(ExpiryRepository.hasExpired("statement_timestamp()", ExpiryRepository.headerOn("w.partition_id", "w.consumer_group")));
 

@@ -37,7 +37,7 @@ public final class CursorLockRepository {
         from unnest(?, ?) as a (partition_id, consumer_group)
         cross join lateral %s newest
         join lockstep.cursor c on c.ctid = newest.place
-        order by c.partition_id, c.consumer_group
+        order by a.partition_id, a.consumer_group collate "C"
         for no key update of c skip locked""".formatted(Cursors.PLACE);
 
     /** Locks cursors by partition id, and cursors by queue and partition name, in one order. */

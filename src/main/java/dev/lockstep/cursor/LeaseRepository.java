@@ -23,15 +23,16 @@ import org.jspecify.annotations.Nullable;
 public class LeaseRepository extends PipelineRepository {
     private static final String LEASED = """
         select c.partition_id, c.consumer_group, c.lease_until
-        from lockstep.cursor c join lockstep.partition p on p.id = c.partition_id join lockstep.queue q on q.id = p.queue_id
-        where c.partition_id = any (?) and c.lease_id = ? and q.tenant = ? and c.lease_until > statement_timestamp()
-        """;
+        from lockstep.cursor c
+        where c.partition_id = any (?) and c.lease_id = ? and c.lease_until > statement_timestamp()
+          and (select (select q.tenant from lockstep.queue q where q.id = p.queue_id) from %s p) = ?
+        """.formatted(Newest.narrow("lockstep.partition", "id", "c.partition_id", "queue_id"));
 
     private static final String LEASED_OPEN = """
         select o.partition_id, o.message_offset
         from (select * from lockstep.open_message where uuid_hash(lease_id) = uuid_hash(?::uuid) and lease_id = ? offset 0) o
         cross join lateral %s p
-        join lockstep.queue q on q.id = p.queue_id
+        cross join lateral (select tenant from lockstep.queue where id = p.queue_id offset 0) q
         where o.partition_id = any (?) and q.tenant = ? and o.due_at > statement_timestamp()"""
         .formatted(Newest.narrow("lockstep.partition", "id", "o.partition_id", "queue_id"));
     /** Skips the cursors that an ack in SQL holds, see {@link LongLockRepository}. */

@@ -4,13 +4,13 @@ import dev.lockstep.group.SharedCursors;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.Planner;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.step.Push;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +29,9 @@ public final class OpenMessageWriteRepository {
     /** Whether {@code o} is the open message that {@code a} names. */
     public static final String SAME =
         "o.partition_id = a.partition_id and o.consumer_group = a.consumer_group and o.message_offset = a.message_offset";
+    /** The same for a join. */
+    private static final String JOINED = Planner.lookUp("o.partition_id", "a.partition_id")
+        + " and o.consumer_group = a.consumer_group and o.message_offset = a.message_offset";
     private static final long CENTURY_MILLIS = LeaseId.MAX_SECONDS * 1000;
 
     private static final String OPEN = """
@@ -69,16 +72,7 @@ public final class OpenMessageWriteRepository {
     private static final String CLOSE = """
         delete from lockstep.open_message o
         using unnest(?, ?, ?, ?) as a (partition_id, consumer_group, message_offset, token)
-        where %s and o.lease_id is not distinct from a.token""".formatted(SAME);
-
-    /**
-     * The same without a join. If the table was almost empty when a connection planned that join, it reads all open messages each time.
-     * The offsets are sorted, so {@code width_bucket} finds the position of one.
-     */
-    private static final String CLOSE_OF_ONE_CURSOR = """
-        delete from lockstep.open_message
-        where partition_id = ? and consumer_group = ? and message_offset between ? and ? and message_offset = any (?)
-          and lease_id is not distinct from (?::uuid[])[width_bucket(message_offset, ?::bigint[])]""";
+        where %s and o.lease_id is not distinct from a.token""".formatted(JOINED);
 
     private static final String GIVE_BACK = """
         update lockstep.open_message o
@@ -88,7 +82,7 @@ public final class OpenMessageWriteRepository {
             failed_at = case when a.failed or a.error is not null then a.now else o.failed_at end
         from (select *, statement_timestamp() as now, statement_timestamp() + millis::float8 * interval '1 millisecond' as due_at
               from unnest(?, ?, ?, ?, ?, ?) as i (partition_id, consumer_group, message_offset, failed, millis, error) offset 0) a
-        where %s""".formatted(SAME);
+        where %s""".formatted(JOINED);
 
     /** Unless a seek has moved the group since. */
     private static final String REOPEN = """
@@ -109,22 +103,23 @@ public final class OpenMessageWriteRepository {
             cross join lateral (select * from lockstep.open_message o
                                 where uuid_hash(o.lease_id) = uuid_hash(k.token) and o.lease_id = k.token offset 0) o
             where o.partition_id = k.partition_id and o.due_at > statement_timestamp() and exists (
-                select from %2$s p join lockstep.queue q on q.id = p.queue_id where q.tenant = coalesce(?::uuid, q.tenant) offset 0)),
+                select from %2$s p cross join lateral (select tenant from lockstep.queue where id = p.queue_id offset 0) q
+                where q.tenant = coalesce(?::uuid, q.tenant) offset 0)),
         free as materialized (
             select a.* from leased a
             cross join lateral (select from lockstep.open_message o where %1$s and o.lease_id = ? for update skip locked) o),
-        extended as (update lockstep.open_message o set due_at = a.until from free a where %1$s)
+        extended as (update lockstep.open_message o set due_at = a.until from free a where %3$s)
         select min(until) as until
         from (select partition_id, until from free
               union all
               (select partition_id, due_at from leased except all select partition_id, due_at from free)) ends
         group by partition_id"""
-        .formatted(SAME, Newest.of("lockstep.partition", "id", "k.partition_id"));
+        .formatted(SAME, Newest.of("lockstep.partition", "id", "k.partition_id"), JOINED);
 
     private static final String END_LEASES = """
         update lockstep.open_message set lease_id = null, due_at = statement_timestamp()
-        where partition_id = ? and consumer_group = ? and due_at > statement_timestamp() and (lease_id is not null) = ? and attempts > 0
-          and message_offset between ? and ?""";
+        where partition_id = ? and consumer_group = ? and (due_at > statement_timestamp()) is true and (lease_id is not null) = ?
+          and attempts > 0 and message_offset between ? and ?""";
 
     /** Skips messages that are being settled. */
     private static final String END_EXPIRED = """
@@ -134,7 +129,7 @@ public final class OpenMessageWriteRepository {
             cross join lateral (select o.partition_id, o.consumer_group, o.message_offset from lockstep.open_message o
                                 where %s and o.due_at between c.next_due and statement_timestamp() for update skip locked) o)
         update lockstep.open_message o set lease_id = null, expiries = coalesce(o.expiries, 0) + o.alone::int from expired a where %s"""
-        .formatted(Cursors.narrow("next_due"), SharedCursors.inLane("a", SharedCursors.LEASED), SAME);
+        .formatted(Cursors.narrow("next_due"), SharedCursors.inLane("a", SharedCursors.LEASED), JOINED);
 
     /** No open message is due before {@code next_due}, so without a delay these come first again. */
     private static final String RELEASE = """
@@ -153,11 +148,11 @@ public final class OpenMessageWriteRepository {
               from lockstep.open_message w
               join lockstep.message m on m.partition_id = w.partition_id and m.message_offset = w.message_offset
               where w.partition_id = ? and w.consumer_group = ? offset 0) a
-        where %s and o.attempts = 0 and o.lease_id is null""".formatted(SAME);
+        where %s and o.attempts = 0 and o.lease_id is null""".formatted(JOINED);
 
     private static final String DROP = """
         delete from lockstep.open_message o using unnest(?, ?) as a (partition_id, consumer_group)
-        where o.partition_id = a.partition_id and o.consumer_group = a.consumer_group""";
+        where %s and o.consumer_group = a.consumer_group""".formatted(Planner.lookUp("o.partition_id", "a.partition_id"));
 
     /**
      * A message that a pop opens or leases.
@@ -230,13 +225,6 @@ public final class OpenMessageWriteRepository {
 
     /** Adds the statement that settles messages, and forgets their attempts. It counts those that still have their lease, or still none. */
     public static Rows<Void> close(Pipeline pipeline, List<Closed> all) {
-        if (all.size() > 1 && all.stream().allMatch(one -> one.cursor().equals(all.get(0).cursor()))) {
-            List<Closed> sorted = all.stream().sorted(Comparator.comparingLong(Closed::offset)).toList();
-            Closed first = sorted.get(0);
-            SqlArray offsets = SqlArray.bigints(sorted, Closed::offset);
-            return pipeline.update(CLOSE_OF_ONE_CURSOR, first.cursor().partitionId(), first.cursor().group(), first.offset(),
-                sorted.get(sorted.size() - 1).offset(), offsets, SqlArray.uuids(sorted, Closed::token), offsets);
-        }
         return all.isEmpty() ? Rows.none() : pipeline.update(CLOSE, SqlArray.bigints(all, one -> one.cursor().partitionId()),
             SqlArray.texts(all, one -> one.cursor().group()), SqlArray.bigints(all, Closed::offset), SqlArray.uuids(all, Closed::token));
     }

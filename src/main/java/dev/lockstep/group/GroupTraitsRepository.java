@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 public class GroupTraitsRepository extends PipelineRepository {
     private static final String FIND = """
         select g.queue_id is not null as registered, g.conflation, g.message_filter
-        from lockstep.queue q left join lockstep.consumer_group g on g.queue_id = q.id and g.name = ?
+        from lockstep.queue q
+        left join lateral (select * from lockstep.consumer_group where queue_id = q.id and name = ? offset 0) g on true
         where q.tenant = ? and q.name = ?""";
 
     /** What a registration says of deliveries. The filter has its stored form. */

@@ -7,6 +7,7 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Planner;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.json.CallMemory;
@@ -141,7 +142,8 @@ public class KvRepository extends PipelineRepository {
                for update skip locked)
         delete from lockstep.kv
          using due
-         where kv.tenant = due.tenant and kv.namespace = due.namespace and kv.key = due.key""";
+         where %s and kv.namespace = due.namespace and kv.key = due.key"""
+        .formatted(Planner.lookUp("kv.tenant", "due.tenant"));
 
     private static final int MAX_BYTES_OF_CHARACTER = 4;
     /** Longer than any key, and behind all of them. */

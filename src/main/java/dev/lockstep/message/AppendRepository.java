@@ -65,7 +65,7 @@ final class AppendRepository {
         insert into lockstep.retention_due (partition_id, due_at)
         select p.id, clock_timestamp() + r.age
         from lockstep.partition p
-        join lockstep.queue q on q.id = p.queue_id
+        cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
         cross join lateral (select lockstep.retention_age(
             q.retention_enabled, q.retention_seconds, q.completed_retention_seconds, q.max_wait_time_seconds) as age) r
         where p.id = any (?) and r.age is not null

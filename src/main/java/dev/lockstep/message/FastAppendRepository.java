@@ -49,7 +49,8 @@ public class FastAppendRepository extends PipelineRepository {
         select pg_advisory_xact_lock(hashtextextended('lockstep.partition', p.id))
         from lockstep.queue q cross join lateral %s p
         where q.tenant = ? and q.name = ?
-            and not exists (select from lockstep.partition f where f.id = p.id and f.era >= p.era for no key update skip locked)"""
+            and not exists (select from lockstep.partition f where f.id = p.id and f.era >= p.era
+                            order by f.era desc for no key update skip locked)"""
         .formatted(Newest.narrow("lockstep.partition", "queue_id, name", "q.id, ?", "id", "era"));
 
     @Inject

@@ -2,6 +2,7 @@ package dev.lockstep.message;
 
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Planner;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -28,14 +29,16 @@ public class MessageRemovalRepository extends PipelineRepository {
         set log_start = case when p.swept_end <= a.log_start then a.log_start else coalesce((select m.message_offset from lockstep.message m
             where m.partition_id = a.id and m.message_offset >= a.log_start order by m.message_offset limit 1), p.next_offset) end
         from unnest(?, ?) as a (id, log_start)
-        where p.id = a.id""";
+        where %s"""
+        .formatted(Planner.lookUp("p.id", "a.id"));
 
     private static final String DROP = "delete from lockstep.partition where id = any (?)";
 
     private static final String DELETE_MESSAGES = """
         delete from lockstep.message m
         using (select partition_id, message_offset from lockstep.message where partition_id = any (?) limit ?) gone
-        where m.partition_id = gone.partition_id and m.message_offset = gone.message_offset""";
+        where %s and m.message_offset = gone.message_offset"""
+        .formatted(Planner.lookUp("m.partition_id", "gone.partition_id"));
 
     /** Adds the statement that deletes a range of messages of each partition. */
     public static Rows<Void> delete(Pipeline pipeline, SqlArray partitionIds, SqlArray from, SqlArray until) {

@@ -70,7 +70,7 @@ public class MessageRepository extends PipelineRepository {
     /** Locks those partitions of a push that exist and that no other transaction has locked. */
     private static final String LOCK_FREE_PARTITIONS = WANTED + """
         from wanted a join lockstep.partition p on p.ctid = a.place
-        order by p.id
+        order by a.id
         for no key update of p skip locked""";
 
     private static final String CREATE_PARTITIONS = "select lockstep.create_partitions(?, ?, ?)";

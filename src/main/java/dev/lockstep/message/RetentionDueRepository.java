@@ -2,6 +2,7 @@ package dev.lockstep.message;
 
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Planner;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.queue.RemovalChanged;
@@ -35,13 +36,15 @@ public class RetentionDueRepository extends PipelineRepository {
                  else n.now + least(greatest((o.age - make_interval(secs => a.read_s)) / 8, n.pause), interval '10 minutes') end),
             n.now + n.pause) as next_at
             offset 0) f
-        where d.partition_id = a.partition_id""";
+        where %s"""
+        .formatted(Planner.lookUp("d.partition_id", "a.partition_id"));
 
     private static final String REVISIT = """
         update lockstep.retention_due d set revisit_from = a.first, due_at = a.due_at
         from (select ?::bigint as partition_id, ?::bigint as first,
                   statement_timestamp() + ? * interval '1 millisecond' as due_at offset 0) a
-        where d.partition_id = a.partition_id""";
+        where %s"""
+        .formatted(Planner.lookUp("d.partition_id", "a.partition_id"));
 
     /** A push that adds a partition again at this moment waits for this transaction's lock. */
     private static final String CHECK_NEVER = "delete from lockstep.retention_due where partition_id = any (?)";

@@ -23,8 +23,11 @@ public class TenantLimitRepository {
         select (select count(*) from made) as made,
             case when exists (select from made) then (select count(*) from (%s limit ?) t) else 0 end as others""";
     private static final String QUEUES = "select 1 from lockstep.queue where tenant = ?";
-    private static final String GROUPS =
-        "select 1 from lockstep.queue q join lockstep.consumer_group g on g.queue_id = q.id where q.tenant = ?";
+    /** With an equality, the index that begins with the name would have that order too, and be read whole for each queue. */
+    private static final String GROUPS = """
+        select 1 from lockstep.queue q
+        cross join lateral (select from lockstep.consumer_group g where g.queue_id >= q.id and g.queue_id <= q.id order by g.queue_id, g.name offset 0) g
+        where q.tenant = ?""";
 
     @Inject
     private Settings settings;

@@ -63,7 +63,8 @@ public class ReadinessRepository extends PipelineRepository {
     private static final String QUEUES = """
         select q.id, q.name, q.priority, ? or g.queue_id is not null or ? and %s as registered, clock_timestamp() as now,
           g.conflation, g.message_filter is not null as filtered
-        from lockstep.queue q left join lockstep.consumer_group g on g.queue_id = q.id and g.name = ?
+        from lockstep.queue q
+        left join lateral (select * from lockstep.consumer_group where queue_id = q.id and name = ? offset 0) g on true
         where q.tenant = ?""".formatted(GrouplessRepository.IS_REGISTERED);
     private static final String QUEUE = QUEUES + " and q.name = ?";
     private static final String DISCOVERED_QUEUES = QUEUES + " and (? = '' or q.namespace = ?) and (? = '' or q.task = ?)";
@@ -77,7 +78,8 @@ public class ReadinessRepository extends PipelineRepository {
             s.partitions, s.last_name, s.ids, s.waits, s.served, s.shared_id, s.blocking
         from unnest(?, ?, ?, ?) with ordinality as a (queue_id, consumer_group, from_name, most, place)
         cross join lateral (select * from lockstep.queue where id = a.queue_id offset 0) q
-        left join lockstep.consumer_group g on g.queue_id = a.queue_id and g.name = a.consumer_group
+        left join lateral (select * from lockstep.consumer_group where queue_id = a.queue_id and name = a.consumer_group offset 0) g
+            on true
         cross join lateral (
             select count(*) as partitions, max(r.name) as last_name,
                 max(r.id) filter (where not r.ordered and r.name = 'Default') as shared_id,

@@ -12,6 +12,7 @@ import dev.lockstep.message.MessageRemovalRepository;
 import dev.lockstep.platform.database.ConcurrentChangeException;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Planner;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.queue.LimitsEnded;
@@ -36,8 +37,9 @@ public class QueueDeletionRepository extends PipelineRepository {
     // in the order that all writers share, so that calls that hold a lease finish first
     private static final String LOCK_CURSORS = """
         select c.partition_id, c.consumer_group
-        from lockstep.queue q join lockstep.partition p on p.queue_id = q.id join lockstep.cursor c on c.partition_id = p.id
-        where q.tenant = ? and q.name = ?
+        from lockstep.cursor c
+        where c.partition_id = any (array(
+            select p.id from lockstep.partition p where p.queue_id = (select id from lockstep.queue where tenant = ? and name = ?)))
         order by c.partition_id, c.consumer_group
         for update of c""";
 
@@ -49,9 +51,9 @@ public class QueueDeletionRepository extends PipelineRepository {
     // last: once they are locked, no push is under way
     private static final String LOCK_PARTITIONS = """
         select p.id
-        from lockstep.queue q join lockstep.partition p on p.queue_id = q.id
-        where q.tenant = ? and q.name = ?
-        order by p.id
+        from lockstep.partition p
+        where p.queue_id = (select id from lockstep.queue where tenant = ? and name = ?)
+        order by p.id + 0
         for update of p""";
 
     // against the order, so it must not wait
@@ -65,7 +67,8 @@ public class QueueDeletionRepository extends PipelineRepository {
     private static final String DELETE_REMOVED_MESSAGES = """
         delete from lockstep.removed_message m
         using (select partition_id, message_offset from lockstep.removed_message where partition_id = any (?) limit ?) gone
-        where m.partition_id = gone.partition_id and m.message_offset = gone.message_offset""";
+        where %s and m.message_offset = gone.message_offset"""
+        .formatted(Planner.lookUp("m.partition_id", "gone.partition_id"));
 
     @Inject
     private QueueRepository queues;

@@ -4,6 +4,7 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Planner;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -71,13 +72,15 @@ public class RemovedMessageRepository extends PipelineRepository {
     private static final String DELETE = """
         delete from lockstep.removed_message r
         using unnest(?, ?) as a (partition_id, message_offset)
-        where r.partition_id = a.partition_id and r.message_offset = a.message_offset""";
+        where %s and r.message_offset = a.message_offset"""
+        .formatted(Planner.lookUp("r.partition_id", "a.partition_id"));
 
     private static final String POSTPONE = """
         update lockstep.removed_message r
         set due_at = a.due_at
         from unnest(?, ?, ?) as a (partition_id, message_offset, due_at)
-        where r.partition_id = a.partition_id and r.message_offset = a.message_offset""";
+        where %s and r.message_offset = a.message_offset"""
+        .formatted(Planner.lookUp("r.partition_id", "a.partition_id"));
 
     private record Due(long partitionId, long offset, Instant endsAt, boolean hasEnded) {
     }

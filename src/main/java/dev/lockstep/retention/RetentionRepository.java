@@ -47,7 +47,7 @@ public class RetentionRepository extends PipelineRepository {
             for update skip locked),
         locked as materialized (
             select p.id from lockstep.partition p
-            where p.id in (select partition_id from due)
+            where p.id = any (array(select partition_id from due))
             order by p.id
             for update skip locked)
         select d.partition_id, l.id is not null as is_locked, exists (select from lockstep.partition p where p.id = d.partition_id) as is_present
@@ -85,9 +85,9 @@ public class RetentionRepository extends PipelineRepository {
                 as first_open,
             least((select min(c.lease_start) from lockstep.cursor c where c.partition_id = p.id and c.lease_until > n.now),
                 (select min(o.message_offset) from lockstep.open_message o
-                 where o.partition_id = p.id and o.lease_id is not null and o.due_at > n.now)) as leased_from
+                 where o.partition_id = p.id and o.lease_id is not null and (o.due_at > n.now) is true)) as leased_from
         from lockstep.partition p
-        join lockstep.queue q on q.id = p.queue_id
+        cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
         cross join (select clock_timestamp() as now) n
         where p.id = any (?)
         order by p.id""".formatted(firstYoung("retention_seconds"), firstYoung("completed_retention_seconds"),

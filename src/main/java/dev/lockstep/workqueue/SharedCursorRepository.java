@@ -115,11 +115,12 @@ public class SharedCursorRepository extends PipelineRepository {
             FROM_LOG.formatted(Source.RANKED, HandOutDecision.USUAL_PRIORITY, MESSAGE),
             FROM_LOG.formatted(Source.NEXT, HandOutDecision.USUAL_PRIORITY, MESSAGE), ExpiryRepository.header("q.id", "a.consumer_group"));
 
+    /** {@code is true} keeps PostgreSQL from searching all queues by the index of due times. */
     private static final String CHOSEN_DUE = """
         select i.* from (select a.*, ?::timestamptz as now, %s from %s) s cross join unnest(?) wanted (message_offset)
         cross join lateral (%s) i""".formatted(EXPIRY_HEADER, WANTED, FROM_OPEN.formatted("""
             (select * from lockstep.open_message o where o.partition_id = s.partition_id and o.consumer_group = s.consumer_group
-             and o.message_offset = wanted.message_offset and o.lease_id is null and o.due_at <= s.now offset 0)"""));
+             and o.message_offset = wanted.message_offset and o.lease_id is null and (o.due_at <= s.now) is true offset 0)"""));
 
     /** The open message with the lowest offset that retention has not removed, due or not. */
     private static final String FIRST_OPEN = """

@@ -3,6 +3,7 @@ package dev.lockstep.platform.idempotency;
 import dev.lockstep.platform.database.DatabaseException;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Planner;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Collection;
@@ -31,7 +32,8 @@ public class KeptResponseRepository extends PipelineRepository {
         with due as materialized (
             select tenant, key from lockstep.kept_response where expires_at <= statement_timestamp()
             order by expires_at offset ? limit ? for update skip locked)
-        delete from lockstep.kept_response r using due where r.tenant = due.tenant and r.key = due.key""";
+        delete from lockstep.kept_response r using due where %s and r.key = due.key"""
+        .formatted(Planner.lookUp("r.tenant", "due.tenant"));
 
     /** Parameters are a tenant and the most rows to delete. */
     public static final String PURGE_KEPT_RESPONSES = """

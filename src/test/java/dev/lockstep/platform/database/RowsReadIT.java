@@ -1,5 +1,6 @@
 package dev.lockstep.platform.database;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,6 +25,7 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -38,18 +40,40 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany {
     private static TestDatabase database;
     private static ServerProcess server;
     private static Broker broker;
+    private static Connection withoutSamples;
 
     @BeforeAll
-    static void start() {
+    static void start() throws SQLException {
         database = TestDatabase.create("rows-read");
         // what the statistics read would count too
         server = ServerProcess.named("rows-read").on(database).with("LOCKSTEP_METRICS_INTERVAL_S", "3600").start();
         broker = new Broker(server.http());
+        database.execute("""
+            do $$ declare name regclass; begin
+                for name in select oid from pg_class where relnamespace = 'lockstep'::regnamespace and relkind = 'r' loop
+                    execute format('alter table %s set (autovacuum_enabled = off)', name);
+                    commit;
+                end loop;
+            end $$""");
+        // the job that samples all queues once a minute would count too
+        withoutSamples = database.open();
+        withoutSamples.setAutoCommit(false);
+        try (Statement statement = withoutSamples.createStatement()) {
+            statement.execute("lock table lockstep.queue_sample in share mode");
+        }
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws SQLException {
+        withoutSamples.close();
         server.close();
+    }
+
+    /** The statistics that a vacuum leaves in an idle moment. PostgreSQL then expects one row, however large a table has become. */
+    @BeforeEach
+    void analyzeAsEmpty() {
+        database.execute("update pg_class set reltuples = 0, relpages = 50 "
+            + "where relnamespace = 'lockstep'::regnamespace and relkind in ('r', 'i')");
     }
 
     @Override
@@ -110,31 +134,27 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany {
         // periodic jobs sometimes read all queues; a call that did so would read 200,000 rows in this test
         long most = 100_000;
         passOn(10);
-        List.of("alter table lockstep.queue set (autovacuum_enabled = off)", "alter table lockstep.partition set (autovacuum_enabled = off)",
-            "insert into lockstep.queue (tenant, name, namespace, task) select tenant, 'many' || i, '', '' "
+        List.of("insert into lockstep.queue (tenant, name, namespace, task) select tenant, 'many' || i, '', '' "
                 + "from lockstep.queue, generate_series(1, 5000) i where name = 'in'",
             "insert into lockstep.partition (queue_id, name) select id, 'p' from lockstep.queue where name like 'many%'",
-            "alter table lockstep.message set (autovacuum_enabled = off)",
             "insert into lockstep.message (partition_id, message_offset, message_id, transaction_id, created_at, payload) "
                 + "select p.id, 1000000 + i, gen_random_uuid(), 'transaction-' || i, now(), '0' "
                 + "from lockstep.partition p join lockstep.queue q on q.id = p.queue_id and q.name in ('in', 'out'), "
                 + "generate_series(1, 5000) i",
-            "alter table lockstep.cursor set (autovacuum_enabled = off)",
             "insert into lockstep.cursor (partition_id, consumer_group, committed) select p.id, 'g', -1 "
                 + "from lockstep.partition p join lockstep.queue q on q.id = p.queue_id and q.name like 'many%'",
-            "alter table lockstep.kv set (autovacuum_enabled = off)", "alter table lockstep.timer set (autovacuum_enabled = off)",
+            "insert into lockstep.consumer_group (queue_id, name, mode, start_at) select id, 'g', 'all', now() "
+                + "from lockstep.queue where name like 'many%'",
             "insert into lockstep.kv (tenant, namespace, key, value, version, created_at, updated_at) "
                 + "select tenant, 'passed', 'many' || i, '1', i, now(), now() from lockstep.queue, generate_series(1, 5000) i where name = 'in'",
             "insert into lockstep.timer (tenant, queue_name, timer_key, partition_name, deliver_at, due_at, transaction_id, message_id, payload, "
                 + "created_at, updated_at) select tenant, 'later', 'many' || i, 'p', 'infinity', 'infinity', 't', gen_random_uuid(), '1', now(), now() "
-                + "from lockstep.queue, generate_series(1, 5000) i where name = 'in'").forEach(database::execute);
-        List<String> tables = List.of("queue", "partition", "cursor", "message", "kv", "timer");
+                + "from lockstep.queue, generate_series(1, 5000) i where name = 'in'").forEach(RowsReadIT::prepare);
+        List<String> tables = List.of("queue", "partition", "consumer_group", "cursor", "message", "kv", "timer");
         List<Long> before = tables.stream().map(RowsReadIT::read).toList();
         passOn(rounds);
         endSessions();
-        for (int i = 0; i < tables.size(); i++) {
-            assertFew(rounds, most, tables.get(i), before.get(i));
-        }
+        assertAll(IntStream.range(0, tables.size()).mapToObj(i -> () -> assertFew(rounds, most, tables.get(i), before.get(i))));
     }
 
     /** Statistics that say that a partition has about one message must not make calls read all of a large one. */
@@ -152,7 +172,7 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany {
             "insert into lockstep.message (partition_id, message_offset, message_id, transaction_id, created_at, payload) "
                 + "select p.id, 1000000 + i, gen_random_uuid(), 'transaction-' || i, now(), '0' "
                 + "from lockstep.partition p join lockstep.queue q on q.id = p.queue_id and q.name in ('in', 'out'), "
-                + "generate_series(1, 5000) i").forEach(database::execute);
+                + "generate_series(1, 5000) i").forEach(RowsReadIT::prepare);
         long before = read("message");
         passOn(rounds);
         endSessions();
@@ -238,7 +258,23 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany {
             taken = Broker.messages(broker.pop("in", "consumerGroup=g&subscriptionMode=all&batch=1"));
             assertEquals(200, broker.commit(new StepRequest().ack(taken.get(0)).push("out", "p", null, i).increment("passed", "n")
                 .put("passed", "last", i).gate("passed", run + "-" + i).timer("later", "t", 3_600_000)).status());
+            passOnTwo(i);
         }
+    }
+
+    /** A statement for several rows has another plan than that for one. */
+    private static void passOnTwo(int payload) {
+        assertEquals(201, broker.push(List.of(Broker.item("two", "p", null, payload), Broker.item("two", "q", null, payload))).status());
+        List<Map<String, Object>> acks = Broker.messages(broker.pop("two", "consumerGroup=g&subscriptionMode=all&batch=2&partitions=2"))
+            .stream().map(message -> Map.<String, Object>of("transactionId", message.get("transactionId"),
+                "partitionId", message.get("partitionId"), "leaseId", message.get("leaseId"), "status", "dlq")).toList();
+        assertEquals(List.of("true", "true"), broker.http().post("/api/v1/ack/batch", Map.of("consumerGroup", "g", "acknowledgments", acks))
+            .json().findValuesAsText("success"));
+    }
+
+    /** The statistics would mislead the joins of the test as well. */
+    private static void prepare(String sql) {
+        database.execute("set enable_nestloop = off; " + sql);
     }
 
     private static long read(String table) {

@@ -74,17 +74,25 @@ interface WhatLiesAround {
         assertEquals(List.of(4000L, (long) MANY), peek(queue, 7));
     }
 
+    /** The statistics know of no open message. */
     @Test
-    default void aBatchOfAcksReadsNoOtherLeaseAlthoughTheStatisticsKnowOfNone() {
-        String queue = leasedJobs(4);
-        broker().push(IntStream.range(0, 16).mapToObj(i -> Broker.item(queue, null, null, i)).toList());
-        StepRequest step = new StepRequest();
-        Broker.messages(broker().pop(queue, "batch=16")).forEach(step::ack);
-        // as after a vacuum in an idle moment
-        database().execute("update pg_class set reltuples = 0, relpages = 50 where relname like 'open_message%'");
+    default void callsOfAWorkQueueReadNoLeaseOfAnother() {
+        leasedJobs(4);
+        List<String> queues = List.of(jobs(4, 20), jobs(4, 2));
+        List<JsonNode> own = Broker.messages(broker().pop(queues.get(0), "batch=20"));
+        List<JsonNode> other = Broker.messages(broker().pop(queues.get(1), "batch=2"));
+        StepRequest ofOneQueue = new StepRequest();
+        own.subList(0, 16).forEach(ofOneQueue::ack);
 
-        assertCosts("open_message", ROWS, 16, 200, () -> assertTrue(broker().commit(step).json().get("success").asBoolean()));
-        database().execute("analyze lockstep.open_message");
+        assertCosts("open_message", ROWS, 16, 1000, () -> {
+            assertTrue(broker().commit(ofOneQueue).json().get("success").asBoolean());
+            assertTrue(broker().commit(new StepRequest().ack(own.get(16)).ack(other.get(0))).json().get("success").asBoolean());
+            assertTrue(post("/api/v1/lease/" + own.get(17).get("leaseId").asText() + "/extend", Map.of()).get("success").asBoolean());
+            assertTrue(broker().ack(own.get(17), "failed").json().at("/0/success").asBoolean());
+            assertTrue(broker().ack(own.get(18), "dlq").json().at("/0/success").asBoolean());
+            assertEquals(200, broker().pop(queues.get(0), "wait=true").status());
+            assertEquals(200, broker().http().delete("/api/v1/resources/queues/" + queues.get(1) + "/messages").status());
+        });
     }
 
     /** Up to 1000 are found by when they are due, more by their offsets. */
@@ -172,13 +180,18 @@ interface WhatLiesAround {
 
     /** A work queue whose messages are all leased. */
     private String leasedJobs(int priority) {
-        String queue = Broker.unique("jobs");
-        post("/api/v1/configure", Map.of("queue", queue, "options", Map.of("ordered", false, "leaseTime", 3600)));
-        broker().push(IntStream.range(0, MANY)
-            .mapToObj(i -> Map.<String, Object>of("queue", queue, "payload", i, "priority", priority)).toList());
+        String queue = jobs(priority, MANY);
         for (int leased = 0; leased < MANY; leased += 500) {
             assertEquals(500, Broker.messages(broker().pop(queue, "batch=500")).size());
         }
+        return queue;
+    }
+
+    private String jobs(int priority, int messages) {
+        String queue = Broker.unique("jobs");
+        post("/api/v1/configure", Map.of("queue", queue, "options", Map.of("ordered", false, "leaseTime", 3600)));
+        broker().push(IntStream.range(0, messages)
+            .mapToObj(i -> Map.<String, Object>of("queue", queue, "payload", i, "priority", priority)).toList());
         return queue;
     }
 
