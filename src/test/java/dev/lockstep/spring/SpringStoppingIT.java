@@ -198,7 +198,7 @@ class SpringStoppingIT extends OnSharedServer {
             assertEquals(0, gauge.value());
             queue.push(1, "transactionId", "m-1");
             try {
-                await().until(() -> gauge.value(TimeUnit.SECONDS) >= 2 && !output.linesWith("CompletableFuture.join").isEmpty());
+                await().until(() -> gauge.value(TimeUnit.SECONDS) >= 2 && !output.linesWith("LockSupport.park").isEmpty());
                 Object health = ReflectionTestUtils.invokeMethod(context.getBean("lockstepHealthIndicator"), "health");
                 Map<String, String> details = ReflectionTestUtils.invokeMethod(health, "getDetails");
                 assertEquals("UP", ReflectionTestUtils.invokeMethod(health, "getStatus").toString());
