@@ -91,7 +91,7 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
         if (call.isFinished()) {
             call = beginCall();
         }
-        call.attach(() -> Disconnection.force(own));
+        call.attach(new Disconnection(own));
         connection = own;
         isCommitAllowed = false;
         progress.acking();

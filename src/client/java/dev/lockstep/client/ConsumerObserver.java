@@ -6,7 +6,10 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Callbacks for the tracing, metrics and logging of a consumer. They run on the handler's threads, except for those of slow calls. */
+/**
+ * Callbacks for the tracing, metrics and logging of a consumer. They run on the handler's threads, except for those of slow and
+ * interrupted calls.
+ */
 @NullMarked
 public interface ConsumerObserver {
     /**
@@ -47,5 +50,11 @@ public interface ConsumerObserver {
     default void onSlowCall(List<ReceivedMessage> messages, Duration age, Throwable stack) {
         ConsumerContext.LOG.log(System.Logger.Level.WARNING, "The handler of queue " + messages.get(0).message().queue()
             + " has been running for " + age.toSeconds() + " s with message " + messages.get(0).message().transactionId(), stack);
+    }
+
+    /** Called when a stop has interrupted a call, whose messages are then redelivered. By default it logs a warning. */
+    default void onInterrupt(List<ReceivedMessage> messages) {
+        ConsumerContext.LOG.log(System.Logger.Level.WARNING, "The stop has interrupted the handler of queue "
+            + messages.get(0).message().queue() + " with message " + messages.get(0).message().transactionId());
     }
 }

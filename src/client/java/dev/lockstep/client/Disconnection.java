@@ -7,19 +7,17 @@ import org.jspecify.annotations.NullMarked;
 
 /** Ends a transaction whose own thread does not. */
 @NullMarked
-final class Disconnection {
-    private Disconnection() {
-    }
-
-    /** Cancels the running statement, breaks the connection, and frees its place in the pool. */
-    static void force(Connection connection) {
-        cancelStatement(connection);
+record Disconnection(Connection connection) implements RunningCall.Session {
+    /** Breaks the connection, and frees its place in the pool. */
+    @Override
+    public void disconnect() {
+        cancelStatement();
         try {
             connection.abort(Runnable::run);
             // only after the abort: a pool must not get a connection that the handler can still use
             connection.close();
         } catch (SQLException | RuntimeException e) {
-            ConsumerContext.LOG.log(Level.DEBUG, "The connection of a call that has timed out is closed already", e);
+            ConsumerContext.LOG.log(Level.DEBUG, "The connection of an interrupted call is closed already", e);
         }
     }
 
@@ -27,7 +25,8 @@ final class Disconnection {
      * PostgreSQL notices a closed connection only when its statement ends. JDBC cannot cancel a statement without a reference to it, so
      * this calls the driver's public API. The application brings the driver, hence the reflection.
      */
-    private static void cancelStatement(Connection connection) {
+    @Override
+    public void cancelStatement() {
         try {
             if (!connection.isClosed()) {
                 ClassLoader loader = connection.unwrap(Connection.class).getClass().getClassLoader();
@@ -35,7 +34,7 @@ final class Disconnection {
                 driver.getMethod("cancelQuery").invoke(connection.unwrap(driver));
             }
         } catch (SQLException | ReflectiveOperationException | RuntimeException e) {
-            ConsumerContext.LOG.log(Level.WARNING, "The SQL of a call that has timed out could not be cancelled", e);
+            ConsumerContext.LOG.log(Level.WARNING, "The SQL of an interrupted call could not be cancelled", e);
         }
     }
 }

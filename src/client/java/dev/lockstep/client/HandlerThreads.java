@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The threads that call a consumer's handler. This class starts and stops them, and replaces one whose call has timed out. */
 @NullMarked
 final class HandlerThreads {
-    /** After an interrupted stop, the time that finished calls get for their commit or ack. */
+    /** After an interrupted stop, the time that finished calls get for their commit or ack, and the others for their rollback. */
     private static final long SETTLING_MILLIS = 500;
 
     /** What the threads do. */
@@ -132,6 +132,7 @@ final class HandlerThreads {
         List<Slot> settling = slots.stream().filter(slot -> !slot.interruptCall()).toList();
         for (long millis = SETTLING_MILLIS; !hasEndedWithin(millis); millis = Long.MAX_VALUE) {
             settling.forEach(Slot::interruptThread);
+            slots.forEach(slot -> slot.call().filter(RunningCall::isAbandoned).ifPresent(RunningCall::disconnect));
         }
         return true;
     }

@@ -21,13 +21,25 @@ import org.jspecify.annotations.Nullable;
 final class RunningCall {
     static final String INTERRUPTED = "the call was interrupted, so its result does not count";
 
+    /** How another thread can end the call's transaction. */
+    interface Session {
+        Session NONE = new Session() { };
+
+        default void cancelStatement() {
+        }
+
+        /** Also cancels the statement. */
+        default void disconnect() {
+        }
+    }
+
     private final CallState state = new CallState();
     private final StopSignal signal = new StopSignal(state);
     private final ConsumerContext context;
     private final Assignment assignment;
     private final Function<TimeoutException, JsonNode> afterTimeout;
     private volatile List<Leased> messages;
-    private volatile Runnable endTransaction = () -> { };
+    private volatile Session session = Session.NONE;
     /** The call's age when the handler was entered. A wait for a connection is no fault of the message, so the timeout counts from here. */
     private volatile @Nullable Duration enteredAfter;
     private volatile boolean isOpen = true;
@@ -73,18 +85,22 @@ final class RunningCall {
         }
     }
 
-    /** Names what a timeout must do to end the call's transaction. */
-    void attach(Runnable action) throws InterruptedException {
-        endTransaction = action;
+    void attach(Session opened) throws InterruptedException {
+        session = opened;
         requireNotAbandoned();
     }
 
-    /** Must precede the return of the connection to its pool. It waits for a timeout that is closing the connection. */
-    void detach() {
-        state.unlessAbandoned(() -> {
-            endTransaction = () -> { };
-            return true;
-        });
+    /** Must precede the return of the connection to its pool. It waits for a thread that is using the session. */
+    synchronized void detach() {
+        session = Session.NONE;
+    }
+
+    synchronized void disconnect() {
+        session.disconnect();
+    }
+
+    private synchronized void cancelStatement() {
+        session.cancelStatement();
     }
 
     /** Returns whether the call's result counts. From here on it cannot be abandoned. */
@@ -95,6 +111,7 @@ final class RunningCall {
     /** Ends the watch, which also covers the commit and its callbacks. */
     void close() {
         isOpen = false;
+        detach();
         state.finish();
     }
 
@@ -126,10 +143,17 @@ final class RunningCall {
         state.askToStop();
     }
 
-    /** Abandons the call for a stop. Its own thread rolls back, and releases the messages. */
+    /** Abandons the call for a stop, and cancels its SQL. Its own thread rolls back, and releases the messages. */
     boolean interrupt() {
-        return state.abandon(() -> ConsumerContext.LOG.log(Level.INFO,
-            "The handler of " + messages.get(0).subject() + " is interrupted by the stop, and the message is released"));
+        if (!state.abandon(this::cancelStatement)) {
+            return false;
+        }
+        try {
+            context.subscription().observer().onInterrupt(received());
+        } catch (RuntimeException e) {
+            ConsumerContext.LOG.log(Level.WARNING, "The observer failed at the interrupt for " + messages.get(0).subject(), e);
+        }
+        return true;
     }
 
     /** Starts a successor, once, if the call has exceeded the timeout. */
@@ -153,7 +177,7 @@ final class RunningCall {
         boolean isAbandoned = state.abandon(() -> {
             isOpen = false;
             takeOver.run();
-            endTransaction.run();
+            disconnect();
         });
         return isAbandoned ? Optional.of(rest) : Optional.empty();
     }

@@ -86,7 +86,8 @@ final class TransactionalHandling implements Consumer.Handler {
             if (attempt instanceof Attempt.Committed committed) {
                 assignment.settled(committed.messages());
             } else if (attempt instanceof Attempt.ListFailed list) {
-                ConsumerContext.LOG.log(Level.DEBUG, "A list has failed, and its messages run one by one", list.failure());
+                ConsumerContext.LOG.log(list.failure() instanceof TransactionProgress.NotCompleted ? Level.DEBUG : Level.WARNING,
+                    "A list that begins with " + settlement.subject() + " has failed, and its messages run one by one", list.failure());
                 assignment.repeatEach(list.messages(), list.mayHaveCommitted());
             } else if (attempt instanceof Attempt.NotAcked notAcked) {
                 notAcked(notAcked.failure());

@@ -137,6 +137,13 @@ final class ListenerObserver implements ConsumerObserver {
             + " (transactionId " + message.transactionId() + ") of the queue " + message.queue()), stack);
     }
 
+    /** The client's own log may be gone by now: the JVM resets {@code java.util.logging} when its shutdown begins. */
+    @Override
+    public void onInterrupt(List<ReceivedMessage> messages) {
+        LOG.warn(oneLine("The shutdown has interrupted the listener " + listener + " with message " + messages.get(0).message().id()
+            + " of the queue " + messages.get(0).message().queue() + ", which is redelivered"));
+    }
+
     private static String oneLine(String text) {
         return text.replaceAll("[\\p{Cntrl}\\v]+", " ");
     }

@@ -156,7 +156,7 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
     public void destroy() throws InterruptedException {
         declarations.close();
         closing.shutdownNow();
-        closing.awaitTermination(1, TimeUnit.SECONDS);
+        closing.awaitTermination(3, TimeUnit.SECONDS);
     }
 
     /** Zero if no call is running. */

@@ -75,7 +75,9 @@ class LongCallsIT extends ConsumerFixture {
                  .consume(subscription.concurrency(jobs).leaseSeconds(10), waiting())) {
             try {
                 await().atMost(Duration.ofMinutes(3))
-                    .until(() -> renewals.size() >= jobs && Collections.min(renewals.values()) >= 3);
+                    .failFast("a job runs twice", () -> calls.get() > jobs)
+                    .untilAsserted(() -> assertEquals(jobs, renewals.values().stream().filter(count -> count >= 3).count(),
+                        () -> calls + " calls, " + renewals.size() + " leases"));
             } finally {
                 mayReturn.complete(null);
             }

@@ -46,6 +46,20 @@ public interface StopCases extends Cases {
         });
     }
 
+    @Test
+    default void theEndOfTheGracePeriodCancelsAStatement() {
+        String running = "select count(*) from pg_stat_activity where state = 'active' and query like ?";
+        variants().with(Trait.TRANSACTIONAL, Trait.ORDERED).together(run -> {
+            run.retryLimit(0).start().push("sql:select pg_sleep(300), '" + run.id + "'");
+            await().until(() -> run.database.number(running, "select pg_sleep(300), '" + run.id + "%") == 1);
+        }, run -> {
+            run.stopAndInterrupt();
+            await().until(() -> run.database.number(running, "select pg_sleep(300), '" + run.id + "%") == 0);
+            assertAvailable(run, 1);
+        });
+    }
+
+    @Test
     /** Another consumer gets that many messages, each for the first time. */
     private static void assertAvailable(Run run, int count) {
         List<ReceivedMessage> rest = new ArrayList<>();

@@ -160,6 +160,7 @@ class SpringStoppingIT extends OnSharedServer {
             process.destroy();
             assertTrue(process.waitFor(1, TimeUnit.MINUTES));
             assertEquals(143, process.exitValue());
+            assertTrue(Files.readString(log).contains("The shutdown has interrupted the listener"));
         } finally {
             process.destroyForcibly();
             System.out.println(Files.readString(log));
