@@ -59,7 +59,6 @@ public interface StopCases extends Cases {
         });
     }
 
-    @Test
     /** Another consumer gets that many messages, each for the first time. */
     private static void assertAvailable(Run run, int count) {
         List<ReceivedMessage> rest = new ArrayList<>();
