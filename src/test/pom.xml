@@ -15,7 +15,7 @@
     <version.wildfly.refused>31.0.1.Final</version.wildfly.refused>
     <test.wildfly.phase>none</test.wildfly.phase>
     <test.unit.phase>test</test.unit.phase>
-    <test.includes>**/*IT.java</test.includes>
+    <test.includes>dev/lockstep/quick/*Suite.java</test.includes>
     <test.directory>${output.directory}/it-${surefire.forkNumber}</test.directory>
     <!-- the optimising compiler costs a short test run more than it gains -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=50 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576</test.jvm>
@@ -224,17 +224,20 @@
         <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>skipped</id><phase>post-integration-test</phase><goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <arguments><argument>-XX:TieredStopAtLevel=1</argument><argument>../build/SkippedTests.java</argument><argument>${output.directory}</argument></arguments>
-            </configuration>
-          </execution>
-          <execution>
             <id>costs</id><phase>post-integration-test</phase><goals><goal>exec</goal></goals>
             <configuration>
               <executable>${java.home}/bin/java</executable>
               <arguments><argument>-XX:TieredStopAtLevel=1</argument><argument>../build/TestCosts.java</argument><argument>${output.directory}</argument></arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>totals</id><phase>post-integration-test</phase><goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument><argument>../build/TestTotals.java</argument>
+                <argument>${output.directory}</argument><argument>${test.includes}</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>
@@ -243,12 +246,13 @@
   </build>
 
   <profiles>
-    <!-- `mvn verify -Pfull`: also the tests that are marked @FullTier -->
+    <!-- `mvn verify -Pfull`: all integration tests -->
     <profile>
       <id>full</id>
       <activation><property><name>it.test</name></property></activation>
       <properties>
         <test.tier>full</test.tier>
+        <test.includes>**/*IT.java</test.includes>
         <test.wildfly.phase>pre-integration-test</test.wildfly.phase>
         <failsafe.printSummary>true</failsafe.printSummary>
       </properties>

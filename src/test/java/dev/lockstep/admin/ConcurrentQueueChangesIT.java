@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Race;
@@ -69,7 +67,6 @@ class ConcurrentQueueChangesIT {
     }
 
     @Test
-    @FullTier(Cost.VOLUME)
     void deletesAQueueCompletelyWhileOthersUseIt() {
         String queue = Broker.unique("gone");
         Race.of(14, caller -> {

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.SqlSession;
 import java.time.Duration;
@@ -15,7 +13,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A large bundle ends once, and not early, although the node and PostgreSQL are killed. */
-@FullTier(Cost.STARTS)
 class BundleCrashIT {
     private static final int JOBS = 3000;
 

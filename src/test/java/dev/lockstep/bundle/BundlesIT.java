@@ -9,8 +9,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.step.Bundle;
 import dev.lockstep.step.Timer;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Json;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.SqlSession;
@@ -206,7 +204,6 @@ class BundlesIT {
     }
 
     @Test
-    @FullTier(Cost.VOLUME)
     void progressIsExactUpTo100000Members() {
         TestBundle x = new TestBundle().push(0);
         String more = """

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
@@ -34,7 +32,6 @@ class GoneMessagesIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @FullTier(Cost.WAITS)
     void theNextMessageDoesNotInheritFromOneThatRetentionRemoved(boolean isLast) {
         TestQueue queue = new TestQueue("retryLimit", 1, "maxWaitTimeSeconds", 600);
         queue.push("old");
@@ -148,7 +145,6 @@ class GoneMessagesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"work", "ordered", "unread"})
-    @FullTier(Cost.WAITS)
     void expiredMessagesDoNotKeepAQueueFull(String kind) {
         TestQueue queue = new TestQueue("ordered", kind.equals("ordered"), "maxBacklog", 3);
         queue.push("stays");

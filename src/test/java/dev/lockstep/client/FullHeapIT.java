@@ -4,8 +4,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.step.Step;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestQueue;
 import java.io.IOException;
@@ -28,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 @ArquillianTest
 @RunAsClient
-@FullTier(Cost.WAITS)
 class FullHeapIT {
     /** A service whose heap is full for three seconds while it consumes. */
     public static final class Service {

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import java.io.File;
 import java.io.IOException;
@@ -94,7 +92,6 @@ class PlainServiceIT {
     }
 
     @Test
-    @FullTier(Cost.WAITS)
     void warnsIfItsThreadsShareOneOrderedPartition() throws IOException {
         assertPrints(run(Crowded.class), "WARNING: Queue " + queue + ": only one of 4 threads works", "partition Default");
     }

@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.StepRequest;
 import java.net.URLEncoder;
@@ -33,7 +31,6 @@ import org.openqa.selenium.Keys;
 @ArquillianTest
 @RunAsClient
 @EnabledIf(value = "dev.lockstep.console.Browser#isWanted", disabledReason = "there is no chromium or no chromedriver on the PATH")
-@FullTier(Cost.BROWSER)
 class ConsoleIT implements QueueJobs, QueueStates, WaitingTimers {
     private static final String ODD = "a \"b\"/c&d='e' <script>alert(1)</script> \uD83D\uDED2";
     /** No name of another test has it. */

@@ -4,8 +4,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.step.Step;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +24,6 @@ public interface BackoffCases extends Cases {
 
     /** If the 20 earlier deliveries were taken for failures, the message would wait for an hour. */
     @Test
-    @FullTier(Cost.VOLUME)
     default void deliveriesWithoutAFailureDoNotLengthenTheDelay() {
         variants().where(variant -> !variant.has(Trait.LISTS)).each(run -> {
             run.push("throwOnce");

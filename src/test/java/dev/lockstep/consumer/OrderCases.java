@@ -3,8 +3,6 @@ package dev.lockstep.consumer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.step.Step;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -14,7 +12,6 @@ import org.junit.jupiter.api.Test;
 public interface OrderCases extends Cases {
     /** The slow jobs take so long that the messages that were prefetched behind them are released. */
     @Test
-    @FullTier(Cost.WAITS)
     default void slowJobsAndFailuresKeepTheOrder() {
         variants().where(variant -> variant.has(Trait.ORDERED) || variant.has(Trait.FIFO)).together(Run::startWarm, run -> {
             run.push(40, job -> job % 13 == 12 ? "work:" + (150 + 10 * job) : job == 1 ? "throw | ok" : "ok").awaitSettled();

@@ -3,8 +3,6 @@ package dev.lockstep.consumer;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.TestDatabase;
 import java.net.URLEncoder;
@@ -19,7 +17,6 @@ import org.junit.jupiter.api.Test;
 /** The database is unavailable, for the server and for the consumers. No other test can use the server meanwhile. */
 public interface OutageCases extends Cases {
     @Test
-    @FullTier(Cost.WAITS)
     default void afterAnOutageNoMessageWaitsForTheEndOfItsLease() {
         variants().together(run -> {
             // without a transaction, the job's own SQL fails, and that counts

@@ -8,8 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.documents.ApiDocument.Operation;
 import dev.lockstep.platform.security.Routes;
 import dev.lockstep.platform.security.Routes.Route;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.Json;
@@ -107,7 +105,6 @@ class ApiDocumentIT {
     }
 
     @TestFactory
-    @FullTier(Cost.VOLUME)
     Stream<DynamicTest> everyExampleOfARequestIsAnsweredAsDescribed() {
         ApiDocument document = document();
         Scenario unchanged = new Scenario(Http.ofTestServer());

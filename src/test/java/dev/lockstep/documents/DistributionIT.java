@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.lockstep.platform.health.StopNotice;
 import dev.lockstep.testing.Distribution;
 import dev.lockstep.testing.FreePorts;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Json;
 import dev.lockstep.testing.Programs;
@@ -36,7 +34,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The unpacked archive, run as docs/install.md says. */
-@FullTier(Cost.STARTS)
 class DistributionIT {
     private static final Duration LIMIT = Duration.ofSeconds(300);
     private static final String PUSH = "{\"items\": [{\"queue\": \"stopping\", \"payload\": 1}]}";

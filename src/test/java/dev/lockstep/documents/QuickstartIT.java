@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.platform.BuildVersion;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** Builds the libraries for applications and the project in docs/quickstart, whose own test runs beside Lockstep. */
 @ArquillianTest
-@FullTier(Cost.DEPLOYMENTS)
 class QuickstartIT {
     @Deployment(testable = false)
     static WebArchive lockstep() {

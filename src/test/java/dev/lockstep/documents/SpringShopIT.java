@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.FreePorts;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.HaProxy;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.ServerProcess;
@@ -41,7 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
  * shop has only {@code consume} and {@code write-only} on its queues: in the database, and in its token, which counts from the restart on.
  * The restarted shop calls through HAProxy, which makes it the default tenant.
  */
-@FullTier(Cost.STARTS)
 class SpringShopIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String LEAST_RIGHTS = """

@@ -11,8 +11,6 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.step.Step;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import java.io.File;
 import java.io.IOException;
@@ -63,7 +61,6 @@ class WorkerExamplesIT {
 
     @ParameterizedTest
     @CsvSource({"python3, worker.py", "node, worker.mjs", "java, Worker.java"})
-    @FullTier(Cost.DEPLOYMENTS)
     void handlesEachOrderOnce(String command, String file) throws IOException, InterruptedException {
         Assumptions.assumeTrue(isThere(command), command + " is there");
         broker.http().post("/api/v1/configure", Map.of("queue", "orders" + run, "options", Map.of("retryLimit", 1)));

@@ -3,8 +3,6 @@ package dev.lockstep.group;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
@@ -33,7 +31,6 @@ class PositionsIT {
     }
 
     @Test
-    @FullTier(Cost.VOLUME)
     void readsPositionsUpToALimitOfBytes() {
         for (String partition : List.of("a", "b")) {
             broker.push(queue, partition, null, 1);

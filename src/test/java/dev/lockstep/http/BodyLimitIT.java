@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Race;
@@ -69,7 +67,6 @@ class BodyLimitIT {
     }
 
     @Test
-    @FullTier(Cost.VOLUME)
     void returnsAPayloadThatFillsTheBody() {
         byte[] body = new byte[LIMIT];
         Arrays.fill(body, (byte) 'x');

@@ -7,8 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.Json;
 import dev.lockstep.testing.LockstepArchive;
@@ -125,7 +123,6 @@ class InvalidBodiesIT {
     }
 
     @Test
-    @FullTier(Cost.VOLUME)
     void survivesAValueOfTheWrongTypeInAnyPlace() {
         for (String route : routes()) {
             forEachValue(BODIES.get(route), "\"@here\"", body -> ODD_VALUES.forEach(odd ->

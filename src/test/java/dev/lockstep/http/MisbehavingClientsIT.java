@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.HttpLine;
 import dev.lockstep.testing.Json;
@@ -65,7 +63,6 @@ class MisbehavingClientsIT {
     }
 
     @Test
-    @FullTier(Cost.WAITS)
     void slowClientsHoldNoThread() {
         List<HttpLine> slow = new ArrayList<>();
         for (int i = 0; i < MANY; i++) {
@@ -199,7 +196,6 @@ class MisbehavingClientsIT {
 
     @Test
     @Order(Integer.MAX_VALUE)
-    @FullTier(Cost.WAITS)
     void keepsAnIdleConnectionOpen() throws InterruptedException {
         // longer than the timeout of a write
         TimeUnit.NANOSECONDS.sleep(idleSince + TimeUnit.SECONDS.toNanos(17) - System.nanoTime());

@@ -4,15 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.lockstep.testing.Folders;
 import dev.lockstep.testing.FreePorts;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Installation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** A WildFly as it is distributed, of a version that Lockstep does not run on. */
-@FullTier(Cost.VOLUME)
 class OldWildFlyIT {
     /** The server need not run: the installer does not get as far as connecting to it. */
     @Test

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Json;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.SqlSession;
@@ -127,7 +125,6 @@ class WaitingPushesIT extends SqlCase {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @FullTier(Cost.WAITS)
     void aRepeatThatWaitsOutlastsTheRemovalOfItsOriginal(boolean isBuffered) {
         TestQueue queue = new TestQueue("dedupWindowSeconds", 600, "retentionEnabled", true, "retentionSeconds", 1800);
         queue.push("original", "transactionId", "same");
@@ -224,7 +221,6 @@ class WaitingPushesIT extends SqlCase {
     }
 
     @Test
-    @FullTier(Cost.VOLUME)
     void aTraceOfAnyLengthThatIsThereAlreadyIsLeftBehind() {
         TestQueue queue = new TestQueue();
         sql.run("""

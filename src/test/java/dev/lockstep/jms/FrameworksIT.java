@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.jms.message.Failures;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
@@ -86,7 +84,6 @@ class FrameworksIT extends MessagingCase {
     }
 
     @Test
-    @FullTier(Cost.VOLUME)
     void springsContainerStopsUnderTraffic() throws Exception {
         List<String> sent = fill(1000);
         for (int round = 0; round < 20; round++) {
@@ -100,7 +97,6 @@ class FrameworksIT extends MessagingCase {
     }
 
     @Test
-    @FullTier(Cost.VOLUME)
     void camelsRouteStopsUnderTraffic() throws Exception {
         List<String> sent = fill(1000);
         CamelContext camel = camel(factory);

@@ -8,8 +8,6 @@ import dev.lockstep.consumer.ConsumerContract;
 import dev.lockstep.consumer.ContainerCases;
 import dev.lockstep.consumer.Variants;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.StockWildFly;
 import dev.lockstep.worker.Neighbour;
@@ -25,7 +23,6 @@ import org.junit.jupiter.api.TestMethodOrder;
  * The newest supported WildFly, which starts once for all tests. Those with an order take it from Artemis to Lockstep. The others come
  * after them, call {@link StockWildFly#onLockstep}, and undeploy what they deploy.
  */
-@FullTier(Cost.STARTS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StockWildFlyIT implements LeavingArtemis {
     private static StockWildFly wildFly;

@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.jms.broker.BackgroundTask;
 import dev.lockstep.jms.message.Failures;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
@@ -269,7 +267,6 @@ class StoppingConsumersIT extends MessagingCase {
 
     @ParameterizedTest
     @ValueSource(strings = {"REFUSE", "FREEZE"})
-    @FullTier(Cost.WAITS)
     void neitherWaitsForAnAbsentServerNorForgetsWhatItHolds(Relay.Mode away) throws Exception {
         Relay relay = kept(new Relay());
         Connection connection = kept(relay.factory().createConnection());

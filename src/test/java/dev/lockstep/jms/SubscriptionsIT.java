@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import jakarta.jms.IllegalStateRuntimeException;
 import jakarta.jms.InvalidDestinationRuntimeException;
 import jakarta.jms.JMSConsumer;
@@ -84,7 +82,6 @@ class SubscriptionsIT extends MessagingCase {
 
     @ParameterizedTest
     @ValueSource(strings = {"Default", "group"})
-    @FullTier(Cost.VOLUME)
     void passesThousandsInAFewCallsAndKeepsTheOrderOfTheRest(String partition) throws Exception {
         Relay relay = kept(new Relay());
         JMSConsumer consumer = kept(relay.factory().createContext()).createConsumer(topic, "kind = 'mine'");

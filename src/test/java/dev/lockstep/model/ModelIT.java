@@ -1,8 +1,6 @@
 package dev.lockstep.model;
 
 import dev.lockstep.model.History.Consumers;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import java.util.concurrent.ExecutionException;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -31,7 +29,6 @@ class ModelIT {
     }
 
     @Test
-    @FullTier(Cost.VOLUME)
     void transactionalHandlersWithoutFunctions() throws Exception {
         compare(Consumers.TRANSACTIONAL, false);
     }
@@ -47,7 +44,6 @@ class ModelIT {
     }
 
     @Test
-    @FullTier(Cost.VOLUME)
     void regularHandlersWithoutFunctions() throws Exception {
         compare(Consumers.REGULAR, false);
     }
@@ -58,7 +54,6 @@ class ModelIT {
     }
 
     @Test
-    @FullTier(Cost.VOLUME)
     void theClientWithSeveralMessagesInATransaction() throws Exception {
         compare(Consumers.CLIENT_SHARING_TRANSACTIONS, true);
     }

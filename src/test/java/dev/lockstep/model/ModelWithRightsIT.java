@@ -1,8 +1,6 @@
 package dev.lockstep.model;
 
 import dev.lockstep.model.History.Consumers;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Tokens;
 import java.io.IOException;
@@ -18,7 +16,6 @@ import org.junit.jupiter.api.Test;
 /** The server agrees with the model for a token that has rights on one queue alone, whatever a {@link Neighbour} tries. */
 @ArquillianTest
 @RunAsClient
-@FullTier(Cost.DEPLOYMENTS)
 class ModelWithRightsIT {
     private static final String SETTINGS = "WEB-INF/classes/META-INF/microprofile-config.properties";
 

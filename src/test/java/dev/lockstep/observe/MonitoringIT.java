@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.StepRequest;
@@ -40,7 +38,6 @@ import org.postgresql.jdbc.PreferQueryMode;
 
 /** Each metric changes with what it counts, and the health checks distinguish ready from live. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@FullTier(Cost.STARTS)
 class MonitoringIT {
     private static final String STATISTICS_AGE = "lockstep_job_success_age_seconds{job=\"statistics\",periodic_job=\"statistics\"}";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -3,8 +3,6 @@ package dev.lockstep.observe;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.PostgresCluster;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
@@ -15,7 +13,6 @@ import java.sql.Statement;
 import org.junit.jupiter.api.Test;
 
 /** What a user without privileges sees on the primary of a long query on a standby. */
-@FullTier(Cost.STARTS)
 class StandbySnapshotIT {
     private final OldestSnapshotRepository snapshots = new OldestSnapshotRepository();
 

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.StepRequest;
 import java.util.ArrayList;
@@ -135,7 +133,6 @@ interface MaintenanceModes extends OperatedServer {
     }
 
     @Test
-    @FullTier(Cost.VOLUME)
     default void storesALargeBufferInOrderBatchByBatch() {
         int buffered = 30_000;
         String queue = Broker.unique("large");
@@ -172,7 +169,6 @@ interface MaintenanceModes extends OperatedServer {
     }
 
     @Test
-    @FullTier(Cost.WAITS)
     default void aFailingQueueDelaysNoOtherBufferedMessages() {
         String bad = Broker.unique("bad");
         String good = Broker.unique("good");

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.HttpLine;
@@ -25,7 +23,6 @@ import org.junit.jupiter.api.Test;
 /** Large payloads on a heap of 512 MB. */
 interface MemoryBudget extends OperatedServer {
     @Test
-    @FullTier(Cost.VOLUME)
     default void refusesTextsThatNeedMoreThanTheHeapHas() {
         String queue = Broker.unique("wide");
         assertEquals(413, broker().push(queue, "p", "m", "€" + "x".repeat(34_000_000)).status());
@@ -40,7 +37,6 @@ interface MemoryBudget extends OperatedServer {
 
     /** Three clients that do not read their lists hold nearly all of the budget. */
     @Test
-    @FullTier(Cost.VOLUME)
     default void countsWhatEachRouteReads() {
         Http http = server().http();
         String queue = Broker.unique("wide");

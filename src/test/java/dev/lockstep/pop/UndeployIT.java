@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
@@ -26,7 +24,6 @@ import org.junit.jupiter.api.Test;
 /** Pops get their responses when the application is undeployed. */
 @ArquillianTest
 @RunAsClient
-@FullTier(Cost.DEPLOYMENTS)
 class UndeployIT {
     private static final String GROUP = "consumerGroup=g&subscriptionMode=all";
 

@@ -3,8 +3,6 @@ package dev.lockstep.retention;
 import static dev.lockstep.testing.TestQueue.payloads;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
@@ -40,7 +38,6 @@ class SettledJobsIT {
     }
 
     @Test
-    @FullTier(Cost.WAITS)
     void eachJobIsDeletedWhenItIsSettled() {
         TestQueue queue = withGaps();
         assertEquals(3, queue.total());

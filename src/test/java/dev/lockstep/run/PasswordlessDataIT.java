@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.lockstep.testing.Folders;
 import dev.lockstep.testing.FreePorts;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +15,6 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
-@FullTier(Cost.STARTS)
 class PasswordlessDataIT {
     private final Path folder = Path.of(System.getProperty("test.build.directory"), "processes", "passwordless");
 

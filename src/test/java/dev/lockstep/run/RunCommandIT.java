@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Folders;
 import dev.lockstep.testing.FreePorts;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.ShortRun;
 import java.io.IOException;
@@ -31,7 +29,6 @@ import org.junit.jupiter.api.TestMethodOrder;
  * Runs {@code mvn -Prun} from the point where Maven has built everything. It is started like a background job of a script, with SIGINT
  * ignored.
  */
-@FullTier(Cost.STARTS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RunCommandIT {
     private static final Duration START_LIMIT = Duration.ofSeconds(300);

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.ServerProcess;
@@ -47,7 +45,6 @@ class ScheduleIT {
     }
 
     @Test
-    @FullTier(Cost.WAITS)
     void aScheduleThatWaitsForAGroupThatNeverComesNeedsAttention() {
         http.put(path, Map.of("everySeconds", 1, "queue", name, "payload", 1, "overlap", false, "consumerGroup", "misspelt"));
         await().until(() -> http.get(path).json().hasNonNull("leftOutSince"));
@@ -183,7 +180,6 @@ class ScheduleIT {
 
     /** The test prints how late the runs are. */
     @Test
-    @FullTier(Cost.VOLUME)
     void runsManySchedulesAtTheSameMoment() {
         int many = 1000;
         put(YEARLY, Map.of());

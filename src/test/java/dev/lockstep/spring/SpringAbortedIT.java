@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
@@ -112,7 +110,6 @@ class SpringAbortedIT extends OnSharedServer {
     }
 
     @SpringTest
-    @FullTier(Cost.DEPLOYMENTS)
     void aListenerWithJpaFails() {
         application.withJpa();
         listenerFails("swallows before the commit", "swallows a rollback", "swallows in the flush", "flushes only at the commit");
@@ -168,7 +165,6 @@ class SpringAbortedIT extends OnSharedServer {
     }
 
     @SpringTest
-    @FullTier(Cost.DEPLOYMENTS)
     void aProducerWithJpaLearnsOfIt() {
         Row.createTable();
         try (ConfigurableApplicationContext context = application.withJpa().start(Orders.class)) {

@@ -15,8 +15,6 @@ import dev.lockstep.step.KeyOperation;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.Timer;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.testkit.TestedLockstep;
@@ -157,7 +155,6 @@ class SpringTestServerIT extends OnSharedServer {
 
     /** The shop does this with Spring Boot 4. */
     @SpringTest(BootVersion.THREE)
-    @FullTier(Cost.STARTS)
     void anApplicationGetsAServerAndItsDatabase() {
         application.using("SqlInitialization").with("spring.sql.init.schema-locations", "classpath:spring/flyway/V1__customers.sql")
             .with("spring.datasource.username", "of production")
@@ -216,7 +213,6 @@ class SpringTestServerIT extends OnSharedServer {
     }
 
     @SpringTest(BootVersion.FOUR)
-    @FullTier(Cost.STARTS)
     void theServerStartsOnTheDatabaseOfTheApplication() {
         TestDatabase shared = TestDatabase.ofTestServer();
         String name = Broker.unique("spring").replace('-', '_');

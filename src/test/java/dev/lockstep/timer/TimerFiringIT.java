@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.ServerProcess;
 import java.sql.Connection;
@@ -70,7 +68,6 @@ class TimerFiringIT {
     }
 
     @Test
-    @FullTier(Cost.WAITS)
     void singleTimersFireOnTime() {
         List<Double> lateness = new ArrayList<>();
         List<Double> visible = new ArrayList<>();
@@ -219,7 +216,6 @@ class TimerFiringIT {
 
     /** A transaction fires timers of one tenant, so 200 tenants take turns. */
     @Test
-    @FullTier(Cost.VOLUME)
     void firesTheTimersOfManyTenants() throws SQLException {
         String queue = name();
         http().post("/api/v1/system/kv-timers", Map.of("timersFire", false));
@@ -235,7 +231,6 @@ class TimerFiringIT {
     }
 
     @Test
-    @FullTier(Cost.STARTS)
     void timersOutliveTheDatabase() {
         String queue = name();
         schedule(List.of(timer(queue, "while the database is down", 300, "MQ==")));

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.StepRequest;
@@ -55,7 +53,6 @@ class CrashIT {
      * commit and its response.
      */
     @Test
-    @FullTier(Cost.STARTS)
     void aRepetitionGetsTheResponseThatACrashHasLost() {
         ServerProcess server = ServerProcess.shared();
         TestDatabase database = server.database();

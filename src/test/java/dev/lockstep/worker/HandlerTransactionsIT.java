@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
 import java.util.List;
@@ -169,7 +167,6 @@ class HandlerTransactionsIT {
     }
 
     @Test
-    @FullTier(Cost.WAITS)
     void deadLettersAMessageThatAlwaysLosesItsConnection() {
         scene.push("insert|sql:select pg_terminate_backend(pg_backend_pid())|completed").push("insert|completed").awaitSettled(2);
         assertEquals(1, scene.deadLetters().size());

@@ -3,8 +3,6 @@ package dev.lockstep.worker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.TestDatabase;
 import java.sql.Connection;
@@ -17,7 +15,6 @@ import org.junit.jupiter.api.Test;
  * Kills the server at each phase of a transactional worker. Either everything is committed, or nothing is and the message is delivered
  * again. A message that is at work whenever the server dies becomes a dead letter.
  */
-@FullTier(Cost.STARTS)
 class KilledServerIT {
     @Test
     void settlesEachMessageOnceWithItsWorkAfterAnyKill() throws Exception {

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.worker.spi.Workers;
@@ -31,7 +29,6 @@ import org.junit.jupiter.api.Test;
 
 /** Many leases are renewed in time while their handlers run. */
 @ArquillianTest
-@FullTier(Cost.WAITS)
 class LeaseRenewalIT {
     private static final int LEASES = 200;
     private static final Duration WATCHED = Duration.ofSeconds(10);

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Management;
 import dev.lockstep.testing.SqlSession;
@@ -143,7 +142,6 @@ class NeighbourIT {
     }
 
     @Test
-    @FullTier(FullTier.Cost.WAITS)
     void aTimeoutInAListCostsTheOtherMessagesNoAttempt() {
         String innocent = neighbour.prepare();
         String guilty = neighbour.prepare();
@@ -155,7 +153,6 @@ class NeighbourIT {
     }
 
     @Test
-    @FullTier(FullTier.Cost.WAITS)
     void aHandlerWithoutATimeoutHasTheServers() throws IOException {
         try (Management server = Management.ofTestServer()) {
             String usual = server.resolved("default-timeout", "subsystem", "transactions");

@@ -3,8 +3,6 @@ package dev.lockstep.worker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.TestDatabase;
@@ -24,7 +22,6 @@ import org.junit.jupiter.api.Test;
  * Two servers on one database handle messages while handlers throw and retry, connections are killed and a server is killed. Each message
  * is completed once, in the order of its partition. Set {@code -Dworker.messages=10000} for more messages.
  */
-@FullTier(Cost.STARTS)
 class TwoNodesOfWorkersIT {
     private static final int MESSAGES = Integer.getInteger("worker.messages", 1000);
     private static final int PARTITIONS = 40;

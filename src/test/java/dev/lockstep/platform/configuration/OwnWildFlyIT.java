@@ -14,8 +14,6 @@ import dev.lockstep.jms.PatientBean;
 import dev.lockstep.jms.RemoteBean;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.FreePorts;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.worker.BesideArchive;
@@ -41,7 +39,6 @@ import org.junit.jupiter.api.Test;
  * The oldest supported WildFly as it is distributed, with an application at its root path. It gets Lockstep as install.md says, then becomes
  * Lockstep's own.
  */
-@FullTier(Cost.STARTS)
 class OwnWildFlyIT {
     private static final String DEFAULT_DATABASE = "jdbc:h2:mem:test";
     private static final String ADDITIVE = script("lockstep.cli");

@@ -3,7 +3,6 @@ package dev.lockstep.platform.contention;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
@@ -38,7 +37,6 @@ class HeldRowsAndJobsIT {
         return LockstepArchive.with();
     }
 
-    @FullTier(FullTier.Cost.VOLUME)
     @ParameterizedTest
     @ValueSource(strings = {"select from lockstep.timer where queue_name = '%s' for update", PARTITION})
     void timersFireBehindMoreBlockedOnesThanASearchReturns(String lock) throws SQLException {

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
@@ -202,7 +201,6 @@ class HeldRowsIT {
     }
 
     @Test
-    @FullTier(FullTier.Cost.WAITS)
     void callsBeyondTheLimitGet429AndTheOthersEndAtTheirDeadline() throws SQLException {
         broker.push(name, "p", "first", 0);
         try (Connection holder = hold(PARTITION, name)) {

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.lockstep.testing.FreePorts;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.InstalledPostgres;
 import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
@@ -30,7 +28,6 @@ import org.postgresql.ds.PGSimpleDataSource;
  * Dumps and restores Lockstep's schema with {@code pg_dump} and {@code psql}. The embedded PostgreSQL lacks these programs, so this runs the
  * system's own PostgreSQL. Skipped if none is installed.
  */
-@FullTier(Cost.STARTS)
 class BackupIT {
     private static final String ROWS = """
         insert into lockstep.queue (tenant, name, namespace, task) select gen_random_uuid(), 'q' || i, '', '' from generate_series(1, 3) i;

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.platform.upgrade.OlderFormat;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.TestDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -57,7 +55,6 @@ class EarlierFormatsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"lockstep", "public"})
-    @FullTier(Cost.VOLUME)
     void losesNothingIfTheImportBreaksOff(String schema) {
         Map<String, String> before = load(1);
         database.execute("""
@@ -116,7 +113,6 @@ class EarlierFormatsIT {
     }
 
     @Test
-    @FullTier(Cost.VOLUME)
     void leavesOldDataBesideNewUntilAFirstCellIsEmpty() {
         Map<String, String> old = load(1);
         Map<String, String> newer = load(2);
@@ -145,7 +141,6 @@ class EarlierFormatsIT {
     @ParameterizedTest
     @CsvSource({"2, TWO, older_nodes", "3, THREE, format_3_nodes", "4, FOUR, format_4_nodes", "5, FIVE, format_5_nodes",
         "6, SIX, format_6_nodes"})
-    @FullTier(Cost.VOLUME)
     void expectsOlderNodesOfTheFormatThatItMigratesFrom(int number, OlderFormat format, String switchName) throws SQLException {
         load(number);
         try (Connection ofOtherNode = database.open()) {

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.intake.IntakeOutages;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.PostgresCluster;
@@ -23,7 +21,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The database fails over while clients work. The server keeps running and finds the new primary. */
-@FullTier(Cost.STARTS)
 class FailoverIT implements IntakeOutages {
     private static final Duration START_LIMIT = Duration.ofSeconds(300);
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -10,8 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.platform.database.MovingServers.Pair;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.SqlSession;
@@ -30,7 +28,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The command {@code move-database}. Skipped if no PostgreSQL is installed. */
-@FullTier(Cost.STARTS)
 class MoveIT implements MoveCheckCases, MoveCopyCases, MoveSwitchCases {
     private static MovingServers servers;
 

@@ -9,8 +9,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Distribution;
 import dev.lockstep.testing.FreePorts;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.ServerProcess;
@@ -35,7 +33,6 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the server behind PgBouncer in transaction mode. Skipped if PgBouncer is not installed. */
-@FullTier(Cost.STARTS)
 class PgBouncerIT {
     private static final int STEPS = 200;
 

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
@@ -23,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Migrations and index builds behind a PgBouncer that gives each transaction another session. */
-@FullTier(Cost.WAITS)
 class PooledUpgradeIT {
     private static final Schema SCHEMA = new Schema("lockstep");
     /** A build that has waited for longer than the sessions' limits. */

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.CountingProxy;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.ServerProcess;
@@ -33,7 +31,6 @@ import org.junit.jupiter.api.Test;
  * Counts the round trips to the database for each kind of call. The server has another schema than the default one, which exists too. So
  * this also shows that all statements find the configured schema.
  */
-@FullTier(Cost.STARTS)
 class RoundTripsIT {
     private static final int CALLS = 30;
     private static final int WARM_UP = 8;

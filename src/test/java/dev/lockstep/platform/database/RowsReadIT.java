@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.StepRequest;
@@ -35,7 +33,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Counts the rows that calls read: they must be few, however large the tables are and however old the oldest snapshot is. */
 @TestMethodOrder(OrderAnnotation.class)
-@FullTier(Cost.STARTS)
 class RowsReadIT implements WhatLiesAround, JobsAmongMany {
     private static TestDatabase database;
     private static ServerProcess server;

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -95,7 +93,6 @@ class SchemaMigrationIT {
     }
 
     @Test
-    @FullTier(Cost.WAITS)
     void allowsAScriptToRunLongerThanACall() throws SQLException {
         execute("""
                 create schema delays;

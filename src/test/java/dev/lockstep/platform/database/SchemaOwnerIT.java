@@ -3,8 +3,6 @@ package dev.lockstep.platform.database;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import java.time.Duration;
@@ -73,7 +71,6 @@ class SchemaOwnerIT {
     }
 
     @Test
-    @FullTier(Cost.VOLUME)
     void aMemberHandsOverWhatAnEarlierReleaseGaveIt() {
         migrateAsEarlierRelease("blue", "26");
         as("blue").execute("create table lockstep.of_application (id integer)");

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.FreePorts;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Management;
 import dev.lockstep.testing.ShortRun;
@@ -23,7 +21,6 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** The folder that the Dockerfile creates, with its entry point and its health check, and a database. */
-@FullTier(Cost.STARTS)
 class ImageIT {
     private static final Path BUILD = Path.of(System.getProperty("test.build.directory"));
     private static final Path IMAGE = BUILD.resolve("image");

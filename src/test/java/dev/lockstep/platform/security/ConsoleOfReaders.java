@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.console.Browser;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.ServerProcess;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +24,6 @@ interface ConsoleOfReaders {
 
     @Test
     @EnabledIf(value = "dev.lockstep.console.Browser#isWanted", disabledReason = "there is no chromium or no chromedriver on the PATH")
-    @FullTier(Cost.BROWSER)
     default void showsReadersNoButtonThatChangesAnything() {
         TestCaller admin = TestCaller.with(server().http(), Map.of("role", "admin"));
         String partition = fill(admin);

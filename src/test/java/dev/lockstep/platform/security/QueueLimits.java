@@ -3,8 +3,6 @@ package dev.lockstep.platform.security;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.ServerProcess;
 import java.util.List;
@@ -20,7 +18,6 @@ interface QueueLimits {
     ServerProcess server();
 
     @Test
-    @FullTier(Cost.VOLUME)
     default void limitsTheQueuesOfATenant() {
         addQueues(MOST - 1);
         assertEquals(201, push(full(), "last").status());

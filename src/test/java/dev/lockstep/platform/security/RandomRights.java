@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.ServerProcess;
 import java.util.ArrayList;
@@ -25,7 +23,6 @@ interface RandomRights {
     ServerProcess server();
 
     @Test
-    @FullTier(Cost.VOLUME)
     default void commitsAStepOnlyWithTheRightForEachPart() {
         long seed = Long.getLong("model.seed", 1);
         Random dice = new Random(seed);

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.documents.ExampleCalls;
 import dev.lockstep.documents.ExampleCalls.Call;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.ServerProcess;
@@ -65,7 +63,6 @@ interface RightsOnAllRoutes {
     }
 
     @Test
-    @FullTier(Cost.VOLUME)
     default void eachRoleWithAPatternDoesItsRowAndNoMore() {
         String operator = String.join("|", ANY, PUSHES, CONSUMES, READS, OPERATES);
         List<String> faults = new ArrayList<>();

@@ -3,8 +3,6 @@ package dev.lockstep.platform.security;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
 import java.io.IOException;
@@ -19,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 @ArquillianTest
 @RunAsClient
-@FullTier(Cost.DEPLOYMENTS)
 class UndeclaredRouteIT {
 
     @Deployment

@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.jobs.TestJobs;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.FullTier;
-import dev.lockstep.testing.FullTier.Cost;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Race;
 import dev.lockstep.testing.ServerProcess;
@@ -44,7 +42,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /** Two servers on one database: each learns what commits on the other, and together they do nothing twice. */
 @TestMethodOrder(OrderAnnotation.class)
-@FullTier(Cost.STARTS)
 class TwoNodesIT {
     private static final int WORKERS = 8;
     /**

@@ -1,0 +1,21 @@
+package dev.lockstep.quick;
+
+import org.junit.platform.suite.api.Select;
+import org.junit.platform.suite.api.Suite;
+
+/** The integration tests of {@code mvn verify} that share Arquillian's server. */
+@Suite
+@Select({
+    "class:dev.lockstep.http.HttpCasesIT",
+    "class:dev.lockstep.released.ReleasedHttpIT",
+    "class:dev.lockstep.released.FormerNamesIT",
+    // a step, and a transactional handler
+    "class:dev.lockstep.transaction.ExampleStepIT",
+    "class:dev.lockstep.worker.UndoneWorkIT",
+    "method:dev.lockstep.model.ModelIT#pops",
+    "class:dev.lockstep.jms.MessagingIT",
+    "class:dev.lockstep.spring.SpringTransactionsIT",
+    "method:dev.lockstep.console.ConsoleIT#findsWhatBlocksAPartitionAndSkipsIt",
+})
+public class SharedServerSuite {
+}
