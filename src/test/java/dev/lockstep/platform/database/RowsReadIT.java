@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
+import dev.lockstep.testing.Management;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -278,12 +281,17 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany {
         return database.number("select sum(idx_tup_read) from pg_stat_user_indexes where relname = ?", table);
     }
 
-    /** PostgreSQL adds a session's counts when the session ends. Then the first failure makes the pool drop its connections. */
+    /** PostgreSQL adds a session's counts when the session ends. The pool must drop all of them, or a later call would get 503. */
     private static void endSessions() {
         List<String> ending = database.texts("""
             select pid, pg_terminate_backend(pid) from pg_stat_activity
             where datname = current_database() and application_name = 'lockstep'""");
         SOON.pollDelay(Duration.ZERO).until(() -> Collections.disjoint(ending, database.texts("select pid from pg_stat_activity")));
+        try (Management management = Management.of(server.managementPort())) {
+            management.execute("flush-gracefully-connection-in-pool", request -> { }, "subsystem", "datasources", "data-source", "LockstepDS");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         SOON.pollDelay(Duration.ZERO).until(() -> broker.http().get("/api/v1/pauses").status() == 200);
     }
 
