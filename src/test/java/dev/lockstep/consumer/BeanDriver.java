@@ -48,7 +48,8 @@ public final class BeanDriver extends DeployedDriver implements AutoCloseable {
     public List<Variant> variants() {
         Variant plain = IN_TRANSACTION.with(Trait.FIFO);
         Variant quick = plain.with(Trait.PREFETCH, Trait.UNUSED_LIST_OPTION);
-        return List.of(Variant.of(Trait.FIFO, Trait.PREFETCH), plain.with(Trait.JPA), quick, quick.with(Trait.ORDERED));
+        return List.of(Variant.of(Trait.FIFO, Trait.PREFETCH), plain.with(Trait.JPA), quick, quick.with(Trait.JPA),
+            quick.with(Trait.ORDERED));
     }
 
     @Override
