@@ -41,7 +41,11 @@ public class QueueDeletionRepository extends PipelineRepository {
         where c.partition_id = any (array(
             select p.id from lockstep.partition p where p.queue_id = (select id from lockstep.queue where tenant = ? and name = ?)))
         order by c.partition_id, c.consumer_group
-        for update of c""";
+        for %s of c""";
+
+    private static final String LOCK_CURSORS_TO_DELETE = LOCK_CURSORS.formatted("update");
+    // a failed ack would take the strongest lock for that of an ack in SQL, and would not wait for it
+    private static final String LOCK_CURSORS_TO_MOVE = LOCK_CURSORS.formatted("no key update");
 
     // keeps new partitions and registrations out; after the cursors, because a step that holds one may be about to add a partition
     private static final String LOCK_QUEUE = "select id from lockstep.queue where tenant = ? and name = ? for update";
@@ -58,7 +62,7 @@ public class QueueDeletionRepository extends PipelineRepository {
 
     // against the order, so it must not wait
     private static final String LOCK_LATE_CURSORS = """
-        select c.partition_id, c.consumer_group from lockstep.cursor c where c.partition_id = any (?) for update skip locked""";
+        select c.partition_id, c.consumer_group from lockstep.cursor c where c.partition_id = any (?) for no key update skip locked""";
 
     private static final String COUNT_CURSORS = "select count(*) as cursors from lockstep.cursor where partition_id = any (?)";
 
@@ -91,15 +95,23 @@ public class QueueDeletionRepository extends PipelineRepository {
     record LockedQueue(long id, List<CursorKey> cursors, List<Long> partitionIds) {
     }
 
+    Optional<LockedQueue> lockToDelete(UUID tenant, String name) {
+        return lock(tenant, name, LOCK_CURSORS_TO_DELETE);
+    }
+
+    Optional<LockedQueue> lockToPurge(UUID tenant, String name) {
+        return lock(tenant, name, LOCK_CURSORS_TO_MOVE).map(this::withLateCursors);
+    }
+
     /**
      * A transaction that holds a partition may still need its queue, for the check of a foreign key: at a second update of the partition, or
      * for a dead letter. So this waits for the partitions without the queue, and keeps them if the queue is free then. If it is not, somebody
      * is adding to the queue and may need a partition next, so it gives them back and waits for the queue first.
      */
-    Optional<LockedQueue> lock(UUID tenant, String name) {
+    private Optional<LockedQueue> lock(UUID tenant, String name, String lockCursors) {
         Pipeline pipeline = new Pipeline();
         AckGateRepository.close(pipeline, tenant, name, null);
-        Rows<CursorKey> cursors = pipeline.query(LOCK_CURSORS,
+        Rows<CursorKey> cursors = pipeline.query(lockCursors,
             row -> new CursorKey(row.getLong("partition_id"), row.getString("consumer_group")), tenant, name);
         pipeline.command("savepoint lockstep_partitions");
         pipeline.query(LOCK_PARTITIONS, row -> true, tenant, name);
@@ -121,7 +133,7 @@ public class QueueDeletionRepository extends PipelineRepository {
      *
      * @throws ConcurrentChangeException if another transaction has locked such a cursor
      */
-    LockedQueue withLateCursors(LockedQueue queue) {
+    private LockedQueue withLateCursors(LockedQueue queue) {
         Pipeline pipeline = new Pipeline();
         SqlArray partitions = SqlArray.bigints(queue.partitionIds());
         Rows<CursorKey> cursors = pipeline.query(LOCK_LATE_CURSORS,

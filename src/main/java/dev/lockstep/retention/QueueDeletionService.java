@@ -34,7 +34,7 @@ public class QueueDeletionService {
 
     /** Whether there was such a queue. */
     public boolean delete(UUID tenant, String queue) {
-        Optional<QueueDeletionRepository.LockedQueue> locked = repository.lock(tenant, queue);
+        Optional<QueueDeletionRepository.LockedQueue> locked = repository.lockToDelete(tenant, queue);
         locked.ifPresent(found -> {
             repository.deleteIncoming(found);
             repository.delete(found);
@@ -53,7 +53,7 @@ public class QueueDeletionService {
      * @throws Refusal not_found if there is no such queue
      */
     public long purge(UUID tenant, String queue) {
-        QueueDeletionRepository.LockedQueue locked = repository.lock(tenant, queue).map(repository::withLateCursors)
+        QueueDeletionRepository.LockedQueue locked = repository.lockToPurge(tenant, queue)
             .orElseThrow(() -> new Refusal(ErrorCode.NOT_FOUND, "Queue not found"));
         long purged = purges.purge(locked) + repository.deleteIncoming(locked);
         repository.deleteBuffered(tenant, queue);

@@ -2,6 +2,7 @@ package dev.lockstep.retention;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
@@ -20,6 +21,7 @@ import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -106,6 +108,22 @@ class PurgeLocksIT {
         }
     }
 
+    /** Such an ack gets 503 only if an application's transaction has acked the message in SQL. */
+    @Test
+    void aFailedAckWaitsForASlowPurge() throws SQLException {
+        JsonNode message = Broker.messages(broker.pop(queue, "batch=1")).get(0);
+        try (Connection caller = database.open()) {
+            run(caller, UPDATE);
+            CompletableFuture<Response> purge = remove(PURGE);
+            awaitWaiting(1);
+            CompletableFuture<Response> ack = CompletableFuture.supplyAsync(() -> broker.ack(message, "failed"));
+            Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> ack.isDone() || waiting() == 2);
+            caller.rollback();
+
+            assertEquals(List.of(200, 200), List.of(purge.join().status(), ack.join().status()));
+        }
+    }
+
     private CompletableFuture<Response> remove(String path) {
         return broker.http().sendAsync("DELETE", "/api/v1/resources/queues/" + queue + path, null);
     }
@@ -120,7 +138,10 @@ class PurgeLocksIT {
 
     /** For longer than a batch waits. */
     private void awaitWaiting(int calls) {
-        Awaitility.await().atMost(Duration.ofSeconds(20))
-            .until(() -> database.number("select count(*) from pg_locks where waitstart < clock_timestamp() - interval '0.3 s'") == calls);
+        Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> waiting() == calls);
+    }
+
+    private long waiting() {
+        return database.number("select count(*) from pg_locks where waitstart < clock_timestamp() - interval '0.3 s'");
     }
 }
