@@ -174,7 +174,7 @@ public class SampleRepository extends PipelineRepository {
 
     /** Takes a sample of each queue whose counters have changed since the last one. Returns the time until the next full minute. */
     Duration sample(List<QueueTotals> totals) {
-        Pipeline pipeline = Pipeline.ofSearches();
+        Pipeline pipeline = Pipeline.ofIndexedSearches();
         pipeline.update(SAMPLE, SqlArray.bigints(totals, QueueTotals::queueId), SqlArray.bigints(totals, QueueTotals::settled),
             SqlArray.bigints(totals, QueueTotals::removed), SqlArray.bigints(totals, QueueTotals::worthCounting));
         Rows<Long> millis = pipeline.query("select ceil(60000 - extract(milliseconds from clock_timestamp()))::bigint as millis",

@@ -67,6 +67,8 @@ class SamplesIT {
         lease(0, MANY);
         settleAndRemove(1, 7);
         List<QueueTotals> totals = totals();
+        // an index also seems that dear when a vacuum has found only two rows left in it
+        execute("set local random_page_cost = 1000000");
 
         long before = number(ROWS_READ);
         assertEquals(List.of(7L, 7L), sample(totals));

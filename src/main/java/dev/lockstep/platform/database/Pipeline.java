@@ -65,6 +65,11 @@ public final class Pipeline {
         return new Pipeline(Planner.Mode.SEARCHES);
     }
 
+    /** Creates a pipeline for statements that join whole tables, and must read only a few rows of other, large ones. */
+    public static Pipeline ofIndexedSearches() {
+        return new Pipeline(Planner.Mode.INDEXED_SEARCHES);
+    }
+
     /** Creates a pipeline for a statement without a plan, such as {@code reset all}. */
     public static Pipeline ofCommand(String command) {
         Pipeline pipeline = new Pipeline(Planner.Mode.COMMANDS);

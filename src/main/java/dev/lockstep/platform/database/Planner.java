@@ -25,6 +25,8 @@ public class Planner {
         KEPT_PLANS("off", "1", "force_generic_plan"),
         /** For each execution, because the best plan depends on the values, such as optional filters. */
         SEARCHES("on", "8", "auto"),
+        /** For each execution too, but by indexes, because an index that a vacuum has found almost empty seems dearer than its table. */
+        INDEXED_SEARCHES("off", "8", "auto"),
         /** These statements have no plan, and may have to run where PostgreSQL accepts nothing else. */
         COMMANDS(null, null, null);
 
