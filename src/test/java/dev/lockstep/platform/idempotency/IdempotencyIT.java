@@ -170,10 +170,9 @@ class IdempotencyIT {
             Map<String, String> key = Map.of("Idempotency-Key", queue);
             first = broker.http().sendAsync("POST", STEP, new StepRequest().increment(queue, "n"), key);
             second = broker.http().sendAsync("POST", STEP, new StepRequest().increment(queue, "n"), key);
-            Awaitility.await().atMost(60, TimeUnit.SECONDS).until(() -> database.number("""
-                select count(*) from pg_locks waiting join pg_locks held using (locktype, classid, objid, objsubid)
-                where locktype = 'advisory' and held.granted and not waiting.granted
-                  and held.pid in (select pid from pg_locks where locktype = 'transactionid' and not granted)""") == 1);
+            database.awaitWaiting(holder, "");
+            Awaitility.await("the repetition waits in the node").atMost(60, TimeUnit.SECONDS).until(() -> broker.http()
+                .get("/metrics/prometheus").text().lines().anyMatch(line -> line.matches("lockstep_lock_waits\\S* 1\\.0")));
             holder.rollback();
         }
         assertEquals(first.get(60, TimeUnit.SECONDS).text(), second.get(60, TimeUnit.SECONDS).text());
