@@ -309,7 +309,7 @@
         <test.includes>
           ExampleStepIT, HttpCasesIT, TransactionBoundaryIT, JavaCallerIT, TransactionalOutcomesIT, HandlerTransactionsIT,
           RegularModeIT, IdempotencyIT, DeliveryCapIT, StepHistoryIT, HandlerStepIT, HandlerWorkQueuesIT, AtCommitIT,
-          RegularLeaseAheadIT, HandlerDetourIT, HeldRowsIT
+          RegularLeaseAheadIT, HandlerDetourIT, HeldRowsIT, JavaJobsIT
         </test.includes>
       </properties>
       <dependencies>

@@ -182,7 +182,9 @@ public final class Run implements AutoCloseable {
 
     /** The committed calls as {@code job@attempt}, in the order in which they wrote. */
     List<String> committed() {
-        return database.texts("select job || '@' || attempt from public.consumer_row where run = ? and job >= 0 order by place", id);
+        return database.texts("""
+            select job || '@' || attempt from public.consumer_row where run = ? and job >= 0
+            order by min(place) over (partition by writer), creation, place""", id);
     }
 
     List<Integer> committedJobs() {

@@ -6,6 +6,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.PostPersist;
 import jakarta.persistence.Table;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The row that each job writes. The table shows which calls were committed, in which order, and in which transactions. */
 @Entity
@@ -13,14 +14,18 @@ import java.util.UUID;
 public class JobRow {
     public static final String TABLE = """
         create table if not exists public.consumer_row (id uuid, run text, job int, attempt int, place bigserial,
-            writer xid8 default pg_current_xact_id(), unique (run, place));
+            creation bigint default 0, writer xid8 default pg_current_xact_id(), unique (run, place));
         create table if not exists public.consumer_seat (run text unique deferrable initially deferred)""";
+
+    private static final AtomicLong CREATIONS = new AtomicLong();
 
     @Id
     private UUID id;
     private String run;
     private int job;
     private int attempt;
+    /** The order of the entities of one transaction. EclipseLink inserts them in another. */
+    private long creation;
     private transient Runnable whenFlushed = () -> { };
 
     protected JobRow() {
@@ -31,6 +36,7 @@ public class JobRow {
         this.run = run;
         this.job = job;
         this.attempt = attempt;
+        this.creation = CREATIONS.incrementAndGet();
     }
 
     @PostPersist

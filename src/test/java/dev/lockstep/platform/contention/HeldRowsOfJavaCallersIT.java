@@ -46,7 +46,7 @@ class HeldRowsOfJavaCallersIT {
     @Inject
     private OwnThreads threads;
 
-    @Resource(lookup = "java:/jdbc/lockstep")
+    @Resource(lookup = "java:comp/env/jdbc/lockstep")
     private DataSource dataSource;
 
     @Deployment
