@@ -17,11 +17,11 @@ final class PeerChart {
         "jobs-ordered", "Handler, 100 ordered partitions",
         "jobs-queues", "Handler, work queue to work queue",
         "jobs-1", "Handler, work queue",
-        "jobs-16", "Handler, 16 jobs per transaction",
+        "jobs-16", "Handler, lists of 16",
         "jobs-20ms", "Handler, 20 ms jobs",
         "jobs-20ms-regular", "Handler, 20 ms jobs, regular mode",
         "jobs-spring", "Spring listener",
-        "jobs-spring-16", "Spring listener, 16 per transaction");
+        "jobs-spring-16", "Spring listener, lists of 16");
     private static final int FIRST_ROW = 92;
     private static final int ROW_HEIGHT = 28;
     private static final int BAR_START = 280;
