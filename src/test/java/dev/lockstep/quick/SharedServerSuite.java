@@ -1,10 +1,12 @@
 package dev.lockstep.quick;
 
+import org.junit.platform.suite.api.IncludeClassNamePatterns;
 import org.junit.platform.suite.api.Select;
 import org.junit.platform.suite.api.Suite;
 
 /** The integration tests of {@code mvn verify} that share Arquillian's server. */
 @Suite
+@IncludeClassNamePatterns(".*IT")
 @Select({
     "class:dev.lockstep.http.HttpCasesIT",
     "class:dev.lockstep.released.ReleasedHttpIT",
