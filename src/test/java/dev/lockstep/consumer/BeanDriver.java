@@ -36,6 +36,11 @@ public final class BeanDriver extends DeployedDriver implements AutoCloseable {
         variants().forEach(variant -> manage("stop-delivery", variant));
     }
 
+    @Override
+    String name(Variant variant) {
+        return super.name(variant) + (variant.has(Trait.UNUSED_LIST_OPTION) ? "-option" : "");
+    }
+
     private String declaration(Variant variant) {
         String properties = Map.of("destination", name(variant), "maxSession", 1, "redeliveryDelay", FIRST_DELAY.toMillis(),
                 "maxRedeliveryDelay", MAX_DELAY.toMillis(), "messagesPerTransaction", variant.messagesPerTransaction())

@@ -9,6 +9,7 @@ import dev.lockstep.consumer.server.ContractServlet;
 import dev.lockstep.consumer.server.ServerJobs;
 import dev.lockstep.testing.Http;
 import dev.lockstep.worker.BesideArchive;
+import java.util.List;
 import java.util.Map;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
@@ -46,6 +47,8 @@ abstract class DeployedDriver implements Driver {
     /** Creates the queue anew. The server does not prefetch if it has {@code maxDeliveries}. */
     @Override
     public String queue(Variant variant) {
+        assertEquals(List.of(variant), variants().stream().filter(other -> name(other).equals(name(variant))).toList(),
+            "variants run side by side, so each needs a queue of its own");
         Http lockstep = Http.to(server().getPort());
         lockstep.delete(server().getPath() + "/api/v1/resources/queues/" + name(variant));
         assertEquals(200, lockstep.post(server().getPath() + "/api/v1/configure",
