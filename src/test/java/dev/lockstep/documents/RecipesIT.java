@@ -12,6 +12,7 @@ import dev.lockstep.testing.Json;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Race;
 import dev.lockstep.testing.StepRequest;
+import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testkit.TestedLockstep;
 import dev.lockstep.worker.BesideArchive;
 import java.io.IOException;
@@ -122,6 +123,22 @@ class RecipesIT {
     private List<String> indexed(String document) {
         return payloads("search-index", "Default").stream().filter(change -> change.get("document").textValue().equals(document))
             .map(change -> change.get("text").textValue()).toList();
+    }
+
+    @Test
+    void aSaleLowersTheStockOrBecomesADeadLetter() {
+        TestDatabase database = TestDatabase.ofTestServer();
+        database.execute("create table public.stock as select text 'lamp' as article, 10 as items");
+        try {
+            broker.push("sales", run, "lamps", Map.of("article", "lamp", "items", 3));
+            broker.push("sales", run, "chairs", Map.of("article", "chair", "items", 1));
+            awaitHandled("sales", run, 2);
+
+            assertEquals(List.of("7"), database.texts("select items::text from public.stock"));
+            assertEquals(List.of("no such article"), broker.http().get("/api/v1/dlq?queue=sales").json().findValuesAsText("errorMessage"));
+        } finally {
+            database.execute("drop table public.stock");
+        }
     }
 
     @Test

@@ -156,7 +156,7 @@ class BundleStatementsIT {
 
     @Test
     void theTriggerOfTheGuideSetsEachTimerOnce() throws IOException, SQLException {
-        String guide = Files.readString(Path.of("docs/bundles.md"));
+        String guide = Files.readString(Path.of("docs/timers.md"));
         int example = guide.indexOf("create function");
         run("create table paragraphs as select n % 3 as document_id, '' as body from generate_series(1, 300) n");
         run(guide.substring(example, guide.indexOf("```", example)).replace("search-index", "q"));
