@@ -1,9 +1,10 @@
 # Lockstep and a PostgreSQL on one machine. In the source folder:
-#   docker build -t lockstep .
-#   DATABASE_PASSWORD=... docker compose -f server-config/compose.yaml up -d
+#   DATABASE_PASSWORD=... APP_PASSWORD=... docker compose -f server-config/compose.yaml up -d --build
+# Your application then connects to jdbc:postgresql://localhost:16632/lockstep as the role app (docs/spring-production.md).
 name: lockstep
 services:
   lockstep:
+    build: ..
     image: lockstep
     pull_policy: never
     restart: unless-stopped
@@ -33,7 +34,39 @@ services:
       test: [CMD, pg_isready, --host=127.0.0.1, --username=lockstep]
       interval: 5s
       retries: 24
+    ports: ["127.0.0.1:${DATABASE_PORT:-16632}:5432"]
     shm_size: 256m
     volumes: ["data:/var/lib/postgresql"]
+  # Runs at each "up", and exits. It waits for Lockstep, which creates the functions that it grants.
+  app-role:
+    image: postgres:18
+    depends_on:
+      lockstep: {condition: service_healthy}
+    environment:
+      PGHOST: database
+      PGDATABASE: lockstep
+      PGUSER: lockstep
+      PGPASSWORD: ${DATABASE_PASSWORD:?choose a password}
+      APP_PASSWORD: ${APP_PASSWORD:-}
+    command:
+      - sh
+      - -c
+      - |
+        psql --set=ON_ERROR_STOP=1 --single-transaction --file=- <<'END'
+        \set password ''
+        \getenv password APP_PASSWORD
+        select :'password' = '' as has_no_password, to_regrole('app') is null as is_new \gset
+        \if :has_no_password
+          \echo APP_PASSWORD is not set, so the role app is neither created nor changed.
+          \quit
+        \endif
+        \if :is_new
+          create role app login;
+        \endif
+        alter role app password :'password';
+        create schema if not exists authorization app;
+        grant usage on schema lockstep to app;
+        grant execute on function lockstep.push, lockstep.ack, lockstep.set_timer, lockstep.cancel_timer to app;
+        END
 volumes:
   data: {}

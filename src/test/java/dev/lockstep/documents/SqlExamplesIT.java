@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.Programs;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
@@ -17,6 +18,8 @@ import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -24,11 +27,15 @@ import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The programs in {@code docs/examples/own-transaction} do what they say, with the grants that the manual names. */
+/**
+ * The programs in {@code docs/examples/own-transaction} do what they say, with the grants that the manual names. So does the SQL of
+ * {@code compose.yaml}.
+ */
 @ArquillianTest
 @RunAsClient
 class SqlExamplesIT {
@@ -82,6 +89,49 @@ class SqlExamplesIT {
         } finally {
             database.execute("drop owned by %1$s cascade; drop role %1$s".formatted(role));
         }
+    }
+
+    /** Each {@code docker compose up} runs the script, also on a database that has the role, and without a password for it. */
+    @Test
+    void theComposeFileCreatesARoleThatMayPushAndAck() throws Exception {
+        Assumptions.assumeTrue(Programs.isInstalled("psql"), "psql is not installed");
+        String queue = "orders" + run;
+        broker.http().post("/api/v1/configure", Map.of("queue", queue));
+        String password = "it's \\ :a $secret";
+
+        runComposeScript("");
+        assertEquals(0, database.number("select count(*) from pg_roles where rolname = ?", role));
+        runComposeScript("former");
+        try {
+            runComposeScript(password);
+            runComposeScript("");
+            try (SqlSession app = new SqlSession(DriverManager.getConnection(database.url(), role, password))) {
+                app.run("create table orders (id int)").run("select lockstep.push('" + queue + "', '7')").commit();
+                String receipt = broker.http().get("/api/v1/pop/queue/" + queue + "?wait=true").json().at("/messages/0/receipt").asText();
+                app.run("select lockstep.ack('" + receipt + "')").run("select lockstep.set_timer('" + queue + "', 'late', 60000, '7')")
+                    .run("select lockstep.cancel_timer('" + queue + "', 'late')").commit();
+            }
+            assertEquals(List.of(role + ".orders"), database.texts("""
+                select schemaname || '.' || tablename from pg_tables where schemaname in (?, 'lockstep')
+                and has_table_privilege(?, format('%I.%I', schemaname, tablename), 'select, insert, update, delete')""", role, role));
+        } finally {
+            database.execute("drop owned by %1$s cascade; drop role %1$s".formatted(role));
+        }
+    }
+
+    /** With the name of this run's role. */
+    private void runComposeScript(String password) throws IOException {
+        Matcher script = Pattern.compile("(?s)lockstep: \\{condition: service_healthy}.*- \\|\n(.*?\n +END)\n")
+            .matcher(Files.readString(Path.of("server-config/compose.yaml")));
+        assertTrue(script.find(), "the script waits for Lockstep's schema");
+        assertEquals(grants(Files.readString(Path.of("docs/spring-production.md"))), grants(script.group(1)));
+        Programs.assertSucceeds("env", "PGHOST=localhost", "PGPORT=" + database.port(), "PGDATABASE=" + database.name(), "PGUSER=postgres",
+            "PGPASSWORD=" + database.password(), "APP_PASSWORD=" + password,
+            "sh", "-c", script.group(1).stripIndent().replaceAll("\\bapp\\b", role));
+    }
+
+    private static List<String> grants(String text) {
+        return text.lines().map(String::strip).filter(line -> line.startsWith("grant ")).toList();
     }
 
     /** With the names of this run's queues. */
