@@ -1715,6 +1715,7 @@ components:
             properties:
               consumerGroup: {type: string, description: The consumers without a group if it is absent}
               transactionId: {type: string, description: "Of the group's next message"}
+              offset: {type: integer, minimum: 0, description: 'Of that message, in case others have its transactionId'}
               reason: {type: string, description: The `skipReason` of the dead letter}
           example: {consumerGroup: billing, transactionId: order-7-paid, reason: the customer left}
     Fetch:

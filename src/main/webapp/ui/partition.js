@@ -93,7 +93,7 @@ export const skip = (id, one) => ask({
   text: html`<p>One message changes: <span class="code">${one.blockedBy.transactionId}</span> becomes a dead letter of ${group(one.consumerGroup)}. It isn't lost: you can replay it later. Other groups are not affected.</p>
     <p>${count(Math.max(0, one.waiting - 1), 'message')} behind it can then be delivered.${one.lease ? ' A consumer has the message now: its ack is rejected.' : ''}</p>`,
   fields: [{ name: 'reason', label: 'Reason (optional)', value: '', hint: 'Stored with the dead letter, next to the last error.' }],
-  request: ({ reason }) => ['POST', `api/v1/resources/partitions/${encode(id)}/skip`, { ...body(one), transactionId: one.blockedBy.transactionId, reason: reason || null }],
+  request: ({ reason }) => ['POST', `api/v1/resources/partitions/${encode(id)}/skip`, { ...body(one), transactionId: one.blockedBy.transactionId, offset: one.blockedBy.offset, reason: reason || null }],
   told: () => 'Skipped. It is a dead letter now.'
 })
 

@@ -24,12 +24,12 @@ const retry = (id, one) => ask({
   text: `${count(one.work.retrying, 'message')} can be delivered with the next pops, without a back-off.`,
   request: () => control(id, one, 'retry'), told: () => 'The next pops get the messages.'
 })
-export const skipOpen = (id, one, { transactionId }) => ask({
+export const skipOpen = (id, one, { transactionId, offset }) => ask({
   title: html`Skip this message for ${group(one.consumerGroup)}?`, button: 'Skip it',
   text: html`<span class="code">${transactionId}</span> becomes a dead letter of ${group(one.consumerGroup)}, which you can replay later.
     If a consumer has it now, its ack is rejected.`,
   fields: [{ name: 'reason', label: 'Reason (optional)', value: '' }],
-  request: ({ reason }) => control(id, one, 'skip', { transactionId, reason: reason || null }),
+  request: ({ reason }) => control(id, one, 'skip', { transactionId, offset, reason: reason || null }),
   told: () => 'Skipped. It is a dead letter now.'
 })
 

@@ -97,10 +97,12 @@ public class PartitionControlService {
      * Makes the group's next message a dead letter, also if it is leased. The rest of the lease is delivered again.
      *
      * @param transactionId of that message, so that no other one is skipped if the group has gone on
+     * @param offset of that message, in case others have its transactionId; null for the first of them
      * @param reason what the dead letter records beside the error of the last attempt; null without one
      */
-    public void skip(Caller caller, long partitionId, String group, String transactionId, String reason) {
-        Ack ack = new Ack(transactionId, partitionId, group, null, Ack.Status.DEAD_LETTER, null);
+    public void skip(Caller caller, long partitionId, String group, String transactionId, Long offset, String reason) {
+        Ack byId = new Ack(transactionId, partitionId, group, null, Ack.Status.DEAD_LETTER, null);
+        Ack ack = offset == null ? byId : byId.offset(offset);
         Locked locked = lock(caller, ack);
         if (locked.cursor().isShared() && nextMessages.isDrained(locked.key())) {
             locked.changes().put(locked.key(), locked.cursor().positioned(locked.cursor().committed(), locked.cursor().metadata()));

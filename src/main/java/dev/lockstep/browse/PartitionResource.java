@@ -71,9 +71,12 @@ public class PartitionResource {
     record ControlRequest(String consumerGroup, @Min(value = 0, message = "offset must be 0 or more") Long offset) {
     }
 
-    /** @param consumerGroup null for queue mode */
+    /**
+     * @param consumerGroup null for queue mode
+     * @param offset of the message; null for the first unsettled one with the transactionId
+     */
     record SkipRequest(String consumerGroup, @NotNull(message = "transactionId (string) is required") String transactionId,
-                       @Descriptive String reason) {
+                       @Min(value = 0, message = "offset must be 0 or more") Long offset, @Descriptive String reason) {
     }
 
     /** @param released how many messages are delivered again */
@@ -154,7 +157,7 @@ public class PartitionResource {
         String group = group(request.consumerGroup());
         PartitionName name = name(id);
         transactions.retry(() -> {
-            controls.skip(caller.get(), id, group, request.transactionId(), request.reason());
+            controls.skip(caller.get(), id, group, request.transactionId(), request.offset(), request.reason());
             return null;
         });
         return new Skipped(true, name.queue(), name.partition(), partitionId, group, request.transactionId());

@@ -504,6 +504,23 @@ class ConsoleIT implements QueueJobs, QueueStates, WaitingTimers {
         browser.awaitText(".story", "has settled everything");
     }
 
+    @Test
+    void skipsTheShownMessageOfTwoWithOneId() {
+        Broker broker = Broker.ofTestServer();
+        String twins = Broker.unique("twins");
+        broker.http().post("/api/v1/configure", Map.of("queue", twins, "options", Map.of("ordered", false, "dedupWindowSeconds", 0)));
+        broker.push(twins, "Default", "twin", "first");
+        broker.push(twins, "Default", "twin", "second");
+        JsonNode message = Broker.messages(broker.pop(twins, "batch=2")).get(0);
+        browser.wide("light");
+        browser.open("#/messages/" + message.get("partitionId").textValue() + "/twin?offset=1");
+        browser.press("Skip the message");
+        browser.press("Skip it");
+        browser.awaitText("#results", "Skipped");
+
+        assertEquals("second", broker.http().get("/api/v1/dlq?queue=" + twins).json().at("/messages/0/data").textValue());
+    }
+
     /** Somebody who has never seen Lockstep gets a stuck partition moving. */
     @Test
     void findsWhatBlocksAPartitionAndSkipsIt() {
