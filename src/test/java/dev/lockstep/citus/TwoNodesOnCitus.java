@@ -61,7 +61,7 @@ class TwoNodesOnCitus {
         create trigger is_slow before update on lockstep.cursor execute function lockstep.be_slow()""";
 
     private final CitusCluster cluster = new CitusCluster();
-    private final List<ServerProcess> nodes = List.of(cluster.node("citus-1"), cluster.node("citus-2"));
+    private final List<ServerProcess> nodes = List.of(cluster.node("citus-1").withApiDocument(), cluster.node("citus-2"));
     private final Broker first = new Broker(nodes.get(0).http());
     private final Broker second = new Broker(nodes.get(1).http());
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -104,7 +104,7 @@ class TwoNodesOnCitus {
         return examples.calls().stream().filter(call -> call.verb().equals("GET"))
             .map(call -> DynamicTest.dynamicTest(call.operation(), () -> {
                 Response response = first.http().get(call.path());
-                assertTrue(response.status() < 500, response.status() + " " + response.text());
+                assertTrue(response.status() < 300, response.status() + " " + response.text());
             }));
     }
 
