@@ -49,6 +49,8 @@
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-testkit</artifactId><scope>test</scope></dependency>
     <!-- the server and the archive -->
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep</artifactId><version>${revision}</version><type>pom</type><scope>test</scope></dependency>
+    <!-- its jar is built before the tests, but is not on their class path -->
+    <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-test-server</artifactId><version>${revision}</version><type>pom</type><scope>test</scope></dependency>
 
     <dependency><groupId>org.springframework</groupId><artifactId>spring-jms</artifactId><version>${version.spring}</version><scope>test</scope></dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>${version.spring}</version><scope>test</scope></dependency>

@@ -97,6 +97,7 @@ final class LaunchedServer {
     /** Returns when the server is healthy. A start that fails leaves nothing in the temporary folder. */
     static LaunchedServer start(ServerArchive archive, ServerCache cache, Map<String, String> settings, Path temporary)
             throws IOException, InterruptedException {
+        archive.platform().requireShell();
         Path folder = Files.createTempDirectory(temporary.toAbsolutePath(), "embedded-lockstep-");
         Path postgres = folder.resolve("data/bin");
         ServerPrograms programs;
@@ -106,6 +107,7 @@ final class LaunchedServer {
             if (settings.containsKey(DATABASE_URL)) {
                 SchemaGuard.requireNoUpgrade(programs.home(), settings);
             } else {
+                archive.platform().requirePostgres(programs.home().resolve(ServerArchive.LIBRARIES));
                 programs.providePostgres(postgres);
             }
             server = new LaunchedServer(programs, folder, settings);

@@ -3,22 +3,32 @@ package dev.lockstep.testkit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Lockstep's archive: the file that a system property names, or else the one in the jar of {@code lockstep-test-server}.
+ * Lockstep's archive: the file that a system property names, or else the one in the jar of {@code lockstep-test-server}. An archive has
+ * PostgreSQL only for the platform that built it, so the jar has that of the other platforms too.
  *
  * @param named a packed or unpacked archive, or empty
  */
 @NullMarked
-record ServerArchive(String named, ClassLoader resources) {
+record ServerArchive(String named, ClassLoader resources, Platform platform) {
     static final String PROPERTY = "lockstep.archive";
     static final String HOME = "home";
-    private static final String RESOURCE = "dev/lockstep/testserver/lockstep.tar.gz";
+    /** The folder of the launcher's class path. */
+    static final String LIBRARIES = "launcher";
+    private static final String RESOURCES = "dev/lockstep/testserver/";
+    private static final String RESOURCE = RESOURCES + "lockstep.tar.gz";
+
+    ServerArchive(String named, ClassLoader resources) {
+        this(named, resources, Platform.current());
+    }
 
     boolean isPresent() {
         return !named.isEmpty() || resources.getResource(RESOURCE) != null;
@@ -28,11 +38,11 @@ record ServerArchive(String named, ClassLoader resources) {
         return !named.isEmpty() && Files.isDirectory(Path.of(named));
     }
 
-    /** Tells packed archives apart, also two builds of one version. */
+    /** Tells packed archives apart, also two builds of one version, and one build on two platforms. */
     String checksum() throws IOException {
         try (CheckedInputStream archive = new CheckedInputStream(open(), new CRC32C())) {
             long size = archive.transferTo(OutputStream.nullOutputStream());
-            return "%x-%08x".formatted(size, archive.getChecksum().getValue());
+            return "%x-%08x".formatted(size, archive.getChecksum().getValue()) + (addedPostgres() == null ? "" : "-" + platform.name());
         }
     }
 
@@ -60,7 +70,18 @@ record ServerArchive(String named, ClassLoader resources) {
                 throw new IllegalStateException(name() + " cannot be unpacked: " + Files.readString(errors).strip());
             }
         }
+        URL postgres = addedPostgres();
+        if (postgres != null) {
+            try (InputStream binaries = postgres.openStream()) {
+                Files.copy(binaries, home.resolve(LIBRARIES).resolve(platform.postgresJar()));
+            }
+        }
         return home;
+    }
+
+    /** Null if the archive is not that of the jar, or was built on this platform, or if the platform is not supported. */
+    private @Nullable URL addedPostgres() {
+        return named.isEmpty() ? resources.getResource(RESOURCES + platform.postgresJar()) : null;
     }
 
     private InputStream open() throws IOException {
