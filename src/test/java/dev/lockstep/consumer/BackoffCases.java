@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.step.Step;
+import dev.lockstep.testkit.TestedLockstep;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +20,19 @@ public interface BackoffCases extends Cases {
                 long least = failures == 1 && run.has(Trait.RESULTS) ? 500 : Driver.FIRST_DELAY.toMillis() << (failures - 1);
                 assertTrue(times.get(failures) - times.get(failures - 1) >= least, "after failure " + failures + " of " + times);
             }
+        });
+    }
+
+    /** A job that cannot choose its delay fails until the back-off is five minutes. */
+    @Test
+    default void theTestKitEndsABackOffAndASnooze() {
+        variants().each(run -> {
+            TestedLockstep tested = TestedLockstep.at(run.driver.server());
+            int waits = run.has(Trait.RESULTS) ? 2 : 15;
+            String failures = run.has(Trait.RESULTS) ? "retry:3600000 | snooze:3600000 | " : "throw | ".repeat(waits);
+            run.retryLimit(waits).start().push(failures + "ok");
+            await().until(() -> tested.endDelays(run.queue) == 0 && run.pending() == 0);
+            run.assertCommitted("0@" + (waits + 1));
         });
     }
 

@@ -62,7 +62,7 @@ public final class EmbeddedLockstep implements BeforeAllCallback {
         return server().password();
     }
 
-    /** Shows which messages were pushed and which are settled, and lets timers fire early. */
+    /** Shows which messages were pushed and which are settled, and ends timers and delays early. */
     public TestedLockstep tested() {
         return TestedLockstep.at(url());
     }

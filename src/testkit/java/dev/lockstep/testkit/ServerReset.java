@@ -1,5 +1,6 @@
 package dev.lockstep.testkit;
 
+import static dev.lockstep.testkit.TestedLockstep.LIST_PAGE;
 import static dev.lockstep.testkit.TestedLockstep.encoded;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,12 +16,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record ServerReset(TestedLockstep server) {
     private static final String QUEUES = "/api/v1/resources/queues";
-    private static final int PAGE = 50;
 
     void resetAll() {
         cancelTimers("");
         List<String> queues = new ArrayList<>();
-        drain(() -> server.get(QUEUES + "?stats=lanes&limit=" + PAGE + "&offset=" + queues.size()).path("queues"),
+        drain(() -> server.get(QUEUES + "?stats=lanes&limit=" + LIST_PAGE + "&offset=" + queues.size()).path("queues"),
             queue -> queues.add(queue.path("name").asText()));
         queues.forEach(this::recreate);
         server.get("/api/v1/resources/kv/namespaces").path("namespaces").forEach(row -> deleteKeys(row.path("namespace").asText()));
@@ -45,12 +45,12 @@ record ServerReset(TestedLockstep server) {
     }
 
     private void cancelTimers(String filter) {
-        drain(() -> server.get("/api/v1/timers?limit=" + PAGE + filter).path("rows"), timer -> server.send("POST", "/api/v1/timers",
+        drain(() -> server.get("/api/v1/timers?limit=" + LIST_PAGE + filter).path("rows"), timer -> server.send("POST", "/api/v1/timers",
             List.of(Map.of("op", "cancel", "queue", timer.path("queue"), "timerKey", timer.path("timerKey")))));
     }
 
     private void deleteKeys(String namespace) {
-        Map<String, Object> page = Map.of("namespace", namespace, "keysOnly", true, "includeExpired", false, "limit", PAGE);
+        Map<String, Object> page = Map.of("namespace", namespace, "keysOnly", true, "includeExpired", false, "limit", LIST_PAGE);
         drain(() -> server.send("POST", "/api/v1/resources/kv/list", page).path("rows"),
             row -> server.send("POST", "/api/v1/kv", List.of(Map.of("op", "delete", "ns", namespace, "key", row.path("key")))));
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -11,25 +12,32 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 
-/** A running Lockstep, for tests: shows which messages were pushed and which are settled, and lets timers fire early. */
+/**
+ * A running Lockstep, for tests: shows which messages were pushed and which are settled, and ends timers and delays early. Each method sees
+ * all pushes that committed before its call, also those in SQL.
+ */
 public final class TestedLockstep {
+    /** The rows that one call reads of a list that is read to its end. */
+    static final int LIST_PAGE = 50;
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String QUEUE_MODE = "__QUEUE_MODE__";
     private static final int PAGE = 1000;
     private static final int USUAL_PRIORITY = 4;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final String server;
@@ -116,8 +124,9 @@ public final class TestedLockstep {
      * exist.
      */
     public List<Pushed> pushed(String queue) {
+        awaitIntake(queue);
         List<Pushed> messages = new ArrayList<>();
-        for (JsonNode message : get("/api/v1/messages?limit=" + PAGE + "&queue=" + encoded(queue)).get("messages")) {
+        for (JsonNode message : get("/api/v1/messages?from=" + Instant.EPOCH + "&limit=" + PAGE + "&queue=" + encoded(queue)).get("messages")) {
             messages.add(new Pushed(message.get("partition").textValue(), message.get("offset").longValue(),
                 message.get("transactionId").textValue(), message.get("producerSub").textValue(), message.get("payload"), headers(message),
                 message.path("priority").asInt(USUAL_PRIORITY),
@@ -128,7 +137,8 @@ public final class TestedLockstep {
     }
 
     /**
-     * Waits until a group has settled every message of a queue: acked, archived or dead-lettered.
+     * Waits until a group has settled every message of a queue: acked, archived or dead-lettered. It does not wait for
+     * {@link #delayed} messages.
      *
      * @param group null for queue mode
      */
@@ -142,18 +152,9 @@ public final class TestedLockstep {
      * @param group null for queue mode
      */
     public boolean isSettled(String queue, String group) {
-        JsonNode partitions = get("/api/v1/resources/queues/" + encoded(queue)).path("partitions");
-        Set<String> settled = new HashSet<>();
-        for (JsonNode read : get("/api/v1/consumer-groups/" + encoded(group == null ? QUEUE_MODE : group)).path(queue).path("partitions")) {
-            if (read.get("offsetLag").longValue() == 0 && !read.get("leaseActive").booleanValue()) {
-                settled.add(read.get("partition").textValue());
-            }
-        }
-        boolean all = partitions.isArray();
-        for (JsonNode partition : partitions) {
-            all &= partition.at("/messages/total").longValue() == 0 || settled.contains(partition.get("name").textValue());
-        }
-        return all;
+        // one snapshot, which includes the intake
+        JsonNode depth = get("/api/v1/resources/queues/" + encoded(queue) + "/depth?group=" + encoded(group == null ? QUEUE_MODE : group));
+        return depth.has("pending") && depth.get("pending").longValue() == 0;
     }
 
     /**
@@ -163,12 +164,9 @@ public final class TestedLockstep {
      * @return how many fired
      */
     public int fireTimers(String queue) {
-        List<String> keys = new ArrayList<>();
-        for (JsonNode timer : get("/api/v1/timers/" + encoded(queue) + "?limit=" + PAGE).path("rows")) {
-            keys.add(timer.get("timerKey").textValue());
-        }
-        keys.forEach(key -> fireTimer(queue, key));
-        return keys.size();
+        List<JsonNode> timers = pages("/api/v1/timers/" + encoded(queue) + "?limit=" + LIST_PAGE, "rows", "nextAfter");
+        timers.forEach(timer -> fireTimer(queue, timer.get("timerKey").textValue()));
+        return timers.size();
     }
 
     /**
@@ -177,18 +175,50 @@ public final class TestedLockstep {
      * @throws AssertionError if there is no such timer
      */
     public void fireTimer(String queue, String key) {
+        awaitIntake(queue);
         JsonNode timer = timer(queue, key);
         if (!timer.get("found").booleanValue()) {
             throw new AssertionError("no timer " + key + " of the queue " + queue);
         }
         send("POST", "/api/v1/timers", List.of(Map.of("op", "reschedule", "queue", queue, "timerKey", key, "delayMs", 0,
             "partition", timer.get("partition"), "txn", timer.get("txn"), "payload", timer.get("payload"), "headers", headers(timer))));
-        Awaitility.await("the timer " + key + " to fire").atMost(patience).until(() -> !timer(queue, key).get("found").booleanValue());
+        await("the timer " + key + " to fire").until(() -> !timer(queue, key).get("found").booleanValue());
+    }
+
+    /**
+     * Ends the waits of a queue's messages, for all groups: the delays of pushes, back-offs and snoozes. A wait that begins in the
+     * meantime stays. Timers stay too; see {@link #fireTimers}.
+     *
+     * <p>If the queue has {@code delayedProcessing} or {@code windowBuffer}, the call lowers these options until each group has processed
+     * the messages, and then restores them. The consumers of all its groups must therefore be running.
+     *
+     * @return how many messages were waiting
+     */
+    public int endDelays(String queue) {
+        awaitIntake(queue);
+        return new Delays(this, queue).end();
     }
 
     /** How many messages of a queue wait for the end of their delay. They are not among the {@link #pushed} ones until then. */
     public long delayed(String queue) {
+        awaitIntake(queue);
         return get("/api/v1/resources/queues/" + encoded(queue) + "/depth").path("delayed").asLong();
+    }
+
+    /**
+     * Waits until the queue has the pushes in SQL that have committed so far. The server does that before it looks for any job, and
+     * answers 503 if it takes long. It would also wait for what push maintenance has buffered, so the job is in an unusual partition.
+     */
+    private void awaitIntake(String queue) {
+        String anyJob = "/api/v1/resources/queues/" + encoded(queue) + "/jobs/any?partition=%21";
+        await("earlier pushes in SQL to reach " + queue)
+            .until(() -> sendUnless(HttpURLConnection.HTTP_UNAVAILABLE, "GET", anyJob, null).isPresent());
+    }
+
+    /** For waits inside a method, which the failures of other threads must not end. */
+    ConditionFactory await(String what) {
+        return Awaitility.await(what).pollDelay(Duration.ZERO).pollInterval(POLL_INTERVAL).atMost(patience).pollInSameThread()
+            .dontCatchUncaughtExceptions().ignoreExceptionsMatching(failure -> failure.getCause() instanceof HttpTimeoutException);
     }
 
     private static Map<String, String> headers(JsonNode owner) {
@@ -204,19 +234,48 @@ public final class TestedLockstep {
         return send("GET", path, null);
     }
 
+    /** Returns the rows of all pages of a list. The path has a query, and the field {@code next} is the {@code after} of the next page. */
+    List<JsonNode> pages(String path, String rows, String next) {
+        List<JsonNode> all = new ArrayList<>();
+        JsonNode page = get(path);
+        page.path(rows).forEach(all::add);
+        while (page.hasNonNull(next)) {
+            page = get(path + "&after=" + encoded(page.get(next).textValue()));
+            page.path(rows).forEach(all::add);
+        }
+        return all;
+    }
+
+    /** A 404 is a response like others, without the fields of what was not found. */
     JsonNode send(String method, String path, Object body) {
+        return read(exchange(method, path, body));
+    }
+
+    /** Empty if the server refuses the call with this status. */
+    Optional<JsonNode> sendUnless(int refusal, String method, String path, Object body) {
+        return Optional.of(exchange(method, path, body)).filter(response -> response.statusCode() != refusal).map(this::read);
+    }
+
+    private JsonNode read(HttpResponse<byte[]> response) {
+        String call = response.request().method() + " " + response.request().uri().toString().substring(server.length());
+        if (response.statusCode() >= 400 && response.statusCode() != 404) {
+            throw new AssertionError(call + " answered " + response.statusCode() + " " + new String(response.body(), StandardCharsets.UTF_8));
+        }
+        try {
+            return JSON.readTree(response.body());
+        } catch (IOException e) {
+            throw new UncheckedIOException(call, e);
+        }
+    }
+
+    private HttpResponse<byte[]> exchange(String method, String path, Object body) {
         try {
             HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(server + path)).timeout(patience).method(method,
                 body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body)));
             if (token != null) {
                 request.header("Authorization", "Bearer " + token);
             }
-            HttpResponse<byte[]> response = client.send(request.build(), BodyHandlers.ofByteArray());
-            if (response.statusCode() >= 400 && response.statusCode() != 404) {
-                throw new AssertionError(method + " " + path + " answered " + response.statusCode() + " "
-                    + new String(response.body(), StandardCharsets.UTF_8));
-            }
-            return JSON.readTree(response.body());
+            return client.send(request.build(), BodyHandlers.ofByteArray());
         } catch (IOException e) {
             throw new UncheckedIOException(method + " " + path, e);
         } catch (InterruptedException e) {

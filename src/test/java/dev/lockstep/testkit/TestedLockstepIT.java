@@ -1,0 +1,136 @@
+package dev.lockstep.testkit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.TestQueue;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The test kit sees what was committed in SQL before its call. */
+class TestedLockstepIT extends OnTestedServer {
+    private final TestDatabase database = TestDatabase.ofTestServer();
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPushInTheIntakeIsNotSettled(boolean ordered) throws SQLException {
+        TestQueue queue = new TestQueue("ordered", ordered);
+        assertTrue(tested.isSettled(queue.name(), "g"));
+        try (Connection holder = database.open(); Statement statement = holder.createStatement()) {
+            // as if another node were busy with the intake
+            statement.execute("select pg_advisory_lock(hashtextextended('lockstep.intake', 0))");
+            database.execute("select lockstep.push(?, '1'::text)", queue.name());
+
+            assertFalse(tested.isSettled(queue.name(), "g"));
+            assertFalse(tested.isSettled(queue.name(), null));
+            TestedLockstep hasty = tested.waitingAtMost(Duration.ofMillis(300));
+            assertThrows(ConditionTimeoutException.class, () -> hasty.pushed(queue.name()));
+        }
+        assertEquals(List.of("1"), payloads(queue));
+        assertEquals(List.of("1"), queue.drain("g"));
+        tested.awaitSettled(queue.name(), "g");
+        assertFalse(tested.isSettled(queue.name(), "another"));
+        assertFalse(tested.isSettled(Broker.unique("misspelt"), "g"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void showsWhatARestrictedRoleHasJustCommitted(boolean ordered) throws SQLException {
+        TestQueue queue = new TestQueue("ordered", ordered);
+        String role = Broker.unique("shop").replace('-', '_');
+        database.execute("create role %1$s; grant usage on schema lockstep to %1$s; grant execute on function lockstep.push to %1$s"
+            .formatted(role));
+        try (Connection shop = database.open(); Statement statement = shop.createStatement()) {
+            statement.execute("set session authorization " + role);
+            statement.execute("select lockstep.push('%s', '1'::text)".formatted(queue.name()));
+            assertEquals(List.of("1"), payloads(queue));
+            statement.execute("select lockstep.push('%s', '2'::text, options => '{\"delayMs\": 3600000}')".formatted(queue.name()));
+            assertEquals(1, tested.delayed(queue.name()));
+
+            shop.setAutoCommit(false);
+            statement.execute("select lockstep.push('%s', '3'::text)".formatted(queue.name()));
+            assertEquals(List.of("1"), payloads(queue));
+        } finally {
+            database.execute("drop owned by %1$s; drop role %1$s".formatted(role));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anAckInSqlSettlesWithItsCommitAndWhatItPushesDoesNot(boolean ordered) throws SQLException {
+        TestQueue queue = new TestQueue("ordered", ordered);
+        queue.push(1);
+        String receipt = queue.one().get("receipt").asText();
+        try (Connection listener = database.open(); Statement statement = listener.createStatement()) {
+            listener.setAutoCommit(false);
+            statement.execute("select lockstep.ack('%s')".formatted(receipt));
+            statement.execute("select lockstep.push('%s', '2'::text, 'new')".formatted(queue.name()));
+            assertFalse(tested.isSettled(queue.name(), "g"));
+            listener.commit();
+        }
+        assertFalse(tested.isSettled(queue.name(), "g"));
+        assertEquals(List.of("1", "2"), payloads(queue));
+    }
+
+    @Test
+    void aTimerOfSqlFiresAfterThePushesBeforeIt() {
+        TestQueue queue = new TestQueue();
+        database.execute("select lockstep.set_timer(?, 'later', 3600000, '2'::text), lockstep.push(?, '1'::text)",
+            queue.name(), queue.name());
+        assertEquals(1, tested.fireTimers(queue.name()));
+        assertEquals(List.of("1", "2"), payloads(queue));
+    }
+
+    @Test
+    void firesMoreTimersThanAPageHas() {
+        TestQueue queue = new TestQueue();
+        database.execute("select count(lockstep.set_timer(?, 't' || i, 3600000, i)) from generate_series(0, ?) i", queue.name(),
+            TestedLockstep.LIST_PAGE);
+        assertEquals(TestedLockstep.LIST_PAGE + 1, tested.fireTimers(queue.name()));
+        assertEquals(TestedLockstep.LIST_PAGE + 1, queue.total());
+    }
+
+    @Test
+    void showsOldMessagesToo() {
+        TestQueue queue = new TestQueue();
+        queue.push(1);
+        queue.age(Duration.ofHours(2));
+        assertEquals(List.of("1"), payloads(queue));
+    }
+
+    @Test
+    void looksAtMorePartitionsThanAPageHas() {
+        TestQueue queue = new TestQueue();
+        queue.push(1, "partition", "z");
+        // empty partitions, which come first by name
+        database.execute("select count(lockstep.push(?, i, 'p' || i, options => '{\"delayMs\": 3600000}')) from generate_series(1, 1000) i",
+            queue.name());
+        try {
+            assertEquals(1000, tested.delayed(queue.name()));
+            assertFalse(tested.isSettled(queue.name(), "g"));
+        } finally {
+            tested.reset(queue.name());
+        }
+    }
+
+    @Test
+    void aResetDeletesPushesInTheIntake() {
+        TestQueue queue = new TestQueue();
+        IntStream.range(0, 3).forEach(i -> database.execute("select lockstep.push(?, '1'::text)", queue.name()));
+        tested.reset(queue.name());
+        database.execute("select lockstep.push(?, '2'::text)", queue.name());
+        assertEquals(List.of("2"), payloads(queue));
+    }
+}
