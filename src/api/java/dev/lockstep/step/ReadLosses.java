@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import dev.lockstep.internal.HiddenFields;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;

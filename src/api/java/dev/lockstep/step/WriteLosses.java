@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import com.fasterxml.jackson.databind.util.ClassUtil;
+import dev.lockstep.internal.HiddenFields;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -9,8 +9,6 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ClassUtils;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Finds the application's JSON mapper: of Jackson 3 as in Spring Boot 4, or of Jackson 2. Without any, it takes Lockstep's own. */
 @NullMarked
@@ -23,53 +21,21 @@ final class PayloadConverters {
 
     static PayloadConverter of(BeanFactory beans) {
         if (HAS_JACKSON_3) {
-            PayloadConverter three = Jackson3.find(beans);
+            PayloadConverter three = Jackson3Converter.find(beans);
             if (three != null) {
                 return three;
             }
         }
         ObjectMapper two = beans.getBeanProvider(ObjectMapper.class).getIfAvailable();
-        return two == null ? new Standard() : new Jackson2(two);
+        return two == null ? new Standard() : new Jackson2Converter(two);
     }
 
     /** Why a payload cannot be read. Not the exception's message, which quotes values: some who see errors may not see payloads. */
     static String describe(Exception failure) {
         Throwable cause = failure.getCause() instanceof JsonProcessingException inner ? inner : failure;
-        String path = cause instanceof JsonMappingException two ? two.getPathReference() : HAS_JACKSON_3 ? Jackson3.path(cause) : "";
+        String path = cause instanceof JsonMappingException two ? two.getPathReference()
+            : HAS_JACKSON_3 ? Jackson3Converter.path(cause) : "";
         return cause.getClass().getSimpleName() + (path.isEmpty() ? "" : " at " + path);
-    }
-
-    private record Jackson3(JsonMapper mapper) implements PayloadConverter {
-        static String path(Throwable failure) {
-            return failure instanceof JacksonException three ? three.getPathReference() : "";
-        }
-
-        static @Nullable PayloadConverter find(BeanFactory beans) {
-            JsonMapper mapper = beans.getBeanProvider(JsonMapper.class).getIfAvailable();
-            return mapper == null ? null : new Jackson3(Jackson2Trees.addTo(mapper));
-        }
-
-        @Override
-        public String write(Object value) {
-            return mapper.writeValueAsString(value);
-        }
-
-        @Override
-        public @Nullable Object read(String json, Type type) {
-            return mapper.readValue(json, mapper.constructType(type));
-        }
-    }
-
-    private record Jackson2(ObjectMapper mapper) implements PayloadConverter {
-        @Override
-        public String write(Object value) throws JsonProcessingException {
-            return mapper.writeValueAsString(value);
-        }
-
-        @Override
-        public @Nullable Object read(String json, Type type) throws JsonProcessingException {
-            return mapper.readValue(json, mapper.constructType(type));
-        }
     }
 
     record Standard() implements PayloadConverter {

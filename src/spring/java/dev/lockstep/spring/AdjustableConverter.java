@@ -1,0 +1,19 @@
+package dev.lockstep.spring;
+
+import org.jspecify.annotations.NullMarked;
+
+/** A converter on the application's mapper, of either Jackson. Each adjustment returns a copy, and leaves that mapper as it is. */
+@NullMarked
+interface AdjustableConverter extends PayloadConverter {
+    /** The type by which the mapper's bean was found. */
+    Class<?> mapperType();
+
+    /** Times are read with the offset that they have, unless the application has given the mapper a time zone. */
+    AdjustableConverter keepingOffsets();
+
+    /** Reads no decimal as a whole number, not even 10.0. */
+    AdjustableConverter refusingDecimals();
+
+    /** Reports each class with fields that the mapper leaves out, when it first writes or reads that class. */
+    AdjustableConverter reportingTo(DroppedFields dropped);
+}

@@ -1,0 +1,115 @@
+package dev.lockstep.spring;
+
+import dev.lockstep.internal.HiddenFields;
+import java.lang.reflect.Field;
+import java.lang.reflect.Member;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.AnnotationIntrospector;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.deser.BeanDeserializerBuilder;
+import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.BeanSerializerBuilder;
+import tools.jackson.databind.ser.ValueSerializerModifier;
+
+/** Converts with the mapper of Jackson 3, as Spring Boot 4 has it. */
+@NullMarked
+record Jackson3Converter(JsonMapper mapper) implements AdjustableConverter {
+    static @Nullable PayloadConverter find(BeanFactory beans) {
+        JsonMapper mapper = beans.getBeanProvider(JsonMapper.class).getIfAvailable();
+        return mapper == null ? null : new Jackson3Converter(Jackson2Trees.addTo(mapper));
+    }
+
+    static String path(Throwable failure) {
+        return failure instanceof JacksonException three ? three.getPathReference() : "";
+    }
+
+    @Override
+    public String write(Object value) {
+        return mapper.writeValueAsString(value);
+    }
+
+    @Override
+    public @Nullable Object read(String json, Type type) {
+        return mapper.readValue(json, mapper.constructType(type));
+    }
+
+    @Override
+    public Class<?> mapperType() {
+        return JsonMapper.class;
+    }
+
+    @Override
+    public AdjustableConverter keepingOffsets() {
+        return mapper.deserializationConfig().hasExplicitTimeZone() ? this
+            : new Jackson3Converter(mapper.rebuild().disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE).build());
+    }
+
+    @Override
+    public AdjustableConverter refusingDecimals() {
+        return new Jackson3Converter(mapper.rebuild().disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT).build());
+    }
+
+    @Override
+    public AdjustableConverter reportingTo(DroppedFields dropped) {
+        SimpleModule module = new SimpleModule(DroppedFields.class.getName());
+        module.setSerializerModifier(new ValueSerializerModifier() {
+            @Override
+            public BeanSerializerBuilder updateBuilder(SerializationConfig config, BeanDescription.Supplier bean,
+                                                       BeanSerializerBuilder builder) {
+                dropped.report(bean.getBeanClass(), hiddenFields(config, bean.get()));
+                return builder;
+            }
+        });
+        module.setDeserializerModifier(new ValueDeserializerModifier() {
+            @Override
+            public BeanDeserializerBuilder updateBuilder(DeserializationConfig config, BeanDescription.Supplier bean,
+                                                         BeanDeserializerBuilder builder) {
+                // otherwise a creator gets the whole value
+                if (builder.getProperties().hasNext() || builder.getValueInstantiator().canCreateUsingDefault()) {
+                    dropped.report(bean.getBeanClass(), hiddenFields(config, bean.get()));
+                }
+                return builder;
+            }
+        });
+        return new Jackson3Converter(mapper.rebuild().addModule(module).build());
+    }
+
+    /** What {@link HiddenFields#of} is for Jackson 2. */
+    private static List<Field> hiddenFields(MapperConfig<?> config, BeanDescription bean) {
+        AnnotationIntrospector annotations = config.getAnnotationIntrospector();
+        if (annotations.findPropertyInclusionByName(config, bean.getClassInfo()).getIncluded() != null) {
+            return List.of();
+        }
+        Set<String> known = new HashSet<>(annotations.findPropertyIgnoralByName(config, bean.getClassInfo()).getIgnored());
+        for (BeanPropertyDefinition property : bean.findProperties()) {
+            if (config instanceof DeserializationConfig || property.couldSerialize() || property.isExplicitlyIncluded()) {
+                known.add(property.getInternalName());
+                known.add(property.getName());
+            }
+        }
+        known.addAll(bean.getIgnoredPropertyNames());
+        List<AnnotatedMember> members = new ArrayList<>();
+        bean.getClassInfo().fields().forEach(members::add);
+        bean.getClassInfo().memberMethods().forEach(members::add);
+        List<Member> ignored = members.stream().filter(member -> annotations.hasIgnoreMarker(config, member))
+            .map(AnnotatedMember::getMember).toList();
+        return HiddenFields.among(members.stream().map(AnnotatedMember::getMember).toList(), known, ignored);
+    }
+}

@@ -1,0 +1,261 @@
+package dev.lockstep.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.lockstep.step.Push;
+import dev.lockstep.step.Step;
+import dev.lockstep.step.Timer;
+import dev.lockstep.worker.spi.Message;
+import dev.lockstep.worker.spi.UnreadablePayloadException;
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.util.ClassUtils;
+
+/** What {@code Message.as}, {@code Push.to}, {@code Step.push} and {@code Timer.schedule} do with Spring Boot's mapper. */
+class SpringPayloadsIT extends OnSharedServer {
+    private static final String NOON = "2026-06-01T12:00:00+02:00";
+    private static final String DUE = "{\"dueAt\":\"" + NOON + "\"}";
+    private static final String WARNING = "is no JSON property";
+    private static final List<Function<Object, String>> WRITERS = List.of(
+        value -> Push.to("q", value).payload().text(),
+        value -> ((Push) new Step().push("q", value).operations().get(0)).payload().text(),
+        value -> new String(Timer.schedule("q", "key", Duration.ofMinutes(1), "id", value).payload(), StandardCharsets.UTF_8));
+
+    record Due(OffsetDateTime dueAt) {
+    }
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+    @JsonSubTypes(@JsonSubTypes.Type(value = Count.class, name = "count"))
+    interface Measure {
+    }
+
+    record Count(int count) implements Measure {
+    }
+
+    record Mixed(int count, BigDecimal price, Map<String, Object> extras) {
+    }
+
+    static class Card {
+        public String holder = "Ada";
+        private String pin = "4711";
+    }
+
+    static class Wallet {
+        public List<Object> cards = List.of(new Card());
+    }
+
+    /** It loses nothing that its author has not chosen to leave out. */
+    static class Whole {
+        private transient String cache = "c";
+        @JsonIgnore
+        private String ignored = "i";
+        private String text = "t";
+        private Map<String, Object> others = Map.of("other", 1);
+        public Sku sku = Sku.of("s");
+
+        public String getTitle() {
+            return text;
+        }
+
+        public void setTitle(String title) {
+            text = title;
+        }
+
+        @JsonAnyGetter
+        Map<String, Object> any() {
+            return others;
+        }
+    }
+
+    static final class Sku {
+        private String code;
+
+        @JsonCreator
+        static Sku of(String text) {
+            Sku sku = new Sku();
+            sku.code = text;
+            return sku;
+        }
+
+        @JsonValue
+        String text() {
+            return code;
+        }
+    }
+
+    static class OwnMapper {
+        @Bean
+        ObjectMapper mapper() {
+            return new ObjectMapper().registerModule(new JavaTimeModule());
+        }
+    }
+
+    static class OwnConverter implements PayloadConverter {
+        private final ObjectMapper mapper = new OwnMapper().mapper();
+
+        @Override
+        public String write(Object value) throws Exception {
+            return mapper.writeValueAsString(value);
+        }
+
+        @Override
+        public Object read(String json, Type type) throws Exception {
+            return mapper.readValue(json, mapper.constructType(type));
+        }
+    }
+
+    private static Application application(String jackson) {
+        return new Application().withoutDatabase().using(jackson);
+    }
+
+    private static <T> T read(String payload, Class<T> type) {
+        return new Message(UUID.randomUUID(), "t", null, "q", "p", 1, 0, payload, null, Instant.EPOCH, null).as(type);
+    }
+
+    private static void with(Application application, Runnable assertions, Class<?>... beans) {
+        try (ConfigurableApplicationContext context = application.start(beans)) {
+            assertions.run();
+        }
+    }
+
+    @SpringTest
+    void aTimeKeepsItsOffset() {
+        with(application("Jackson").with("spring.jackson.property-naming-strategy", "SNAKE_CASE"), () -> {
+            Due due = new Due(OffsetDateTime.parse(NOON));
+            for (Function<Object, String> writer : WRITERS) {
+                assertEquals("{\"due_at\":\"" + NOON + "\"}", writer.apply(due));
+                assertEquals(due, read(writer.apply(due), Due.class));
+            }
+            assertEquals(ZonedDateTime.parse(NOON), read('"' + NOON + '"', ZonedDateTime.class));
+        });
+    }
+
+    @SpringTest
+    void aFractionIsNotCutOff() {
+        with(application("Jackson"), () -> {
+            for (Class<?> type : List.of(int.class, Integer.class, long.class, short.class, byte.class, BigInteger.class)) {
+                assertThrows(UnreadablePayloadException.class, () -> read("10.5", type), type.getName());
+                assertEquals("10", String.valueOf((Object) read("10.0", type)));
+            }
+            assertThrows(UnreadablePayloadException.class, () -> read("[1.0, 10.5]", int[].class));
+            assertThrows(UnreadablePayloadException.class, () -> read("{\"count\":10.5,\"type\":\"count\"}", Measure.class));
+            assertThrows(UnreadablePayloadException.class, () -> read("1e999999999", int.class));
+            String error = assertThrows(UnreadablePayloadException.class, () -> read("{\"count\":10.5}", Mixed.class)).getMessage();
+            assertTrue(error.contains("count") && !error.contains("10.5"), error);
+            assertEquals(new Mixed(100, new BigDecimal("2.00"), Map.of("a", 3.0)),
+                read("{\"count\":1e2,\"price\":2.00,\"extras\":{\"a\":3.0}}", Mixed.class));
+        });
+    }
+
+    @SpringTest
+    void aFieldWithoutGetterIsDroppedWithOneWarning() {
+        for (Function<Object, String> writer : WRITERS) {
+            assertWarnsOnce(() -> assertEquals("{\"cards\":[{\"holder\":\"Ada\"}]}", writer.apply(new Wallet())));
+        }
+        assertWarnsOnce(() -> assertEquals("4711", read("{\"holder\":\"Bob\",\"pin\":\"0815\"}", Card.class).pin));
+        assertWarnsOnce(() -> read(WRITERS.get(0).apply(new Card()), Card.class));
+    }
+
+    private static void assertWarnsOnce(Runnable conversion) {
+        try (Output output = new Output(); ConfigurableApplicationContext context = application("Jackson").start()) {
+            conversion.run();
+            conversion.run();
+            read(WRITERS.get(0).apply(new Whole()), Whole.class);
+            List<String> lines = output.linesWith(WARNING);
+            assertEquals(1, lines.size(), lines.toString());
+            assertTrue(lines.get(0).contains("WARN") && lines.get(0).contains(Card.class.getName() + ".pin"), lines.get(0));
+        }
+    }
+
+    @SpringTest
+    void aDecimalInAMapIsADoubleUnlessAPropertyAsksForMore() {
+        String json = "{\"count\":1,\"extras\":{\"a\":0.10}}";
+        with(application("Jackson"), () -> {
+            assertEquals(0.1, read(json, Mixed.class).extras().get("a"));
+            assertEquals(Map.of("a", new BigDecimal("0.10")), read("{\"a\":0.10}", Map.class));
+            WRITERS.forEach(writer -> assertEquals("{\"a\":0.10}", writer.apply(Map.of("a", new BigDecimal("0.10")))));
+        });
+        with(application("Jackson").with("spring.jackson.deserialization.use-big-decimal-for-floats", true),
+            () -> assertEquals(new BigDecimal("0.10"), read(json, Mixed.class).extras().get("a")));
+    }
+
+    @SpringTest
+    void aPropertyDecidesItsOwnFeatureAndNoOther() {
+        with(application("Jackson").with("spring.jackson.deserialization.ACCEPT_FLOAT_AS_INT", true), () -> assertReads("+02:00", true));
+        String adjust = "spring.jackson." + (isBoot4() ? "datatype.datetime" : "deserialization") + ".adjust-dates-to-context-time-zone";
+        with(application("Jackson").with(adjust, true), () -> assertReads("Z", false));
+        with(application("Jackson").with("spring.jackson.time-zone", "GMT+05:00"), () -> assertReads("+05:00", false));
+        with(application("Jackson").with("spring.jackson.deserialization.accept-float-as-int", false),
+            () -> assertThrows(UnreadablePayloadException.class, () -> read("10.0", int.class)));
+        try (Output output = new Output()) {
+            with(application("Jackson").with("spring.jackson.visibility.field", "any"),
+                () -> assertTrue(WRITERS.get(0).apply(new Card()).contains("4711")));
+            assertEquals(List.of(), output.linesWith(WARNING));
+        }
+    }
+
+    private static boolean isBoot4() {
+        return ClassUtils.isPresent("tools.jackson.databind.json.JsonMapper", null);
+    }
+
+    private static void assertReads(String offset, boolean cutsFractions) {
+        assertEquals(offset, read(DUE, Due.class).dueAt().getOffset().getId());
+        if (cutsFractions) {
+            assertEquals(10, read("10.5", int.class));
+        } else {
+            assertThrows(UnreadablePayloadException.class, () -> read("10.5", int.class));
+        }
+    }
+
+    @SpringTest
+    void theApplicationsOwnMapperOrConverterIsLeftAlone() {
+        Class<?> mapper = isBoot4() ? ClassUtils.resolveClassName("tools.jackson.databind.json.JsonMapper", null) : OwnMapper.class;
+        for (Class<?> own : List.of(mapper, OwnConverter.class)) {
+            try (Output output = new Output(); ConfigurableApplicationContext context = application("Jackson").start(own)) {
+                assertReads("Z", true);
+                WRITERS.forEach(writer -> assertEquals("{\"holder\":\"Ada\"}", writer.apply(new Card())));
+                assertEquals(List.of(), output.linesWith(WARNING));
+            }
+        }
+    }
+
+    @SpringTest
+    void listenersAndTheTemplateConvertAsControllersDo() throws Exception {
+        try (Output output = new Output(); ConfigurableApplicationContext context = application("Jackson").start()) {
+            assertEquals(OffsetDateTime.parse(NOON), read(DUE, Due.class).dueAt());
+            PayloadConverter converter = context.getBean(PayloadConverter.class);
+            assertEquals(new Due(OffsetDateTime.parse("2026-06-01T10:00:00Z")), converter.read(DUE, Due.class));
+            assertEquals(10, converter.read("10.5", int.class));
+            assertEquals("{\"holder\":\"Ada\"}", converter.write(new Card()));
+            assertEquals(List.of(), output.linesWith(WARNING));
+        }
+    }
+
+    @SpringTest(BootVersion.FOUR)
+    void soItIsWithJackson2InSpringBoot4() {
+        with(application("Jackson2"), () -> assertReads("+02:00", false));
+        with(application("Jackson2").with("spring.jackson2.deserialization.accept-float-as-int", true), () -> assertReads("+02:00", true));
+    }
+}
