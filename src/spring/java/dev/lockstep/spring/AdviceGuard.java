@@ -8,7 +8,6 @@ import java.util.List;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.support.AopUtils;
 
 /**
  * Keeps the work of a failed listener call from committing when advice retries the call or catches its exception.
@@ -72,7 +71,7 @@ final class AdviceGuard implements AutoCloseable {
         call = new Call();
         Object advised;
         try {
-            advised = AopUtils.invokeJoinpointUsingReflection(proxy, method, arguments);
+            advised = KotlinDefaults.invoke(proxy, method, arguments);
         } catch (Exception e) {
             Throwable failure = call.failure;
             // a fallback cannot write in a transaction that the method's SQL has aborted

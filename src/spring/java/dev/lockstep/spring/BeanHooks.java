@@ -3,8 +3,10 @@ package dev.lockstep.spring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
@@ -14,6 +16,8 @@ import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.sql.init.dependency.DatabaseInitializerDetector;
+import org.springframework.core.env.Environment;
+import org.springframework.core.io.support.SpringFactoriesLoader;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecutionListener;
 
@@ -24,12 +28,14 @@ final class BeanHooks implements BeanPostProcessor {
 
     private final ConfigurableListableBeanFactory factory;
     private final ApplicationBeans beans;
+    private final Set<String> initializers;
     private final AtomicBoolean hasDeclared = new AtomicBoolean();
     private final AtomicReference<@Nullable ConfigurableTransactionManager> firstManager = new AtomicReference<>();
 
-    BeanHooks(ConfigurableListableBeanFactory factory) {
+    BeanHooks(ConfigurableListableBeanFactory factory, Environment environment) {
         this.factory = factory;
         this.beans = new ApplicationBeans(factory);
+        this.initializers = findInitializers(factory, environment);
     }
 
     ApplicationBeans beans() {
@@ -44,10 +50,15 @@ final class BeanHooks implements BeanPostProcessor {
         return bean;
     }
 
-    /** Spring Boot sets that attribute on the beans of Flyway, Liquibase and {@code schema.sql}. */
     private boolean mayPush(Object bean, String name) {
-        return bean instanceof LockstepTemplate || factory.containsBeanDefinition(name)
-            && factory.getBeanDefinition(name).hasAttribute(DatabaseInitializerDetector.class.getName());
+        return bean instanceof LockstepTemplate || initializers.contains(name);
+    }
+
+    /** The beans of Flyway, Liquibase and {@code schema.sql}. Spring Boot marks their definitions, but AOT processing drops the marks. */
+    private static Set<String> findInitializers(ConfigurableListableBeanFactory factory, Environment environment) {
+        return SpringFactoriesLoader.forDefaultResourceLocation(factory.getBeanClassLoader())
+            .load(DatabaseInitializerDetector.class, SpringFactoriesLoader.ArgumentResolver.of(Environment.class, environment)).stream()
+            .flatMap(detector -> detector.detect(factory).stream()).collect(Collectors.toSet());
     }
 
     private void declareQueues() {

@@ -17,7 +17,7 @@ import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.util.Assert;
 
-/** A listener's parameter with {@code @Header} or {@code @Headers} of Spring Messaging, a library that an application may exclude. */
+/** A listener's parameter that takes headers in a way of Spring Messaging, a library that an application may exclude. */
 @NullMarked
 final class HeaderParameter {
     private static final String HEADER = "org.springframework.messaging.handler.annotation.Header";
@@ -25,6 +25,7 @@ final class HeaderParameter {
 
     private final String name;
     private final @Nullable String defaultValue;
+    private final boolean hasKotlinDefault;
     private final boolean isRequired;
     private final TypeDescriptor type;
     private final ConversionService conversions;
@@ -35,22 +36,30 @@ final class HeaderParameter {
         name = given.isEmpty() ? Objects.toString(parameter.getParameterName(), "") : given;
         Assert.hasLength(name, "a @Header needs a name, unless the class is compiled with -parameters");
         defaultValue = header.hasDefaultValue("defaultValue") ? null : attributes.resolve(header.getString("defaultValue"));
+        hasKotlinDefault = defaultValue == null && KotlinDefaults.hasDefault(parameter);
         isRequired = header.getBoolean("required") && !parameter.isOptional();
         type = new TypeDescriptor(parameter);
         conversions = Objects.requireNonNullElseGet(attributes.beans().getConversionService(),
             ApplicationConversionService::getSharedInstance);
         Assert.isTrue(conversions.canConvert(TypeDescriptor.valueOf(String.class), type),
             () -> "the header " + name + " cannot be converted to " + type.getName());
-        Assert.isTrue(isRequired || defaultValue != null || !type.isPrimitive() || type.getType() == boolean.class,
+        Assert.isTrue(isRequired || defaultValue != null || hasKotlinDefault || !type.isPrimitive() || type.getType() == boolean.class,
             () -> "the optional header " + name + " needs a defaultValue, or a type that can be null");
         if (defaultValue != null) {
             convert(defaultValue);
         }
     }
 
-    /** Returns what reads the argument from a message, or null if the parameter has neither annotation. */
+    /** Returns what reads the argument from a message, or null if the parameter takes no headers. */
     static @Nullable Function<Message, @Nullable Object> readerOf(MethodParameter parameter, AttributeResolver attributes) {
         MergedAnnotations annotations = MergedAnnotations.from(parameter.getParameterAnnotations());
+        String type = parameter.getParameterType().getName();
+        if (type.equals(SpringMessages.HEADERS)) {
+            return SpringMessages::headers;
+        }
+        if (type.equals(SpringMessages.ACCESSOR)) {
+            return SpringMessages::accessor;
+        }
         if (annotations.isPresent(HEADERS)) {
             Assert.isTrue(parameter.getParameterType() == Map.class, "a parameter with @Headers must be a Map");
             return Message::headers;
@@ -60,6 +69,9 @@ final class HeaderParameter {
 
     private @Nullable Object read(Message message) {
         String value = message.headers().getOrDefault(name, defaultValue);
+        if (value == null && hasKotlinDefault) {
+            return KotlinDefaults.OMITTED;
+        }
         Assert.isTrue(value != null || !isRequired, () -> "the header " + name + " is missing");
         return convert(value == null && type.getType() == boolean.class ? "false" : value);
     }

@@ -8,11 +8,15 @@ import dev.lockstep.worker.spi.Mode;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.GenericTypeResolver;
@@ -31,6 +35,8 @@ final class ListenerArguments {
     private @Nullable Type payloadType;
     /** Set if the payload parameter is a list that collects the payloads of a batch. */
     private @Nullable Type elementType;
+    /** The payload type of Spring's {@code Message}, if the method takes that or a list of it. */
+    private @Nullable Type wrappedType;
     private boolean takesMessages;
     private boolean needsSingleMessage;
 
@@ -50,17 +56,17 @@ final class ListenerArguments {
             Function<Message, @Nullable Object> header = HeaderParameter.readerOf(parameter, attributes);
             needsSingleMessage |= header != null;
             resolvers.add(header != null ? (messages, context) -> header.apply(messages.get(0))
-                : resolverOf(GenericTypeResolver.resolveType(parameter.getGenericParameterType(), bean), mode));
+                : resolverOf(GenericTypeResolver.resolveType(parameter.getGenericParameterType(), bean), mode,
+                    () -> PayloadValidation.of(parameter, bean, attributes.beans())));
         }
         Assert.isTrue(!takesMessages || payloadType == null && !needsSingleMessage,
             "beside a List<Message> it may take only a Transaction");
-        if (hasBatchSize && payloadType instanceof ParameterizedType list
-                && (list.getRawType() == List.class || list.getRawType() == Collection.class)) {
-            elementType = list.getActualTypeArguments()[0];
+        if (hasBatchSize && isList(payloadType)) {
+            elementType = argumentOf(payloadType());
         }
     }
 
-    private Resolver resolverOf(Type type, Mode mode) {
+    private Resolver resolverOf(Type type, Mode mode, Supplier<PayloadValidation> validations) {
         if (type == Transaction.class || type == Delivery.class) {
             Assert.isTrue((type == Delivery.class) == (mode == Mode.REGULAR),
                 "a listener takes a Transaction in transactional mode, and a StepHandler.Delivery in regular mode");
@@ -71,18 +77,58 @@ final class ListenerArguments {
             return (messages, context) -> messages.get(0);
         }
         if (MESSAGES.getType().equals(type)) {
-            Assert.isTrue(mode != Mode.REGULAR, "in regular mode it gets one message at a time, not a List<Message>");
-            takesMessages = true;
+            takeList(mode);
             return (messages, context) -> messages;
         }
+        PayloadValidation validation = validations.get();
+        if (isSpringMessage(type)) {
+            needsSingleMessage = true;
+            Function<Message, Object> wrapper = wrapperOf(type, validation);
+            return (messages, context) -> wrapper.apply(messages.get(0));
+        }
+        if (isList(type) && isSpringMessage(argumentOf(type))) {
+            takeList(mode);
+            Function<Message, Object> wrapper = wrapperOf(argumentOf(type), validation);
+            return (messages, context) -> messages.stream().map(wrapper).collect(Collectors.toCollection(ArrayList::new));
+        }
+        Assert.isTrue(!type.getTypeName().matches(".*" + Pattern.quote(SpringMessages.MESSAGE) + "\\b.*"),
+            () -> "a payload cannot be a " + type.getTypeName() + "; take a Message<T> or a List<Message<T>>");
         Assert.isNull(payloadType, "it may take one payload, @Header parameters, a Message and a Transaction, and nothing else");
         payloadType = type;
-        return (messages, context) -> elementType == null ? read(messages.get(0), type) : readBatch(messages, type, elementType);
+        return (messages, context) -> elementType == null ? read(messages.get(0), type, validation)
+            : readBatch(messages, elementType, validation);
+    }
+
+    private void takeList(Mode mode) {
+        Assert.isTrue(mode != Mode.REGULAR, "in regular mode it gets one message at a time, not a List<Message>");
+        takesMessages = true;
+    }
+
+    private Function<Message, Object> wrapperOf(Type springMessage, PayloadValidation validation) {
+        Type payload = argumentOf(springMessage);
+        if (payload != Object.class) {
+            wrappedType = payload;
+        }
+        return message -> SpringMessages.message(message, read(message, payload, validation));
+    }
+
+    private static boolean isSpringMessage(Type type) {
+        return List.of(SpringMessages.MESSAGE, SpringMessages.GENERIC_MESSAGE).contains(ResolvableType.forType(type).toClass().getName());
+    }
+
+    private static boolean isList(@Nullable Type type) {
+        return type instanceof ParameterizedType list && (list.getRawType() == List.class || list.getRawType() == Collection.class);
+    }
+
+    /** The first type argument, without the {@code ? extends} that Kotlin adds. */
+    private static Type argumentOf(Type type) {
+        Type argument = type instanceof ParameterizedType generic ? generic.getActualTypeArguments()[0] : Object.class;
+        return argument instanceof WildcardType wildcard ? wildcard.getUpperBounds()[0] : argument;
     }
 
     /** {@link Json} if it takes any payload. */
     Type payloadType() {
-        return Objects.requireNonNullElse(payloadType, Json.class);
+        return payloadType != null ? payloadType : Objects.requireNonNullElse(wrappedType, Json.class);
     }
 
     /** Whether one call can handle several messages. */
@@ -108,12 +154,12 @@ final class ListenerArguments {
         return arguments;
     }
 
-    private @Nullable Object readBatch(List<Message> messages, Type list, Type element) {
+    private @Nullable Object readBatch(List<Message> messages, Type element, PayloadValidation validation) {
         if (isWholeList(messages.get(0))) {
-            return read(messages.get(0), list);
+            return read(messages.get(0), payloadType(), validation);
         }
         List<@Nullable Object> batch = new ArrayList<>();
-        messages.forEach(message -> batch.add(read(message, element)));
+        messages.forEach(message -> batch.add(read(message, element, validation)));
         return batch;
     }
 
@@ -123,6 +169,12 @@ final class ListenerArguments {
         } catch (IllegalArgumentException mayBeAnElement) {
             return false;
         }
+    }
+
+    private @Nullable Object read(Message message, Type type, PayloadValidation validation) {
+        Object payload = read(message, type);
+        validation.check(payload);
+        return payload;
     }
 
     private @Nullable Object read(Message message, Type type) {

@@ -58,7 +58,7 @@ final class ListenerMethod {
             return HandlerResult.deadLetter(String.valueOf(unreadable.getMessage()));
         }
         try {
-            Object result = guarded != null ? guarded.call(arguments) : AopUtils.invokeJoinpointUsingReflection(bean, method, arguments);
+            Object result = guarded != null ? guarded.call(arguments) : KotlinDefaults.invoke(bean, method, arguments);
             return method.getReturnType() == void.class ? HandlerResult.completed()
                 : (HandlerResult) Objects.requireNonNull(result, "the listener returned no result");
         } catch (Exception | Error e) {

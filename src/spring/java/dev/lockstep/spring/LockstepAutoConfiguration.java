@@ -3,7 +3,6 @@ package dev.lockstep.spring;
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.internal.PayloadCodecs;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.observation.ObservationRegistry;
 import java.net.URI;
 import java.util.List;
 import javax.sql.DataSource;
@@ -40,8 +39,13 @@ import org.springframework.util.StringUtils;
 @EnableConfigurationProperties(LockstepProperties.class)
 public class LockstepAutoConfiguration {
     @Bean
-    static BeanHooks lockstepBeanHooks(ConfigurableListableBeanFactory beans) {
-        return new BeanHooks(beans);
+    static BeanHooks lockstepBeanHooks(ConfigurableListableBeanFactory beans, Environment environment) {
+        return new BeanHooks(beans, environment);
+    }
+
+    @Bean
+    Telemetry lockstepTelemetry(BeanFactory beans) {
+        return new Telemetry(beans);
     }
 
     @Bean
@@ -55,12 +59,12 @@ public class LockstepAutoConfiguration {
     @ConditionalOnMissingBean
     @DependsOn("lockstepApplicationCodec")
     LockstepClient lockstepClient(LockstepProperties properties, ObjectProvider<LockstepConnectionDetails> details, Environment environment,
-                                  BeanFactory beans) {
+                                  Telemetry telemetry) {
         String token = StringUtils.hasText(properties.token()) ? properties.token() : null;
         boolean isNamed = Binder.get(environment).bind("lockstep.url", URI[].class).isBound();
         List<URI> url = isNamed ? properties.url() : details.getIfAvailable(() -> properties::url).url();
         return LockstepClient.builder(url.toArray(URI[]::new)).token(() -> token).schema(properties.schema())
-            .traceparent(Observations.currentTrace(beans)).build();
+            .traceparent(telemetry::traceparent).build();
     }
 
     @Bean
@@ -86,8 +90,7 @@ public class LockstepAutoConfiguration {
     LockstepListeners lockstepListeners(LockstepClient client, Declarations declarations, BeanHooks hooks, PayloadConverter payloads,
                                         LockstepProperties properties, ApplicationCodec codec, ApplicationContext context) {
         ListenerDiscovery discovery = new ListenerDiscovery(hooks.beans(), properties.listener(),
-            context.getBeanProvider(LockstepTemplate.class), payloads,
-            Observations.registry(context.getBeanProvider(ObservationRegistry.class)), context);
+            context.getBeanProvider(LockstepTemplate.class), payloads, context.getBean(Telemetry.class)::registry, context);
         DataSourcePoolMetadataProvider pools = new CompositeDataSourcePoolMetadataProvider(
             context.getBeanProvider(DataSourcePoolMetadataProvider.class).orderedStream().toList());
         // as Spring Boot's Threading decides, which versions 3 and 4 have in different packages

@@ -20,6 +20,8 @@ import org.jspecify.annotations.NullMarked;
  * {@link #messagesPerTransaction}, and takes a list of payloads or a {@code List<Message>}. The method returns nothing or a
  * {@link dev.lockstep.worker.spi.HandlerResult}. {@code @Transactional} may choose the isolation level, timeout and transaction manager.
  *
+ * <p>Spring's {@code Message<T>} and {@code MessageHeaders} work too. With {@code @Valid}, an invalid payload becomes a dead letter.
+ *
  * <p>String attributes may contain property placeholders and SpEL expressions. An empty one defaults to {@code lockstep.listener.*}.
  */
 @NullMarked

@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.transaction.IllegalTransactionStateException;
@@ -43,9 +44,9 @@ public class LockstepTemplate {
 
     /** Also reaches a template that the application defines. */
     @Autowired
-    void join(ObjectProvider<RecordedPushes> recording, ObjectProvider<ObservationRegistry> registry) {
+    void join(ObjectProvider<RecordedPushes> recording, ObjectProvider<Telemetry> telemetry, BeanFactory beans) {
         recorded = recording.getIfAvailable();
-        observations = Observations.registry(registry);
+        observations = telemetry.getIfAvailable(() -> new Telemetry(beans))::registry;
     }
 
     /**

@@ -18,6 +18,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.annotation.Configurations;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ClassUtils;
@@ -37,6 +38,7 @@ public final class Application {
     private final Map<String, Object> properties = new HashMap<>();
     private final List<String> automatic = new ArrayList<>(List.of("Lockstep", "EmbeddedLockstep", "DataSource",
         "DataSourceTransactionManager", "JdbcTemplate", "Transaction", "Aop", "Lifecycle"));
+    private final List<ApplicationContextInitializer<?>> initializers = new ArrayList<>();
 
     Application() {
         this(SERVER, TestDatabase.ofTestServer());
@@ -65,6 +67,11 @@ public final class Application {
         return this;
     }
 
+    Application initializedBy(ApplicationContextInitializer<?> initializer) {
+        initializers.add(initializer);
+        return this;
+    }
+
     Application withoutDatabase() {
         automatic.removeIf(name -> name.startsWith("DataSource"));
         return this;
@@ -82,6 +89,7 @@ public final class Application {
             .filter(name -> automatic.contains(ClassUtils.getShortName(name).replace("AutoConfiguration", "")))
             .map(name -> ClassUtils.resolveClassName(name, null)).toArray(Class<?>[]::new);
         return new SpringApplicationBuilder(beans).sources(Configurations.getClasses(AutoConfigurations.of(chosen))).properties(properties)
+            .initializers(initializers.toArray(ApplicationContextInitializer<?>[]::new))
             .web(WebApplicationType.NONE).bannerMode(Banner.Mode.OFF).logStartupInfo(false).registerShutdownHook(false).run();
     }
 

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -20,6 +21,9 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /**
@@ -55,13 +59,63 @@ enum BootVersion {
         }
     }
 
+    /** Tests see another copy of this class, so they reach their loader through an interface of the JDK. */
+    private static final class Loader extends URLClassLoader implements Consumer<URL> {
+        static {
+            registerAsParallelCapable();
+        }
+
+        Loader(String name, URL[] path) {
+            super(name, path, ClassLoader.getPlatformClassLoader());
+        }
+
+        @Override
+        public void accept(URL folder) {
+            addURL(folder);
+        }
+    }
+
+    /** Gives the Spring Boot of the calling test more classes. */
+    @SuppressWarnings("unchecked")
+    static void addToClassPath(Path folder) throws IOException {
+        ((Consumer<URL>) BootVersion.class.getClassLoader()).accept(folder.toUri().toURL());
+    }
+
+    /** The class path of the calling test. */
+    static String classPath() {
+        return Stream.of(((URLClassLoader) BootVersion.class.getClassLoader()).getURLs())
+            .map(url -> Path.of(URI.create(url.toString())).toString()).collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** The same without the libraries whose file names begin with a match. */
+    static List<String> classPathWithout(String libraries) {
+        return Stream.of(classPath().split(File.pathSeparator))
+            .filter(jar -> !Path.of(jar).getFileName().toString().matches("(" + libraries + ").*\\.jar")).toList();
+    }
+
+    /** Runs a public class as an application that lacks these libraries. */
+    static void runWithout(String libraries, Class<? extends Runnable> type) throws Exception {
+        List<URL> path = new ArrayList<>();
+        for (String jar : classPathWithout(libraries)) {
+            path.add(Path.of(jar).toUri().toURL());
+        }
+        ClassLoader before = Thread.currentThread().getContextClassLoader();
+        Loader smaller = new Loader("without " + libraries, path.toArray(URL[]::new));
+        Thread.currentThread().setContextClassLoader(smaller);
+        try {
+            ((Runnable) smaller.loadClass(type.getName()).getConstructor().newInstance()).run();
+        } finally {
+            Thread.currentThread().setContextClassLoader(before);
+        }
+    }
+
     private synchronized ClassLoader loader() throws Exception {
         if (loader == null) {
             Set<URL> path = new LinkedHashSet<>(lockstep());
-            for (String jar : resolve().split(File.pathSeparator)) {
+            for (String jar : resolve(name()).split(File.pathSeparator)) {
                 path.add(Path.of(jar).toUri().toURL());
             }
-            loader = new URLClassLoader(title, path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+            loader = new Loader(title, path.toArray(URL[]::new));
             // DriverManager looks for drivers only once
             Class.forName("org.postgresql.Driver", true, loader);
             loader.loadClass(Awaitility.class.getName()).getMethod("setDefaultTimeout", Duration.class).invoke(null, Duration.ofMinutes(1));
@@ -81,12 +135,13 @@ enum BootVersion {
         return path;
     }
 
-    private String resolve() throws IOException, InterruptedException {
+    /** The libraries of these profiles of the POM. */
+    static String resolve(String profiles) throws IOException, InterruptedException {
         Path pom = Path.of(System.getProperty("test.project.directory"), "src/test/resources/spring/pom.xml");
-        Path folder = Files.createDirectories(Path.of(System.getProperty("test.build.directory"), "spring-boot-" + name()));
+        Path folder = Files.createDirectories(Path.of(System.getProperty("test.build.directory"), "spring-boot-" + profiles));
         Path file = folder.resolve("class-path-" + Files.readString(pom).hashCode());
         if (!Files.exists(file)) {
-            Maven.run(folder, List.of("-f", pom.toString(), "-P" + name(), "-Dmdep.outputFile=" + file,
+            Maven.run(folder, List.of("-f", pom.toString(), "-P" + profiles, "-Dmdep.outputFile=" + file,
                 "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath"));
         }
         return Files.readString(file).strip();

@@ -1,0 +1,105 @@
+package dev.lockstep.spring;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import kotlin.reflect.KClass;
+import kotlin.reflect.KFunction;
+import kotlin.reflect.KParameter;
+import kotlin.reflect.jvm.KCallablesJvm;
+import kotlin.reflect.jvm.ReflectJvmMapping;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.MethodParameter;
+import org.springframework.util.Assert;
+import org.springframework.util.ConcurrentReferenceHashMap;
+
+/** Calls a method so that Kotlin fills in the default values of its parameters. Methods in Java need nothing of Kotlin. */
+@NullMarked
+final class KotlinDefaults {
+    /** Stands for an argument that is left to its default value. */
+    static final Object OMITTED = new Object();
+
+    private KotlinDefaults() {
+    }
+
+    /** Throws an {@link IllegalArgumentException} if the parameter may have a default value that cannot be used. */
+    static boolean hasDefault(MethodParameter parameter) {
+        Method method = Objects.requireNonNull(parameter.getMethod());
+        if (!KotlinDetector.isKotlinType(method.getDeclaringClass())) {
+            return false;
+        }
+        boolean declaresDefaults = Stream.of(method.getDeclaringClass().getDeclaredMethods())
+            .anyMatch(other -> other.getName().equals(method.getName() + "$default"));
+        if (!KotlinDetector.isKotlinReflectPresent()) {
+            Assert.isTrue(!declaresDefaults,
+                "the default values of its parameters need the dependency org.jetbrains.kotlin:kotlin-reflect");
+            return false;
+        }
+        Assert.isTrue(!declaresDefaults || Reflection.overloadsOf(method) == 0,
+            "each of its overloads would be a listener and ignore some headers, so remove @JvmOverloads");
+        return Reflection.hasDefault(method, parameter.getParameterIndex());
+    }
+
+    /** Throws what the method throws. */
+    static @Nullable Object invoke(Object bean, Method method, @Nullable Object[] arguments) throws Throwable {
+        return Arrays.stream(arguments).anyMatch(OMITTED::equals) ? Reflection.invoke(bean, method, arguments)
+            : AopUtils.invokeJoinpointUsingReflection(bean, method, arguments);
+    }
+
+    private static final class Reflection {
+        /** Finding a method's function takes long. */
+        private static final Map<Method, KFunction<?>> FUNCTIONS = new ConcurrentReferenceHashMap<>();
+
+        /** The listeners of the same name that the compiler has added. */
+        static long overloadsOf(Method method) {
+            return Stream.of(method.getDeclaringClass().getDeclaredMethods())
+                .filter(other -> other.getName().equals(method.getName()) && !other.isSynthetic())
+                .filter(other -> ReflectJvmMapping.getKotlinFunction(other) == null).count();
+        }
+
+        static boolean hasDefault(Method method, int index) {
+            KFunction<?> function = ReflectJvmMapping.getKotlinFunction(method);
+            if (function == null || !function.getParameters().stream().filter(one -> one.getKind() != KParameter.Kind.INSTANCE).toList()
+                    .get(index).isOptional()) {
+                return false;
+            }
+            // the JVM's method takes the content of a value class, and Kotlin's function an instance
+            Assert.isTrue(function.getParameters().stream()
+                    .noneMatch(one -> one.getType().getClassifier() instanceof KClass<?> type && type.isValue()),
+                "beside a parameter of a value class, use the defaultValue of @Header in place of a default value of Kotlin");
+            return true;
+        }
+
+        static @Nullable Object invoke(Object bean, Method method, @Nullable Object[] arguments) throws Throwable {
+            KFunction<?> function = FUNCTIONS.computeIfAbsent(method, Reflection::accessible);
+            List<KParameter> parameters = function.getParameters();
+            Map<KParameter, @Nullable Object> given = new HashMap<>();
+            int next = 0;
+            for (KParameter parameter : parameters) {
+                Object argument = parameter.getKind() == KParameter.Kind.INSTANCE ? bean : arguments[next++];
+                if (!OMITTED.equals(argument)) {
+                    given.put(parameter, argument);
+                }
+            }
+            try {
+                return function.callBy(given);
+            } catch (Exception e) {
+                throw e instanceof InvocationTargetException thrown ? thrown.getTargetException() : e;
+            }
+        }
+
+        private static KFunction<?> accessible(Method method) {
+            KFunction<?> function = Objects.requireNonNull(ReflectJvmMapping.getKotlinFunction(method));
+            KCallablesJvm.setAccessible(function, true);
+            return function;
+        }
+    }
+}
