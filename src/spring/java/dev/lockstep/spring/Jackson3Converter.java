@@ -68,27 +68,45 @@ record Jackson3Converter(JsonMapper mapper) implements AdjustableConverter {
 
     @Override
     public AdjustableConverter reportingTo(DroppedFields dropped) {
-        SimpleModule module = new SimpleModule(DroppedFields.class.getName());
-        module.setSerializerModifier(new ValueSerializerModifier() {
-            @Override
-            public BeanSerializerBuilder updateBuilder(SerializationConfig config, BeanDescription.Supplier bean,
-                                                       BeanSerializerBuilder builder) {
+        return new Jackson3Converter(mapper.rebuild().addModule(new SimpleModule(DroppedFields.class.getName())
+            .setSerializerModifier(new Writing(dropped)).setDeserializerModifier(new Reading(dropped))).build());
+    }
+
+    private static final class Writing extends ValueSerializerModifier {
+        private static final long serialVersionUID = 1;
+
+        private final transient DroppedFields dropped;
+
+        Writing(DroppedFields dropped) {
+            this.dropped = dropped;
+        }
+
+        @Override
+        public BeanSerializerBuilder updateBuilder(SerializationConfig config, BeanDescription.Supplier bean,
+                                                   BeanSerializerBuilder builder) {
+            dropped.report(bean.getBeanClass(), hiddenFields(config, bean.get()));
+            return builder;
+        }
+    }
+
+    private static final class Reading extends ValueDeserializerModifier {
+        private static final long serialVersionUID = 1;
+
+        private final transient DroppedFields dropped;
+
+        Reading(DroppedFields dropped) {
+            this.dropped = dropped;
+        }
+
+        @Override
+        public BeanDeserializerBuilder updateBuilder(DeserializationConfig config, BeanDescription.Supplier bean,
+                                                     BeanDeserializerBuilder builder) {
+            // otherwise a creator gets the whole value
+            if (builder.getProperties().hasNext() || builder.getValueInstantiator().canCreateUsingDefault()) {
                 dropped.report(bean.getBeanClass(), hiddenFields(config, bean.get()));
-                return builder;
             }
-        });
-        module.setDeserializerModifier(new ValueDeserializerModifier() {
-            @Override
-            public BeanDeserializerBuilder updateBuilder(DeserializationConfig config, BeanDescription.Supplier bean,
-                                                         BeanDeserializerBuilder builder) {
-                // otherwise a creator gets the whole value
-                if (builder.getProperties().hasNext() || builder.getValueInstantiator().canCreateUsingDefault()) {
-                    dropped.report(bean.getBeanClass(), hiddenFields(config, bean.get()));
-                }
-                return builder;
-            }
-        });
-        return new Jackson3Converter(mapper.rebuild().addModule(module).build());
+            return builder;
+        }
     }
 
     /** What {@link HiddenFields#of} is for Jackson 2. */
