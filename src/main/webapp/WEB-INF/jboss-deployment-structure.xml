@@ -6,6 +6,10 @@
       <module name="org.jboss.resteasy.resteasy-validator-provider"/>
       <!-- for signed mails; loading it takes longer than anything else that the start does for HTTP -->
       <module name="org.jboss.resteasy.resteasy-crypto"/>
+      <!-- Lockstep has its own Micrometer, and the server's fails the deployment on WildFly Preview. To exclude the whole subsystem
+           would log a warning on every server that lacks it. -->
+      <module name="io.micrometer"/>
+      <module name="org.wildfly.micrometer.deployment"/>
     </exclusions>
     <dependencies>
       <module name="dev.lockstep.postgresql"/>
