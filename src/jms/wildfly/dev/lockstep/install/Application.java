@@ -31,10 +31,11 @@ record Application(String name, boolean runs, List<Bean> beans, Content content)
      * @param names all texts that look like JNDI names
      * @param adapters the resource adapters that beans name: by a bean's class or name, or by * for all
      * @param packages of its serializable classes
+     * @param ownPackages the same without those of libraries
      */
     record Content(boolean usesJms, boolean usesObjectMessages, Set<String> dataSources, Set<String> names, Map<String, String> adapters,
-            List<Definition> definitions, Set<String> packages) {
-        static final Content NONE = new Content(false, false, Set.of(), Set.of(), Map.of(), List.of(), Set.of());
+            List<Definition> definitions, Set<String> packages, Set<String> ownPackages) {
+        static final Content NONE = new Content(false, false, Set.of(), Set.of(), Map.of(), List.of(), Set.of(), Set.of());
     }
 
     boolean usesJms() {

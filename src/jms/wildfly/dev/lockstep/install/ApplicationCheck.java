@@ -13,7 +13,6 @@ import org.jspecify.annotations.NullMarked;
 /** What the switch means for the message-driven beans, the definitions and the messages of applications. */
 @NullMarked
 final class ApplicationCheck {
-    private static final int MAX_SHOWN_PACKAGES = 10;
     private static final int USUAL_SESSIONS = 4;
     /** And one for each cell. */
     private static final int SPARE_CONNECTIONS = 2;
@@ -107,10 +106,11 @@ final class ApplicationCheck {
 
     private void classes(Application application, String allowed) {
         Set<String> packages = application.content().packages();
-        String own = packages.stream().map(name -> name.replaceFirst("^([^.]+\\.[^.]+\\.[^.]+)\\..*", "$1") + ".**").distinct().sorted()
-            .limit(MAX_SHOWN_PACKAGES).collect(Collectors.joining(","));
+        String own = application.content().ownPackages().stream()
+            .map(name -> name.replaceFirst("^([^.]+\\.[^.]+\\.[^.]+)\\..*", "$1") + ".**").distinct().sorted()
+            .collect(Collectors.joining(","));
         String remedy = "Add --allowed-classes with the packages of your messages"
-            + (own.isEmpty() ? ", as in --allowed-classes='com.example.**'." : ". Its serializable classes are in '" + own + "'.");
+            + (own.isEmpty() ? ", as in --allowed-classes='com.example.**'." : ". Its own serializable classes are in '" + own + "'.");
         String uses = application.name() + " uses ObjectMessage. ";
         if (allowed.isEmpty()) {
             findings.add(Finding.stop(uses + "Lockstep reads no objects of your classes until you allow them.", remedy));

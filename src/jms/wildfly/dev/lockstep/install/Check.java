@@ -12,13 +12,15 @@ final class Check {
     private Check() {
     }
 
-    static Finding of(WildFlyVersion version) {
+    /** @param product the name that the server gives itself, or empty if it has not been asked */
+    static Finding of(WildFlyVersion version, String product) {
         if (version.isTooOld()) {
             return Finding.stop("This is " + version + ", and Lockstep needs " + WildFlyVersion.SUPPORTED + ".", "Upgrade WildFly first.");
         }
-        return version.isSupported() ? Finding.note(version + " is supported.")
-            : Finding.warning("This is " + version + ", and Lockstep is tested with " + WildFlyVersion.SUPPORTED + ".",
-                "Try it on a copy of the server first.");
+        boolean isPreview = product.endsWith("Preview");
+        return version.isSupported() && !isPreview ? Finding.note(version + " is supported.")
+            : Finding.warning("This is " + (isPreview ? product + " " + version.major() : version)
+                + ", and Lockstep is tested with standard " + WildFlyVersion.SUPPORTED + ".", "Try it on a copy of the server first.");
     }
 
     static List<Finding> of(Survey survey, Arguments arguments, WayBack wayBack) {

@@ -52,6 +52,7 @@ final class ContentReader {
     private final Map<String, String> adapters = new HashMap<>();
     private final List<Definition> definitions = new ArrayList<>();
     private final Set<String> packages = new TreeSet<>();
+    private final OwnCode ownCode = new OwnCode();
     private boolean usesJms;
     private boolean usesObjectMessages;
 
@@ -76,7 +77,7 @@ final class ContentReader {
         Set<String> used = Stream.concat(dataSources.stream().map(name -> references.getOrDefault(local(name), name)),
             unmapped.stream().map(name -> references.getOrDefault(local(name), Jndi.DEFAULT_DATA_SOURCE)))
             .map(Jndi::full).collect(Collectors.toCollection(TreeSet::new));
-        return new Content(usesJms, usesObjectMessages, used, names, adapters, definitions, packages);
+        return new Content(usesJms, usesObjectMessages, used, names, adapters, definitions, packages, ownCode.among(packages));
     }
 
     private static String local(String name) {
@@ -104,7 +105,7 @@ final class ContentReader {
         if (path.matches(".*\\.[jw]ar")) {
             archive(file, path + "/");
         } else if (path.endsWith(".class") && !LIBRARY.matcher(path).matches()) {
-            type(Files.readAllBytes(file));
+            type(Files.readAllBytes(file), path);
         } else if (path.matches("(.*/)?(META|WEB)-INF/([^/]*|classes/[^/]*|spring/.*)\\.xml")) {
             descriptor(Files.readAllBytes(file));
         } else if (path.matches("(.*/)?(META-INF|WEB-INF/classes)/[^/]*\\.(properties|ya?ml)")) {
@@ -116,9 +117,11 @@ final class ContentReader {
         JNDI_NAME.matcher(text).results().forEach(name -> names.add(Jndi.full(name.group())));
     }
 
-    private void type(byte[] bytes) throws IOException {
+    private void type(byte[] bytes, String path) throws IOException {
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
-        usesJms |= text.contains("jakarta/jms/") || text.contains("org/springframework/jms/");
+        boolean mentionsJms = text.contains("jakarta/jms/") || text.contains("org/springframework/jms/");
+        usesJms |= mentionsJms;
+        ownCode.add(path, mentionsJms);
         usesObjectMessages |= text.contains("jakarta/jms/ObjectMessage")
             || text.contains("Ljava/io/Serializable;)Ljakarta/jms/JMSProducer;");
         mention(text);

@@ -52,7 +52,8 @@ public final class Installer {
             return 2;
         }
         try {
-            if (report(List.of(Check.of(WildFlyVersion.current())))) {
+            if (WildFlyVersion.current().isTooOld()) {
+                report(List.of(Check.of(WildFlyVersion.current(), "")));
                 throw new Refusal("Nothing was changed.");
             }
             try (Server server = new Server(arguments.connection())) {
@@ -84,6 +85,7 @@ public final class Installer {
     private String install() {
         Model environment = surveyor.environment();
         requireUsable(environment);
+        report(List.of(Check.of(WildFlyVersion.current(), surveyor.runtime(ROOT).text("product-name"))));
         WayBack wayBack = WayBack.beside(Path.of(environment.text("config-file")));
         Goal goal = arguments.goal();
         Survey survey = surveyor.survey(archive, goal == Goal.SWITCH || goal == Goal.BACK);
@@ -108,8 +110,9 @@ public final class Installer {
             throw new Refusal(refusal.getMessage() + "\nThe server has been changed, and its former configuration is in " + saved
                 + (goal == Goal.SWITCH ? "\nIf Lockstep has become the default provider, --jms=artemis goes back." : ""));
         }
-        return goal == Goal.BACK ? "Artemis is the default provider again. Lockstep stays installed, with its messages."
+        String outcome = goal == Goal.BACK ? "Artemis is the default provider again. Lockstep stays installed, with its messages."
             : "Lockstep is installed in " + wildFly + (goal == Goal.SWITCH ? ", and is the default provider" : "");
+        return outcome + surveyor.console().map(address -> "\nThe console is at " + address).orElse("");
     }
 
     private void requireUsable(Model environment) {

@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -66,6 +67,12 @@ final class Surveyor {
             throw new Refusal("LOCKSTEP_POOL_MAX in the server's environment is no number: " + poolMax);
         }
         return Integer.parseInt(poolMax);
+    }
+
+    /** The address of Lockstep's console, if it runs. */
+    Optional<String> console() {
+        return Console.address(runtime(ROOT.at("socket-binding-group", "standard-sockets", "socket-binding", "lockstep")),
+            runtime(ROOT.at("deployment", Archive.WAR, "subsystem", "undertow")));
     }
 
     boolean hasExtension() {
@@ -157,7 +164,8 @@ final class Surveyor {
             Content content = ContentReader.read(file(Model.root(deployment.value("content").get(0))), overlays(deployment));
             return new Content(content.usesJms(), content.usesObjectMessages(), content.dataSources().stream()
                 .map(name -> name.contains("${") ? Jndi.full(resolve(name.substring(name.startsWith("java:/${") ? 6 : 0))) : name)
-                .collect(Collectors.toSet()), content.names(), content.adapters(), content.definitions(), content.packages());
+                .collect(Collectors.toSet()), content.names(), content.adapters(), content.definitions(), content.packages(),
+                content.ownPackages());
         } catch (IOException | UncheckedIOException | ProviderNotFoundException | IllegalArgumentException e) {
             gaps.add(Finding.stop("The files of " + deployment.name() + " cannot be read, so it is not checked: " + e,
                 "Run the installer as the user of the server."));

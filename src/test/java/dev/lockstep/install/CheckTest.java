@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +41,12 @@ class CheckTest {
     @CsvSource({"26.0.1.Final, STOP, WildFly 34", "27.0.0.Final, NOTE, WildFly 35", "27.1.0.Final-redhat-00010, NOTE, WildFly 35",
         "31.0.3.Final, NOTE, WildFly 39", "32.0.0.Beta1, WARNING, WildFly 40", ", WARNING, unknown version"})
     void refusesOnlyOlderVersions(String core, Finding.Level level, String text) {
-        assertSays(List.of(Check.of(WildFlyVersion.ofCore(core))), level, text);
+        assertSays(List.of(Check.of(WildFlyVersion.ofCore(core), "WildFly")), level, text);
+    }
+
+    @Test
+    void doesNotCallAPreviewSupported() {
+        assertSays(List.of(Check.of(WildFlyVersion.ofCore("30.0.0.Final"), "WildFly Preview")), WARNING, "This is WildFly Preview 38");
     }
 
     @Test
@@ -87,7 +93,7 @@ class CheckTest {
     @Test
     void passesDataSourcesThatAreApart() {
         server.with(PLAIN, "{'jndi-name': 'java:/jdbc/shop', 'jta': false}").withContent(using(Set.of(SHOP, "java:app/own"), Set.of()))
-            .withContent(new Content(false, false, Set.of(Jndi.DEFAULT_DATA_SOURCE), Set.of(), Map.of(), List.of(), Set.of()));
+            .withContent(new Content(false, false, Set.of(Jndi.DEFAULT_DATA_SOURCE), Set.of(), Map.of(), List.of(), Set.of(), Set.of()));
         assertSays(check(), STOP, "java:app/own, which is not in the server's configuration");
 
         server.accepted = Set.of("java:app/own");
@@ -134,12 +140,28 @@ class CheckTest {
 
     @Test
     void demandsTheClassesOfObjectMessages() {
-        server.withContent(new Content(true, true, Set.of(), Set.of(), Map.of(), List.of(), Set.of("com.example.shop.orders")));
+        server.withContent(serializing(Set.of("com.example.shop.orders"), Set.of("com.example.shop.orders")));
 
         assertSays(check(), STOP, "--allowed-classes");
         assertSays(check("--allowed-classes=com.exampel.**"), STOP, "are in 'com.example.shop.**'");
         assertGoesOn(check("--allowed-classes=com.example.**"));
         assertGoesOn(check("--allowed-classes=org.other.*,com.example.shop.orders.Order"));
+    }
+
+    @Test
+    void suggestsNoPackageOfALibraryButAcceptsOne() {
+        server.withContent(serializing(Set.of("com.example.shop", "com.google.common.collect", "org.partner"), Set.of("com.example.shop")));
+
+        assertSays(check(), STOP, "are in 'com.example.shop.**'.");
+        assertGoesOn(check("--allowed-classes=org.partner.**"));
+    }
+
+    @Test
+    void suggestsEveryPackageOfTheApplication() {
+        List<String> packages = IntStream.range(10, 40).mapToObj(number -> "com.example.part" + number).toList();
+        server.withContent(serializing(Set.copyOf(packages), Set.copyOf(packages)));
+
+        assertSays(check(), STOP, "are in '" + String.join(".**,", packages) + ".**'.");
     }
 
     @Test
@@ -222,10 +244,14 @@ class CheckTest {
     }
 
     private static Content using(Set<String> dataSources, Set<String> names) {
-        return new Content(true, false, dataSources, names, Map.of(), List.of(), Set.of());
+        return new Content(true, false, dataSources, names, Map.of(), List.of(), Set.of(), Set.of());
     }
 
     private static Content defining(Definition... definitions) {
-        return new Content(true, false, Set.of(), Set.of(), Map.of(), List.of(definitions), Set.of());
+        return new Content(true, false, Set.of(), Set.of(), Map.of(), List.of(definitions), Set.of(), Set.of());
+    }
+
+    private static Content serializing(Set<String> packages, Set<String> own) {
+        return new Content(true, true, Set.of(), Set.of(), Map.of(), List.of(), packages, own);
     }
 }

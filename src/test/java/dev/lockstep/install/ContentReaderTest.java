@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.install.Application.Content;
 import dev.lockstep.install.Application.Definition;
 import dev.lockstep.jms.team.TeamBean;
@@ -100,7 +101,7 @@ class ContentReaderTest {
         add("WEB-INF/beans.xml", "");
 
         assertEquals(new Content(false, false, Set.of("java:/jdbc/shop"), Set.of("java:/jdbc/shop", "java:app/q"), Map.of("*", "mq"),
-            List.of(new Definition("java:app/q", false, "", Set.of("selector"))), Set.of()), read(Map.of()));
+            List.of(new Definition("java:app/q", false, "", Set.of("selector"))), Set.of(), Set.of()), read(Map.of()));
     }
 
     @Test
@@ -120,10 +121,31 @@ class ContentReaderTest {
     }
 
     @Test
+    void tellsTheApplicationsOwnJarFromALibrary() throws IOException {
+        war.addClass(TeamBean.class).addAsLibraries(jar("model.jar", Parcel.class), jar("jackson.jar", ObjectMapper.class));
+
+        Content content = read(Map.of());
+
+        assertEquals(Set.of(Parcel.class.getPackageName(), ObjectMapper.class.getPackageName()), content.packages());
+        assertEquals(Set.of(Parcel.class.getPackageName()), content.ownPackages());
+    }
+
+    @Test
+    void takesTheJarThatUsesMessagesForTheApplicationsIfAllClassesAreInJars() throws IOException {
+        war.addAsLibraries(jar("beans.jar", TeamBean.class), jar("model.jar", Parcel.class), jar("jackson.jar", ObjectMapper.class));
+
+        assertEquals(Set.of(Parcel.class.getPackageName()), read(Map.of()).ownPackages());
+    }
+
+    @Test
     void failsOnWhatIsNoArchive() throws IOException {
         Path broken = Files.writeString(folder.resolve("broken.jar"), "text");
 
         assertThrows(IOException.class, () -> ContentReader.read(broken, Map.of()));
+    }
+
+    private static JavaArchive jar(String name, Class<?> type) {
+        return ShrinkWrap.create(JavaArchive.class, name).add(new ClassAsset(type), type.getName().replace('.', '/') + ".class");
     }
 
     private void add(String path, String text) {

@@ -15,6 +15,7 @@ import dev.lockstep.jms.RemoteBean;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.FreePorts;
 import dev.lockstep.testing.Http;
+import dev.lockstep.testing.Management;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.worker.BesideArchive;
 import java.io.IOException;
@@ -58,10 +59,14 @@ class OwnWildFlyIT {
     void runsLockstepBesideOtherApplicationsOrAlone() throws SQLException, IOException {
         server.deploying(application("ROOT.war")).launch();
         await().until(() -> databaseOf("/").equals(DEFAULT_DATABASE));
+        // as in WildFly Preview
+        server.administer("/extension=org.wildfly.extension.micrometer:add", "/subsystem=micrometer:add");
         // the one element that was empty gets the adapter
         List<String> before = server.configuration().stream().filter(line -> !line.contains("domain:resource-adapters")).toList();
 
-        server.installer("--jms").assertEnded(0, "WildFly 35 is supported", "All 3 deployments run");
+        server.installer("--jms").assertEnded(0, "WildFly 35 is supported", "All 3 deployments run",
+            "The console is at http://127.0.0.1:" + server.httpPort() + "/\n");
+        assertKeepsItsOwnMicrometer();
         server.administer(ADDITIVE, script("jms.cli"),
             "deploy " + file(BesideArchive.withHandlers()), "deploy " + application("later.war"));
         assertEquals(before, kept(before, server.configuration()));
@@ -94,6 +99,14 @@ class OwnWildFlyIT {
         assertTrue(server.http().get("/later/").text().startsWith("jdbc:postgresql:"));
         assertEquals(200, server.http().get("/openapi").status());
         assertThrows(UncheckedIOException.class, () -> applications.get("/"));
+    }
+
+    /** On WildFly Preview, a deployment fails with the server's. */
+    private void assertKeepsItsOwnMicrometer() throws IOException {
+        try (Management management = Management.of(server.managementPort())) {
+            String modules = management.execute("list-modules", request -> { }, "deployment", "lockstep.war").toString();
+            assertTrue(modules.contains("dev.lockstep.postgresql") && !modules.contains("micrometer"), modules);
+        }
     }
 
     private void bindsWhatAnApplicationDeclares() {
