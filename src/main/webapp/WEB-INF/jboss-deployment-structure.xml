@@ -1,15 +1,15 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <jboss-deployment-structure xmlns="urn:jboss:deployment-structure:1.3">
   <deployment>
+    <exclude-subsystems>
+      <!-- it would put the server's Micrometer before Lockstep's own, which fails the deployment on WildFly Preview -->
+      <subsystem name="micrometer"/>
+    </exclude-subsystems>
     <exclusions>
       <!-- RequestReader validates bodies itself, and no resource method has constraints: the provider would only cost time -->
       <module name="org.jboss.resteasy.resteasy-validator-provider"/>
       <!-- for signed mails; loading it takes longer than anything else that the start does for HTTP -->
       <module name="org.jboss.resteasy.resteasy-crypto"/>
-      <!-- Lockstep has its own Micrometer, and the server's fails the deployment on WildFly Preview. To exclude the whole subsystem
-           would log a warning on every server that lacks it. -->
-      <module name="io.micrometer"/>
-      <module name="org.wildfly.micrometer.deployment"/>
     </exclusions>
     <dependencies>
       <module name="dev.lockstep.postgresql"/>
