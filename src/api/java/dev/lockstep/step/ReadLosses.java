@@ -2,7 +2,6 @@ package dev.lockstep.step;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -13,14 +12,13 @@ import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.type.ArrayType;
 import dev.lockstep.internal.HiddenFields;
 import java.io.IOException;
 import java.lang.reflect.Field;
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /** Refuses to read JSON into a type that has a place for a value, but would not get the value as it is. */
@@ -59,6 +57,17 @@ final class ReadLosses extends SimpleModule {
             }
             return builder;
         }
+
+        @Override
+        public JsonDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> reader) {
+            return WholeNumbers.checking(bean.getBeanClass(), reader);
+        }
+
+        @Override
+        public JsonDeserializer<?> modifyArrayDeserializer(DeserializationConfig config, ArrayType type, BeanDescription bean,
+                                                           JsonDeserializer<?> reader) {
+            return WholeNumbers.checking(type.getRawClass(), reader);
+        }
     }
 
     private final class Refusing extends DeserializationProblemHandler {
@@ -71,31 +80,6 @@ final class ReadLosses extends SimpleModule {
                 }
             }
             return false;
-        }
-    }
-
-    /** Jackson's own switch would also refuse 10.0, as which some languages write a whole number. */
-    private static final class WholeNumbers extends JsonParserDelegate {
-        WholeNumbers(JsonParser parser) {
-            super(parser);
-        }
-
-        @Override
-        public int getValueAsInt() throws IOException {
-            return hasToken(JsonToken.VALUE_NUMBER_FLOAT) ? exactly(BigDecimal::intValueExact) : super.getValueAsInt();
-        }
-
-        @Override
-        public long getValueAsLong() throws IOException {
-            return hasToken(JsonToken.VALUE_NUMBER_FLOAT) ? exactly(BigDecimal::longValueExact) : super.getValueAsLong();
-        }
-
-        private <T> T exactly(Function<BigDecimal, T> conversion) throws IOException {
-            try {
-                return conversion.apply(getDecimalValue());
-            } catch (ArithmeticException e) {
-                throw new ReadFailures.Explained(this, "the number does not fit into a whole number of this type");
-            }
         }
     }
 }

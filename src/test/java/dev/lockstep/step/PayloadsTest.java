@@ -9,8 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -29,6 +35,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A value arrives as it was sent, or is refused. */
 class PayloadsTest {
@@ -141,12 +148,43 @@ class PayloadsTest {
         assertFalse(refusal.getMessage().contains("4711"), refusal.getMessage());
     }
 
+    @ParameterizedTest
+    @ValueSource(classes = {int.class, Long.class, short.class, Short.class, byte.class, Byte.class, BigInteger.class})
+    void refusesToCutOffAFraction(Class<?> whole) {
+        assertRefused("whole number", () -> new Json("10.5").as(whole));
+        assertEquals("10", new Json("10.0").as(whole).toString());
+    }
+
     @Test
-    void refusesToCutOffAFraction() {
-        for (Class<?> whole : List.of(int.class, Long.class)) {
-            assertRefused("whole number", () -> new Json("10.5").as(whole));
-            assertEquals("10", new Json("10.0").as(whole).toString());
-        }
+    void leavesAFractionToAnApplicationsOwnDeserializer() {
+        ObjectMapper cents = Mappers.current().copy().registerModule(new SimpleModule().addDeserializer(Long.class,
+            new JsonDeserializer<>() {
+                @Override
+                public Long deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+                    return parser.getDecimalValue().movePointRight(2).longValueExact();
+                }
+            }));
+
+        assertEquals(1050, new Json("10.5").as(Long.class, cents));
+    }
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+    @JsonSubTypes(@JsonSubTypes.Type(value = Parcel.class, name = "parcel"))
+    interface Shipment {
+    }
+
+    record Parcel(int count, Long grams, int[] sides, short[] codes, List<Integer> stops, BigDecimal price) implements Shipment {
+    }
+
+    /** Jackson keeps the fields before the type in a buffer, and reads them with another parser. */
+    @ParameterizedTest
+    @ValueSource(strings = {"\"count\":%s", "\"grams\":%s", "\"sides\":[1,%s]", "\"codes\":[1,%s]", "\"stops\":[1,%s]"})
+    void refusesToCutOffAFractionBeforeTheType(String field) {
+        String parcel = "{\"price\":2.50," + field + ",\"type\":\"parcel\"}";
+
+        assertRefused("whole number", () -> new Json(parcel.formatted("10.5")).as(Shipment.class));
+        assertEquals(Json.of(new Json(parcel.formatted("10")).as(Shipment.class)).text(),
+            Json.of(new Json(parcel.formatted("10.0")).as(Shipment.class)).text());
     }
 
     @Test
