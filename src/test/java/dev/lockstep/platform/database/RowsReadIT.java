@@ -203,10 +203,12 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany {
     void retentionReadsOnlyWhatItDeletes() {
         backlog(10_000, true);
         long before = read("message");
-        broker.push(List.of(Broker.item("brief", "p", null, 1), Broker.item("brief", "q", null, 1)));
-        broker.http().post("/api/v1/configure", Map.of("queue", "brief", "options", Map.of("maxWaitTimeSeconds", 1)));
-        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> database.number(
-            "select sum(p.log_start) from lockstep.partition p join lockstep.queue q on q.id = p.queue_id and q.name = 'brief'") == 2);
+        assertEquals(201, broker.push(List.of(Broker.item("brief", "p", null, 1), Broker.item("brief", "q", null, 1))).status());
+        assertEquals(200,
+            broker.http().post("/api/v1/configure", Map.of("queue", "brief", "options", Map.of("maxWaitTimeSeconds", 1))).status());
+        // with these statistics, a join would read all queues for each partition
+        SOON.until(() -> database.number(
+            "select sum(log_start) from lockstep.partition where queue_id = (select id from lockstep.queue where name = 'brief')") == 2);
         endSessions();
         assertFew(2, 500, "message", before);
     }
