@@ -2,6 +2,7 @@ package dev.lockstep.group;
 
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
+import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -39,14 +40,14 @@ public class MatchCountRepository extends PipelineRepository {
         from lockstep.consumer_group g
         join lockstep.queue q on q.id = g.queue_id
         join lockstep.partition p on p.queue_id = q.id
-        left join lockstep.cursor c on c.partition_id = p.id and c.consumer_group = g.name
+        left join lateral %s c on true
         cross join lateral (select %s as next_read offset 0) n
         cross join lateral (
           select min(first_offset) as first, min(end_offset) as first_end, max(end_offset) as last_end from lockstep.filter_verdict
           where queue_id = g.queue_id and consumer_group = g.name and partition_id = p.id) v
         where g.message_filter is not null
           and (greatest(v.last_end, n.next_read) < p.next_offset or v.first > n.next_read or v.first_end <= n.next_read)
-        """.formatted(Backlog.NEXT_READ);
+        """.formatted(Newest.narrow("lockstep.cursor", "partition_id, consumer_group", "p.id, g.name", "committed"), Backlog.NEXT_READ);
     /** By chance, so that busy partitions do not keep others from their turn. */
     private static final String SOME = OUTDATED + "%s order by random() limit " + MAX_PARTITIONS;
     private static final String FILTERED = """

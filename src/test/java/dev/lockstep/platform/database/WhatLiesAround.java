@@ -152,8 +152,12 @@ interface WhatLiesAround {
         int partitions = 1000;
         String queue = Broker.unique("idle");
         broker().push(IntStream.range(0, partitions).mapToObj(i -> Broker.item(queue, "p" + i, null, i)).toList());
-        assertEquals(200, broker().pop(queue, "consumerGroup=idle&where=data%3D1").status());
-        pushUntilJudged(queue, "first");
+        database().execute("insert into lockstep.cursor (partition_id, consumer_group, committed) select id, 'other', -1 "
+            + "from lockstep.partition where queue_id = (select id from lockstep.queue where name = ?)", queue);
+        assertCosts("cursor", ROWS, 0, 50L * partitions, () -> {
+            assertEquals(200, broker().pop(queue, "consumerGroup=idle&where=data%3D1").status());
+            pushUntilJudged(queue, "first");
+        });
 
         // once a minute it looks at all of them
         assertCosts("filter_verdict", SCANS, 5, 2L * partitions,
