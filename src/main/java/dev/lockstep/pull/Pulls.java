@@ -1,6 +1,7 @@
 package dev.lockstep.pull;
 
 import dev.lockstep.claim.Candidate;
+import dev.lockstep.claim.ClaimDecision;
 import dev.lockstep.claim.Delivery;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
@@ -119,7 +120,12 @@ public class Pulls {
             if (!delivery.isEmpty()) {
                 return Optional.of(new LeasedBatch(request, delivery));
             }
-            Candidate shared = delivery.decision().shared();
+            ClaimDecision decision = delivery.decision();
+            Candidate shared = decision.shared();
+            if (shared == null && decision.movesCursors() && decision.mayFindMore()) {
+                // it has given up or passed the first message, so another one is the next
+                continue;
+            }
             // one transaction moves a shared cursor only so far
             if (shared == null || shared.next() <= reached || shared.next() > Collections.max(offsets)) {
                 break;

@@ -78,6 +78,17 @@ class DeliveryCapIT {
     }
 
     @Test
+    void aTakeGetsTheMessageBehindOneThatItGivesUp() {
+        prepare(1, 2);
+        Map<String, Object> take = Map.of("queue", queue, "partition", "p", "offsets", List.of(0, 1), "leaseSeconds", 600);
+        assertEquals(List.of("m0"), names(Broker.messages(broker.http().post("/api/v1/pull/take", take))));
+        Leases.end(queue);
+
+        assertEquals(List.of("m1"), names(Broker.messages(broker.http().post("/api/v1/pull/take", take))));
+        assertEquals(1, deadLetters().size());
+    }
+
+    @Test
     void failuresAndRetriesDoNotCount() {
         prepare(1, 1);
         for (String status : List.of("retry", "failed", "retry", "failed")) {
