@@ -150,8 +150,7 @@ final class Model {
 
     private void append(Message message) {
         Partition partition = partitions.get(message.partition());
-        partition.originals.put(message.id(), new Original(partition.end, message.isReplay() ? now : Math.min(message.createdAt(), now),
-            partition.originals.get(message.id())));
+        partition.originals.put(message.id(), new Original(partition.end, now, partition.originals.get(message.id())));
         store(message);
     }
 
