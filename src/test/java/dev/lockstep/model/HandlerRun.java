@@ -8,6 +8,7 @@ import dev.lockstep.model.Task.Lease;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -83,7 +84,7 @@ final class HandlerRun {
             model.reader(group, got.partition()).pops.deliver(List.of(got), lease, isFirst);
             model.readers(group).forEach(reader -> reader.lookedAhead = Math.max(reader.lookedAhead, reader.partition.end - 1));
         });
-        boolean holdsLock = history.consumers == History.Consumers.TRANSACTIONAL && !history.model().reader(group, got.partition()).shared;
+        boolean holdsLock = holdsLock(got);
         if (isLast && history.dice.percent(40)) {
             return overtake(got, lease, result, holdsLock);
         }
@@ -94,7 +95,18 @@ final class HandlerRun {
             history.dice.among(holdsLock ? WITHOUT_LOCKS : UNDER_A_LEASE).run(history);
         }
         history.tell(model -> finish(model, group, got, lease, result));
-        return send(result, !isLast && history.hasWork(group));
+        Optional<String> own = history.queue.ownLease(group, got);
+        JsonNode next = send(result, !isLast && history.hasWork(group));
+        // in regular mode, the next call of a work queue may begin while this result is being committed
+        ServedQueue.await(() -> !runs || own.isEmpty() || !own.equals(history.queue.ownLease(group, got)));
+        return next;
+    }
+
+    /** A transactional handler locks an ordered partition in place of a lease. Only the server knows when a work queue has become one. */
+    private boolean holdsLock(Got got) {
+        Reader reader = history.model().reader(group, got.partition());
+        return history.consumers == History.Consumers.TRANSACTIONAL && !reader.shared
+            && !(reader.mayBeShared() && history.queue.ownLease(group, got).isPresent());
     }
 
     /**

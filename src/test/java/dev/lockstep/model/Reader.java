@@ -258,7 +258,7 @@ final class Reader {
     }
 
     /** A queue that is ordered again hands out single messages for as long as some with a priority lie ahead. */
-    private boolean mayBeShared() {
+    boolean mayBeShared() {
         return shared || isRegainingOrder && partition.stored.values().stream().anyMatch(one -> one.priority() != Message.USUAL_PRIORITY);
     }
 

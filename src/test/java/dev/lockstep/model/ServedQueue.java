@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
@@ -124,6 +125,12 @@ final class ServedQueue implements AutoCloseable {
     synchronized String partitionId(String partition) {
         return partitionIds.computeIfAbsent(partition,
             missing -> column("select id from lockstep.partition where queue_id = " + id + " and name = ?", partition).get(0));
+    }
+
+    /** The lease that the message has to itself, as on a work queue. */
+    Optional<String> ownLease(String group, Got got) {
+        return column("select lease_id from lockstep.open_message where partition_id = " + partitionId(got.partition())
+            + " and consumer_group = ? and lease_id is not null and message_offset = " + got.offset(), group).stream().findFirst();
     }
 
     /** Makes the queue older. The nodes' caches do not notice, and take up to a second to catch up. */
