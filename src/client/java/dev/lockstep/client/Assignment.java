@@ -54,14 +54,18 @@ final class Assignment {
         if (!goesOn()) {
             return Optional.empty();
         }
-        return toRepeat.isEmpty() ? nextOfRun().map(one -> new Turn(one, one.received().attempt() == 1, 0, false))
-            : Optional.of(toRepeat.remove());
+        if (!toRepeat.isEmpty()) {
+            return Optional.of(toRepeat.remove());
+        }
+        if (hasBegun && lease.isStale()) {
+            return Optional.empty();
+        }
+        hasBegun = true;
+        return nextOfRun().map(one -> new Turn(one, one.received().attempt() == 1, 0, false));
     }
 
     private Optional<Leased> nextOfRun() {
-        boolean isDue = !(hasBegun && lease.isStale()) && !notBegun.isEmpty() && !notBegun.getFirst().hasExpired();
-        hasBegun = true;
-        return isDue ? Optional.of(notBegun.remove()) : Optional.empty();
+        return notBegun.isEmpty() || notBegun.getFirst().hasExpired() ? Optional.empty() : Optional.of(notBegun.remove());
     }
 
     /** Adds waiting messages to the first, up to the subscription's limit. One that is not admitted has the next turn. */

@@ -134,6 +134,24 @@ class ListPushesIT extends ConsumerFixture {
         assertEquals(List.of(1L, 2L), sent);
     }
 
+    /** A consumer releases what it has not begun after 400 ms, but a list has begun when its first message has. */
+    @Test
+    void aListThatWaitsForItsConnectionStaysWhole() {
+        queue.pushAll(List.of(1, 2, 3));
+        List<Integer> sizes = new CopyOnWriteArrayList<>();
+        Transactor slow = work -> {
+            long start = System.nanoTime();
+            await().until(() -> Duration.ofNanos(System.nanoTime() - start).toMillis() > 500);
+            Transactor.of(pool).transact(work);
+        };
+        consumers.add(client.consumeLists(subscription.messagesPerTransaction(3), slow, (messages, transaction) -> {
+            sizes.add(messages.size());
+            return DONE;
+        }));
+        await().until(() -> queue.depth("g") == 0);
+        assertEquals(List.of(3), sizes);
+    }
+
     /** Does the work for the first of two messages. They come as a list, however slow the machine is. */
     private void handleTwoMessages(Transactor.Work work) {
         queue.pushAll(List.of(1, 2));
