@@ -209,6 +209,7 @@ final class LockWaitQueue {
     }
 
     private void grant(Place place) {
+        retrying.remove(place);
         freePermits--;
         lines.setPermit(place, true);
     }

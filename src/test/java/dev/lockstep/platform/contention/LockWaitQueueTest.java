@@ -86,6 +86,20 @@ class LockWaitQueueTest {
     }
 
     @Test
+    void aCallThatGetsThePermitWhileItTriesAgainNoLongerCounts() {
+        Place place = timedOut();
+        CompletableFuture<WakeReason> woken = queue.await(place, false, 0);
+        tickAt(250);
+        assertEquals(WakeReason.RETRY, woken.getNow(null));
+        assertEquals(1, queue.size());
+
+        queue.release(holder, true);
+
+        assertTrue(queue.tryAcquire(place));
+        assertEquals(0, queue.size());
+    }
+
+    @Test
     void aStopEndsAllWaits() {
         CompletableFuture<WakeReason> earlier = queue.await(timedOut(), false, 0);
 
