@@ -249,12 +249,13 @@ class ConsumerFaultsIT extends ConsumerFixture {
     void anIdleTimeoutCountsEvenIfTheHandlerHidesIt() {
         pool.setConnectionInitSql("set idle_in_transaction_session_timeout = 400");
         queue.push(1);
-        consume((message, transaction) -> {
+        consumers.add(client.consume(subscription, Transactor.of(pool), (message, transaction) -> {
+            calls.incrementAndGet();
             int backend = transaction.connection().unwrap(PGConnection.class).getBackendPID();
             await().until(() -> database.number("select count(*) from pg_stat_activity where pid = ?", backend) == 0);
             assertThrows(SQLException.class, () -> execute(transaction, "select 1"));
             throw new IllegalStateException("no such order");
-        });
+        }));
         awaitRows();
         assertEquals(2, calls.get());
     }

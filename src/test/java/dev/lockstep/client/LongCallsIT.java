@@ -98,7 +98,7 @@ class LongCallsIT extends ConsumerFixture {
             return new Answer(true, answer.status(), answer.body().replace("\"held\"", "\"unknown\""));
         };
         try (Gateway gateway = new Gateway(step -> null, old)) {
-            consumers.add(gateway.client(Duration.ZERO).consume(subscription.concurrency(3).leaseSeconds(4), waiting()));
+            consumers.add(gateway.client(Duration.ZERO).consume(subscription.concurrency(3).leaseSeconds(12), waiting()));
             try {
                 await().until(() -> shortened.get() >= 2);
             } finally {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.lockstep.step.Step;
 import dev.lockstep.testkit.TestedLockstep;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** How long a failed message waits. */
@@ -31,6 +32,10 @@ public interface BackoffCases extends Cases {
             int waits = run.has(Trait.RESULTS) ? 2 : 15;
             String failures = run.has(Trait.RESULTS) ? "retry:3600000 | snooze:3600000 | " : "throw | ".repeat(waits);
             run.retryLimit(waits).start().push(failures + "ok");
+            IntStream.rangeClosed(1, waits + 1).forEach(calls -> await().until(() -> {
+                tested.endDelays(run.queue);
+                return run.calls().size() >= calls;
+            }));
             await().until(() -> tested.endDelays(run.queue) == 0 && run.pending() == 0);
             run.assertCommitted("0@" + (waits + 1));
         });

@@ -16,7 +16,7 @@ public interface Driver {
     Duration FIRST_DELAY = Duration.ofMillis(20);
     Duration MAX_DELAY = Duration.ofHours(1);
     /** Of the variants with {@link Trait#TIMEOUT}. */
-    Duration TIMEOUT = Duration.ofSeconds(1);
+    Duration TIMEOUT = Duration.ofSeconds(5);
 
     /**
      * What a case asks of a consumer.

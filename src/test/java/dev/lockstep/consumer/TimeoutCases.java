@@ -15,7 +15,7 @@ public interface TimeoutCases extends Cases {
         boolean isPayara = "payara".equals(System.getProperty("test.server"));
         variants().with(Trait.TIMEOUT).where(variant -> !isPayara || !variant.has(Trait.TRANSACTIONAL)).together(Run::startWarm, run -> {
             run.push("ok", "hang | ok", "ok", "hang").assertCommitted("0@1", "1@2", "2@1");
-            run.assertDead(Map.of(3, "the handler timed out after 1 s"));
+            run.assertDead(Map.of(3, "the handler timed out after 5 s"));
             run.openGate();
             await().until(() -> run.notes("returned").size() == run.notes("gate").size());
             run.push("ok").awaitSettled();

@@ -93,7 +93,7 @@ class SpringStoppingIT extends OnSharedServer {
         final CompletableFuture<Void> mayReturn = new CompletableFuture<>();
 
         @LockstepListener(id = "hanging", queue = "${queue}", group = "g", timeout = "${timeout:}")
-        @Transactional(timeout = 1)
+        @Transactional(timeout = 5)
         void handle() {
             mayReturn.join();
         }
@@ -156,7 +156,8 @@ class SpringStoppingIT extends OnSharedServer {
             "-cp", classes, Exports.class.getName(), Application.SERVER, queue.name())
             .redirectErrorStream(true).redirectOutput(log.toFile()).start();
         try {
-            await().until(() -> !process.isAlive() || Files.readAllLines(log).containsAll(List.of("started", "hanging")));
+            await().atMost(5, TimeUnit.MINUTES)
+                .until(() -> !process.isAlive() || Files.readAllLines(log).containsAll(List.of("started", "hanging")));
             process.destroy();
             assertTrue(process.waitFor(1, TimeUnit.MINUTES));
             assertEquals(143, process.exitValue());

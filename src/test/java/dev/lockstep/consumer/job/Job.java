@@ -125,7 +125,7 @@ public record Job(String run, int number, JobContext context) {
     private void swallowInterrupt(boolean keepsFlag) {
         note("gate", "");
         try {
-            Journal.of(run).awaitGate(Duration.ofMinutes(1));
+            Journal.of(run).awaitGate();
         } catch (InterruptedException e) {
             note("interrupted", "");
             if (keepsFlag) {

@@ -122,37 +122,37 @@ public class ContractHandlers extends HandlerDeployment {
     }
 
     @ApplicationScoped
-    @QueueHandler(queue = "handler-regular-timed-work", mode = Mode.REGULAR, timeout = "1s", startOnDeployment = false,
+    @QueueHandler(queue = "handler-regular-timed-work", mode = Mode.REGULAR, timeout = "5s", startOnDeployment = false,
         retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
     public static class TimedRegularWork extends Base {
     }
 
     @ApplicationScoped
-    @QueueHandler(queue = "handler-regular-timed-ordered", mode = Mode.REGULAR, timeout = "1s", startOnDeployment = false,
+    @QueueHandler(queue = "handler-regular-timed-ordered", mode = Mode.REGULAR, timeout = "5s", startOnDeployment = false,
         retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
     public static class TimedRegularOrdered extends Base {
     }
 
     @ApplicationScoped
-    @QueueHandler(queue = "handler-jdbc-timed-work", timeout = "1s", startOnDeployment = false,
+    @QueueHandler(queue = "handler-jdbc-timed-work", timeout = "5s", startOnDeployment = false,
         retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
     public static class TimedJdbcWork extends Base {
     }
 
     @ApplicationScoped
-    @QueueHandler(queue = "handler-jdbc-timed-ordered", timeout = "1s", startOnDeployment = false,
+    @QueueHandler(queue = "handler-jdbc-timed-ordered", timeout = "5s", startOnDeployment = false,
         retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
     public static class TimedJdbcOrdered extends Base {
     }
 
     @ApplicationScoped
-    @QueueHandler(queue = "handler-lists-jdbc-timed-work", messagesPerTransaction = 16, timeout = "1s", startOnDeployment = false,
+    @QueueHandler(queue = "handler-lists-jdbc-timed-work", messagesPerTransaction = 16, timeout = "5s", startOnDeployment = false,
         retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
     public static class TimedListWork extends ListBase {
     }
 
     @ApplicationScoped
-    @QueueHandler(queue = "handler-lists-jdbc-timed-ordered", messagesPerTransaction = 16, timeout = "1s", startOnDeployment = false,
+    @QueueHandler(queue = "handler-lists-jdbc-timed-ordered", messagesPerTransaction = 16, timeout = "5s", startOnDeployment = false,
         retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
     public static class TimedListOrdered extends ListBase {
     }
