@@ -1,5 +1,6 @@
 package dev.lockstep.jobs;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -90,16 +91,33 @@ class JavaJobsIT {
 
     @Test
     void cancelsOnlyDelayedJobsBesideOlderNodes() {
-        lockstep.apply(new Step().push(Push.to(queue, 1).transactionId("a"))
-            .push(Push.to(queue, 1).transactionId("later").delay(Duration.ofHours(1))));
-        olderNodes.report(OlderFormat.SIX, true);
+        // the heartbeats may turn the switch off at any time, and such a round shows nothing
+        await().pollInSameThread().until(() -> {
+            String id = UUID.randomUUID().toString();
+            lockstep.apply(new Step().push(Push.to(queue, 1).transactionId(id))
+                .push(Push.to(queue, 1).transactionId("later-" + id).delay(Duration.ofHours(1))));
+            List<Object> outcomes;
+            olderNodes.report(OlderFormat.SIX, true);
+            try {
+                outcomes = List.of(cancel(id), lockstep.jobs().status(queue, id).state(), cancel("later-" + id));
+                if (!olderNodes.mayBeRunning(OlderFormat.SIX)) {
+                    return false;
+                }
+            } finally {
+                olderNodes.report(OlderFormat.SIX, false);
+            }
+            assertEquals(List.of("retry", State.WAITING, Cancellation.CANCELLED), outcomes);
+            assertEquals(Cancellation.CANCELLED, cancel(id));
+            return true;
+        });
+    }
+
+    /** The outcome, or the code of the failure. */
+    private Object cancel(String id) {
         try {
-            assertEquals("retry", assertThrows(StepFailedException.class, () -> lockstep.jobs().cancel(queue, "a")).code());
-            assertEquals(State.WAITING, lockstep.jobs().status(queue, "a").state());
-            assertEquals(Cancellation.CANCELLED, lockstep.jobs().cancel(queue, "later"));
-        } finally {
-            olderNodes.report(OlderFormat.SIX, false);
+            return lockstep.jobs().cancel(queue, id);
+        } catch (StepFailedException e) {
+            return e.code();
         }
-        assertEquals(Cancellation.CANCELLED, lockstep.jobs().cancel(queue, "a"));
     }
 }

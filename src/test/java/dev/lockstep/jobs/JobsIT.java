@@ -123,16 +123,16 @@ class JobsIT {
         TestJobs jobs = TestJobs.create(broker, true).push("a", "b");
         assertTrue(jobs.ack(jobs.pop(), "completed", Map.of()));
         database.execute("insert into lockstep.reservation values (" + PARTITION + ", 'g', gen_random_uuid(), 'infinity')", jobs.queue());
-        CompletableFuture<String> outcome = jobs.cancelAsync("b");
-        SOON.until(() -> database.number("select count(*) from lockstep.cursor where xmax <> '0' and partition_id = " + PARTITION,
-            jobs.queue()) > 0);
         try (SqlSession handler = SqlSession.open()) {
+            CompletableFuture<String> outcome = jobs.cancelAsync("b");
+            SOON.until(() -> database.number("select count(*) from lockstep.cursor where xmax <> '0' and partition_id = " + PARTITION,
+                jobs.queue()) > 0);
             handler.run("select from lockstep.cursor where partition_id = " + PARTITION + " for no key update", jobs.queue());
             database.awaitWaiting(handler.connection(), "");
             handler.run("delete from lockstep.reservation where partition_id = " + PARTITION, jobs.queue()).commit();
-        }
 
-        assertEquals("cancelled", outcome.join());
+            assertEquals("cancelled", outcome.join());
+        }
     }
 
     @ParameterizedTest

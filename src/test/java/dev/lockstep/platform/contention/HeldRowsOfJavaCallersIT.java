@@ -18,11 +18,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.awaitility.Awaitility;
@@ -36,6 +38,7 @@ import org.junit.jupiter.api.Test;
 class HeldRowsOfJavaCallersIT {
     private static final int CALLERS = 40;
     private static final int HALF_OF_POOL = 16;
+    private static final int MOST_OF_POOL = 26;
 
     @Inject
     private Lockstep lockstep;
@@ -110,14 +113,18 @@ class HeldRowsOfJavaCallersIT {
         String queue = "held-" + UUID.randomUUID();
         push(queue).join();
         AtomicInteger arrived = new AtomicInteger();
-        List<CompletableFuture<Boolean>> calls;
+        Supplier<CompletableFuture<Boolean>> caller = () -> CompletableFuture.supplyAsync(() -> commits(connect, () -> {
+            arrived.incrementAndGet();
+            apply.accept(new Step().push(queue, 1));
+        }), task -> threads.newThread(task).start());
+        List<CompletableFuture<Boolean>> calls = new ArrayList<>();
         transaction.begin();
         try {
             lockstep.apply(new Step().push(queue, 1));
-            calls = Stream.generate(() -> CompletableFuture.supplyAsync(() -> commits(connect, () -> {
-                arrived.incrementAndGet();
-                apply.accept(new Step().push(queue, 1));
-            }), task -> threads.newThread(task).start())).limit(CALLERS).toList();
+            Stream.generate(caller).limit(MOST_OF_POOL).forEach(calls::add);
+            // the others would wait for a connection, which the pool allows for only five seconds
+            Awaitility.await().until(() -> !connect || calls.stream().anyMatch(CompletableFuture::isDone));
+            Stream.generate(caller).limit(CALLERS - MOST_OF_POOL).forEach(calls::add);
             Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> arrived.get() == CALLERS && HALF_OF_POOL
                 <= database.number("select count(*) from pg_locks where waitstart < clock_timestamp() - interval '2.5 s'"));
 

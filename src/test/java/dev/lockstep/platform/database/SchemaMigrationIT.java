@@ -114,10 +114,10 @@ class SchemaMigrationIT {
                 create schema delays;
                 create function delays.take_time() returns event_trigger language plpgsql as $$
                 begin
-                    perform pg_sleep(3) from pg_event_trigger_ddl_commands() where object_identity = 'lockstep.kv_version';
+                    perform pg_sleep(6) from pg_event_trigger_ddl_commands() where object_identity = 'lockstep.kv_version';
                 end $$;
                 create event trigger slow on ddl_command_end when tag in ('CREATE SEQUENCE') execute function delays.take_time();
-                alter database migrated set %s = '2s'""".formatted(limit));
+                alter database migrated set %s = '5s'""".formatted(limit));
 
         new SchemaMigration(database, new Schema("lockstep"), "a slow database").run(Duration.ZERO);
 
