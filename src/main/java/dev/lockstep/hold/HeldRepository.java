@@ -4,13 +4,13 @@ import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.LeaseId;
 import dev.lockstep.cursor.OpenMessageWriteRepository;
 import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.DriverConnection;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.RowReader;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -24,7 +24,7 @@ import java.util.UUID;
 import java.util.WeakHashMap;
 import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.PGConnection;
+import org.postgresql.core.BaseConnection;
 
 /** Guards the transactions of handlers and their database sessions, and renews their leases. */
 @ApplicationScoped
@@ -78,19 +78,19 @@ public class HeldRepository extends PipelineRepository {
     private static final RowReader<String> SETTINGS = row -> row.getString("session");
 
     /** The settings of each connection at its login. Empty for one that had others when a handler first got it. */
-    private final Map<PGConnection, Optional<String>> atLogin = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<BaseConnection, Optional<String>> atLogin = Collections.synchronizedMap(new WeakHashMap<>());
 
     /**
      * The database session of a handler's transaction.
      *
      * @param settings which the handler must leave behind: those at the beginning of its transaction, or at the login
      */
-    public record DatabaseSession(String settings, String applicationName, PGConnection driver) {
+    public record DatabaseSession(String settings, String applicationName, BaseConnection driver) {
         static DatabaseSession of(ResultSet row) throws SQLException {
-            return new DatabaseSession(row.getString("session"), row.getStatement().getConnection().unwrap(PGConnection.class));
+            return new DatabaseSession(row.getString("session"), DriverConnection.of(row.getStatement().getConnection()));
         }
 
-        DatabaseSession(String settings, PGConnection driver) {
+        DatabaseSession(String settings, BaseConnection driver) {
             this(settings, driver.getParameterStatus("application_name"), driver);
         }
 
@@ -103,7 +103,7 @@ public class HeldRepository extends PipelineRepository {
                 try {
                     driver.cancelQuery();
                 } finally {
-                    ((Connection) driver).abort(Runnable::run);
+                    driver.abort(Runnable::run);
                 }
             } catch (SQLException e) {
                 System.getLogger(HeldRepository.class.getName()).log(System.Logger.Level.DEBUG, "the connection was closed already", e);
@@ -128,11 +128,11 @@ public class HeldRepository extends PipelineRepository {
     DatabaseSession guard() {
         run(Pipeline.ofCommand(GUARD));
         planner.share();
-        PGConnection driver = entities.unwrap(Session.class).doReturningWork(connection -> connection.unwrap(PGConnection.class));
+        BaseConnection driver = entities.unwrap(Session.class).doReturningWork(DriverConnection::of);
         return new DatabaseSession(atLogin.getOrDefault(driver, Optional.empty()).orElseGet(() -> readSettings(driver)), driver);
     }
 
-    private String readSettings(PGConnection driver) {
+    private String readSettings(BaseConnection driver) {
         Pipeline pipeline = new Pipeline();
         Rows<String> settings = session(pipeline);
         Rows<Boolean> isAsAtLogin = atLogin.containsKey(driver) ? Rows.none() : pipeline.call(IS_AS_AT_LOGIN, row -> row.getBoolean(1));

@@ -1,5 +1,6 @@
 package dev.lockstep.worker;
 
+import dev.lockstep.platform.database.DriverConnection;
 import dev.lockstep.platform.database.PipelineRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
@@ -14,8 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.hibernate.Session;
-import org.postgresql.PGConnection;
-import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
 
 /** Runs the SQL of handlers on the connection of their transaction. */
@@ -58,7 +57,7 @@ public class HandlerSqlRepository extends PipelineRepository {
 
     /** A statement would begin another transaction, which has no guard against the handler's own commit. */
     private static void requireOpenTransaction(Connection connection) throws SQLException {
-        if (connection.unwrap(PGConnection.class) instanceof BaseConnection driver && driver.getTransactionState() == TransactionState.IDLE) {
+        if (DriverConnection.of(connection).getTransactionState() == TransactionState.IDLE) {
             throw new IllegalStateException("the handler has ended its transaction with a commit or a rollback of its own");
         }
     }

@@ -38,7 +38,7 @@ final class FlywayConnections {
     }
 
     private static Connection withLocalSettings(Connection connection) throws SQLException {
-        BaseConnection driver = connection.unwrap(BaseConnection.class);
+        BaseConnection driver = DriverConnection.of(connection);
         return proxy(Connection.class, (self, method, arguments) -> {
             if (method.getName().endsWith("Statement") && !connection.getAutoCommit()
                 && driver.getTransactionState() == TransactionState.IDLE) {
