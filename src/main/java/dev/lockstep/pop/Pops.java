@@ -23,6 +23,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -171,6 +172,19 @@ public class Pops {
             .get(0).orElseThrow();
     }
 
+    /** Claims from one partition, and goes on behind messages that are given up or not for the group. */
+    public Delivery claimNamed(UUID tenant, PopRequest request, PopCall.Named named) {
+        long start = System.nanoTime();
+        while (true) {
+            Delivery delivery = claimAlone(new PopCall(tenant, request, named));
+            // that a work queue has more does not help a call for chosen messages
+            boolean mayFindMore = delivery.decision().mayFindMore() && (named.offsets().isEmpty() || delivery.decision().shared() == null);
+            if (!delivery.isEmpty() || !mayFindMore || !hasTime(start)) {
+                return delivery;
+            }
+        }
+    }
+
     /** If the connection is lost during the commit, the lease may exist although no consumer knows of it. */
     private <T> T releasingOnFailure(PopCall call, Supplier<T> claim) {
         try {
@@ -185,12 +199,7 @@ public class Pops {
     /** A pop of one partition needs no index to find it, only to wait for it. */
     private Delivery attemptPinned(Caller caller, PopTarget target, PopRequest request) {
         if (!request.waits()) {
-            long start = System.nanoTime();
-            Delivery delivery;
-            do {
-                delivery = claimAlone(PopCall.named(caller.tenant(), request, target));
-            } while (delivery.isEmpty() && delivery.decision().mayFindMore() && hasTime(start));
-            return delivery;
+            return claimNamed(caller.tenant(), request, new PopCall.Named(target, List.of()));
         }
         ReadinessIndex index = indexes.of(caller.tenant(), target, request.group());
         // taken out first, so that an event that arrives meanwhile puts it back

@@ -1,7 +1,6 @@
 package dev.lockstep.pull;
 
 import dev.lockstep.claim.Candidate;
-import dev.lockstep.claim.ClaimDecision;
 import dev.lockstep.claim.Delivery;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
@@ -115,17 +114,12 @@ public class Pulls {
         PopRequest request = request("", leaseSeconds);
         long reached = -1;
         while (!pops.areClosed()) {
-            Delivery delivery = pops.claimAlone(new PopCall(caller.tenant(), request,
-                new PopCall.Named(PopTarget.partition(queue, partition), offsets)));
+            Delivery delivery = pops.claimNamed(caller.tenant(), request,
+                new PopCall.Named(PopTarget.partition(queue, partition), offsets));
             if (!delivery.isEmpty()) {
                 return Optional.of(new LeasedBatch(request, delivery));
             }
-            ClaimDecision decision = delivery.decision();
-            Candidate shared = decision.shared();
-            if (shared == null && decision.movesCursors() && decision.mayFindMore()) {
-                // it has given up or passed the first message, so another one is the next
-                continue;
-            }
+            Candidate shared = delivery.decision().shared();
             // one transaction moves a shared cursor only so far
             if (shared == null || shared.next() <= reached || shared.next() > Collections.max(offsets)) {
                 break;

@@ -88,6 +88,17 @@ class DeliveryCapIT {
         assertEquals(1, deadLetters().size());
     }
 
+    /** One transaction passes about a thousand of them. */
+    @Test
+    void aTakeGetsTheMessageBehindManyThatHaveExpired() {
+        broker.push(IntStream.range(0, 2100)
+            .mapToObj(i -> Map.<String, Object>of("queue", queue, "partition", "p", "payload", i, "ttlMs", 1)).toList());
+        prepare(1, 1);
+
+        assertEquals(List.of("m0"), names(Broker.messages(broker.http().post("/api/v1/pull/take",
+            Map.of("queue", queue, "partition", "p", "offsets", List.of(2100), "leaseSeconds", 600)))));
+    }
+
     @Test
     void failuresAndRetriesDoNotCount() {
         prepare(1, 1);
