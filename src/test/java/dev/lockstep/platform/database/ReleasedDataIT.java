@@ -104,6 +104,14 @@ class ReleasedDataIT {
         laterClientsGoOn(6);
     }
 
+    @Test
+    void opensFormat7() throws JMSException {
+        ReleasedData.load(7, database);
+        server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();
+
+        laterClientsGoOn(7);
+    }
+
     private void laterClientsGoOn(int format) throws JMSException {
         StoredKeys.assertAllAreCounted(http, database);
         clientsGoOn();
@@ -117,6 +125,9 @@ class ReleasedDataIT {
         }
         if (format >= 6) {
             new Format6Clients(broker, database).goOn();
+        }
+        if (format >= 7) {
+            new Format7Clients(broker).goOn();
         }
 
         assertFalse(attention(Map.of()).containsKey("older_nodes"));
