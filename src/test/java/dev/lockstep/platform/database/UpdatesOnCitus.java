@@ -28,7 +28,7 @@ class UpdatesOnCitus {
         Pattern.compile("unnest\\([?, ]+\\)(\\s+(?:with ordinality\\s+)?(?:as )?\\w+\\s*\\(([^)]*)\\))");
     /** Only the running code knows the types of arrays, so here the names of their columns tell them. All others are numbers. */
     private static final Map<String, String> TYPES = Map.of(
-        "tenant|token|holder|message_id|.*lease_id", "uuid", "is_.*|failed|given_up", "boolean",
+        "tenant|token|holder|message_id|.*lease_id", "uuid", "(is|has)_.*|failed|given_up", "boolean",
         "due_at|ends_at|pushed_at", "timestamptz", ".*(group|name|key)|namespace|queue|error|metadata|matches", "text");
 
     @Test
