@@ -28,7 +28,9 @@ public enum Switch {
     /** The same for data format 5. */
     FORMAT_5_NODES(false, null),
     /** The same for data format 6. */
-    FORMAT_6_NODES(false, null);
+    FORMAT_6_NODES(false, null),
+    /** The same for data format 7. */
+    FORMAT_7_NODES(false, null);
 
     private final boolean isOnByDefault;
     private final ErrorCode whenOff;

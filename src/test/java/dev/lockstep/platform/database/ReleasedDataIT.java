@@ -144,7 +144,7 @@ class ReleasedDataIT {
     }
 
     private void clientsGoOn() {
-        assertEquals(7, http.get("/health").json().get("dataFormat").asInt());
+        assertEquals(8, http.get("/health").json().get("dataFormat").asInt());
         timersAndBufferedPushesArriveDecrypted();
         theGroupKeepsPositionsLeasesAndRetries();
         keysKeepTheirVersions();

@@ -2,6 +2,7 @@ package dev.lockstep.platform.wake;
 
 import static dev.lockstep.platform.upgrade.OlderFormat.FIVE;
 import static dev.lockstep.platform.upgrade.OlderFormat.FOUR;
+import static dev.lockstep.platform.upgrade.OlderFormat.SEVEN;
 import static dev.lockstep.platform.upgrade.OlderFormat.SIX;
 import static dev.lockstep.platform.upgrade.OlderFormat.THREE;
 import static dev.lockstep.platform.upgrade.OlderFormat.TWO;
@@ -28,18 +29,18 @@ class OlderHeartbeatsTest {
         assertEquals(Map.of(), reports);
 
         heartbeats.heard(current, SILENCE + 1);
-        assertEquals(Map.of(TWO, false, THREE, false, FOUR, false, FIVE, false, SIX, false), reports);
+        assertEquals(Map.of(TWO, false, THREE, false, FOUR, false, FIVE, false, SIX, false, SEVEN, false), reports);
     }
 
     @ParameterizedTest
-    @CsvSource({"'', TWO", "3@, THREE", "4@, FOUR", "5@, FIVE", "6@, SIX"})
+    @CsvSource({"'', TWO", "3@, THREE", "4@, FOUR", "5@, FIVE", "6@, SIX", "7@, SEVEN"})
     void anOlderNodeCountsForItsFormatAtOnceAndUntilItIsSilent(String prefix, OlderFormat format) {
         heartbeats.heard(prefix + UUID.randomUUID(), 2 * SILENCE);
         heartbeats.heard(current, 3 * SILENCE);
         assertEquals(Map.of(TWO, format == TWO, THREE, format == THREE, FOUR, format == FOUR, FIVE, format == FIVE,
-            SIX, format == SIX), reports);
+            SIX, format == SIX, SEVEN, format == SEVEN), reports);
 
         heartbeats.heard(current, 3 * SILENCE + 1);
-        assertEquals(Map.of(TWO, false, THREE, false, FOUR, false, FIVE, false, SIX, false), reports);
+        assertEquals(Map.of(TWO, false, THREE, false, FOUR, false, FIVE, false, SIX, false, SEVEN, false), reports);
     }
 }
