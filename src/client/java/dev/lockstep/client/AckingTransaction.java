@@ -89,9 +89,10 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
     /** A transactor may run the work again, also after its commit has failed. */
     private void prepare(Connection own) throws InterruptedException {
         if (call.isFinished()) {
+            call.close();
             call = beginCall();
         }
-        call.attach(new Disconnection(own));
+        call.attach(own);
         connection = own;
         isCommitAllowed = false;
         progress.acking();

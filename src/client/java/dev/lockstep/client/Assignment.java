@@ -132,6 +132,15 @@ final class Assignment {
         return -1;
     }
 
+    /** For a thread that hangs in the commit of these messages. Their lease is no longer renewed, in case that commit has failed. */
+    void releaseAllBut(List<Leased> committing) {
+        context.releases().releaseLater(unsettled.stream().filter(one -> !committing.contains(one)).toList());
+        buffer.drop(slot, unsettled);
+        unsettled.retainAll(committing);
+        notBegun.clear();
+        toRepeat.clear();
+    }
+
     /** Does nothing if another thread has taken over. */
     void releaseRest() {
         if (slot.isOfThisThread() && !unsettled.isEmpty()) {

@@ -116,18 +116,24 @@ public final class Consumer implements RemoteLockstep.Consuming {
         return work -> new Thread(work, prefix + number.incrementAndGet());
     }
 
+    @Override
+    public void requestStop() {
+        context.close();
+        buffer.close();
+        threads.askToStop();
+    }
+
     /**
      * Takes no more messages, raises the stop signal, and waits until the handlers have ended. What they did is committed, and what they
      * have not begun is given back. Must not be called by a handler.
      *
      * <p>If the closing thread is interrupted, so are the running calls. Their messages are released, whatever they return.
+     * It waits up to 3 seconds for them.
      */
     @Override
     public void close() {
         long start = System.nanoTime();
-        context.close();
-        buffer.close();
-        threads.askToStop();
+        requestStop();
         if (fetcher.isInIdleWait()) {
             fetching.shutdownNow();
         }
@@ -160,7 +166,7 @@ public final class Consumer implements RemoteLockstep.Consuming {
 
     @Override
     public Optional<Exception> failure() {
-        return threads.failure().or(() -> Optional.ofNullable(failure));
+        return context.timedOutCalls().failure().or(() -> Optional.ofNullable(failure));
     }
 
     @Override
@@ -203,7 +209,7 @@ public final class Consumer implements RemoteLockstep.Consuming {
 
     private void work(Slot slot) {
         if (slot.isOfThisThread()) {
-            // an error may have ended the last round before it could clean up
+            // an error may have ended the last round before it could clean up, or a stop has given up its thread
             buffer.leave(slot);
         }
         int failures = 0;

@@ -5,20 +5,18 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 
 /** What the parts of one consumer have in common. */
 @NullMarked
 final class ConsumerContext {
     static final System.Logger LOG = System.getLogger("dev.lockstep.client.Consumer");
-    static final int MAX_TIMED_OUT_CALLS = 100;
 
     private final Calls calls;
     private final Subscription subscription;
     private final RepeatableCalls briefCalls;
     private final RepeatableCalls renewals;
-    private final AtomicInteger timedOutCalls = new AtomicInteger();
+    private final TimedOutCalls timedOutCalls = new TimedOutCalls();
     private final PrefetchPolicy prefetch = new PrefetchPolicy(Duration.ofMillis(400), System::nanoTime);
     private final Releases releases = new Releases();
     private final CountDownLatch closing = new CountDownLatch(1);
@@ -57,14 +55,8 @@ final class ConsumerContext {
         return releases;
     }
 
-    /** The number of calls that have timed out, and whose threads have not returned. */
-    AtomicInteger timedOutCalls() {
+    TimedOutCalls timedOutCalls() {
         return timedOutCalls;
-    }
-
-    /** Each of them holds a thread, so the consumer then pops no more. */
-    boolean hasTooManyTimedOutCalls() {
-        return timedOutCalls.get() >= MAX_TIMED_OUT_CALLS;
     }
 
     void close() {

@@ -14,11 +14,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The threads that call a consumer's handler. This class starts and stops them, and replaces one whose call has timed out. */
+/** The threads that call a consumer's handler. This class starts and stops them, and replaces one whose call is given up. */
 @NullMarked
 final class HandlerThreads {
     /** After an interrupted stop, the time that finished calls get for their commit or ack, and the others for their rollback. */
-    private static final long SETTLING_MILLIS = 500;
+    private static final Duration SETTLING_TIME = Duration.ofMillis(500);
+    /** After this time, an interrupted stop no longer waits for a thread. */
+    private static final Duration RETURN_TIME = Duration.ofSeconds(3);
 
     /** What the threads do. */
     interface Work {
@@ -35,7 +37,6 @@ final class HandlerThreads {
     private final Work work;
     private final List<Slot> slots;
     private final CountDownLatch ended;
-    private boolean wasBlocked;
 
     HandlerThreads(ConsumerContext context, PrefetchBuffer buffer, ThreadFactory factory, Work work) {
         this.context = context;
@@ -57,10 +58,10 @@ final class HandlerThreads {
         try {
             work.loop(slot);
         } finally {
-            if (slot.isOfThisThread()) {
+            if (slot.end()) {
                 ended.countDown();
             } else {
-                context.timedOutCalls().decrementAndGet();
+                context.timedOutCalls().remove();
                 buffer.checkDemand();
             }
         }
@@ -68,13 +69,16 @@ final class HandlerThreads {
 
     /** Looks at each running call once. */
     void watch(@Nullable Duration timeout, boolean isTransactional) {
-        warnIfBlocked();
+        context.timedOutCalls().newWarning(System.nanoTime())
+            .ifPresent(text -> ConsumerContext.LOG.log(Level.WARNING, "Queue " + context.subscription().queue() + ": " + text));
         for (Slot slot : slots) {
             slot.call().ifPresent(call -> {
                 if (timeout != null) {
                     call.replaceIfOverdue(timeout, () -> factory.newThread(() -> succeed(slot, call, timeout)).start());
                 }
-                if (!isTransactional) {
+                if (isTransactional) {
+                    call.releaseOthersIfStuck(timeout);
+                } else {
                     call.stopIfLeaseIsLost();
                 }
                 call.reportIfSlow();
@@ -82,25 +86,17 @@ final class HandlerThreads {
         }
     }
 
-    private void warnIfBlocked() {
-        Optional<Exception> failure = failure();
-        if (failure.isPresent() && !wasBlocked) {
-            ConsumerContext.LOG.log(Level.WARNING, "Queue " + context.subscription().queue() + ": " + failure.get().getMessage());
+    /** Returns false if the slot has ended. */
+    private boolean replaceThread(Slot slot) {
+        boolean isReplaced = slot.takeOver();
+        if (isReplaced) {
+            context.timedOutCalls().add();
         }
-        wasBlocked = failure.isPresent();
-    }
-
-    /** Present while the consumer takes no messages because of calls that have timed out. */
-    Optional<Exception> failure() {
-        return context.hasTooManyTimedOutCalls() ? Optional.of(new IllegalStateException(ConsumerContext.MAX_TIMED_OUT_CALLS
-            + " calls have timed out and are still running, so the consumer takes no messages until one returns")) : Optional.empty();
+        return isReplaced;
     }
 
     private void succeed(Slot slot, RunningCall call, Duration timeout) {
-        Optional<Supplier<JsonNode>> rest = call.timeOut(timeout, () -> {
-            context.timedOutCalls().incrementAndGet();
-            slot.takeOver();
-        });
+        Optional<Supplier<JsonNode>> rest = call.timeOut(timeout, () -> replaceThread(slot));
         if (rest.isPresent()) {
             try {
                 work.resume(call.assignment(), rest.get());
@@ -124,24 +120,38 @@ final class HandlerThreads {
         return ended.await(millis, TimeUnit.MILLISECONDS);
     }
 
-    /** Waits for their end. If this thread is interrupted, it interrupts their calls, goes on waiting, and returns true. */
+    /** Waits for their end. If this thread is interrupted, it gives their calls up, and returns true. */
     boolean awaitTermination() {
-        if (hasEndedWithin(Long.MAX_VALUE)) {
-            return false;
+        boolean isInterrupted = false;
+        while (true) {
+            try {
+                ended.await();
+                return isInterrupted;
+            } catch (InterruptedException e) {
+                if (!isInterrupted) {
+                    // side by side, because cancelling a statement may take long. The application's factory may have stopped
+                    slots.stream().filter(slot -> !slot.endsWithin(Duration.ZERO))
+                        .forEach(slot -> new Thread(() -> giveUp(slot), "lockstep-stop-of-" + context.subscription().queue()).start());
+                }
+                isInterrupted = true;
+            }
         }
-        List<Slot> settling = slots.stream().filter(slot -> !slot.interruptCall()).toList();
-        for (long millis = SETTLING_MILLIS; !hasEndedWithin(millis); millis = Long.MAX_VALUE) {
-            settling.forEach(Slot::interruptThread);
-            slots.forEach(slot -> slot.call().filter(RunningCall::isAbandoned).ifPresent(RunningCall::disconnect));
-        }
-        return true;
     }
 
-    private boolean hasEndedWithin(long millis) {
+    /** If the slot's thread does not return, this one succeeds it as after a timeout. Its loop releases the messages, and ends. */
+    private void giveUp(Slot slot) {
         try {
-            return awaitEnd(millis);
-        } catch (InterruptedException e) {
-            return false;
+            boolean isSettling = !slot.interruptCall();
+            if (!slot.endsWithin(SETTLING_TIME)) {
+                if (isSettling) {
+                    slot.interruptThread();
+                }
+                slot.call().filter(RunningCall::isAbandoned).ifPresent(RunningCall::disconnect);
+            }
+        } finally {
+            if (!slot.endsWithin(RETURN_TIME.minus(SETTLING_TIME)) && replaceThread(slot)) {
+                run(slot);
+            }
         }
     }
 }

@@ -62,7 +62,7 @@ final class PrefetchBuffer {
     }
 
     private Optional<Sizes> wanted() {
-        if (context.hasTooManyTimedOutCalls()) {
+        if (context.timedOutCalls().areTooMany()) {
             return Optional.empty();
         }
         return sizer.next(Math.max(0, context.subscription().concurrency() - busy.size() - runs.size()), waiting);
@@ -142,8 +142,9 @@ final class PrefetchBuffer {
     private void forget(Slot slot, List<Leased> messages) {
         Map<UUID, Leased> own = messagesOf(slot);
         for (Leased one : messages) {
-            own.remove(one.id());
-            inWork.remove(one.id());
+            if (own.remove(one.id()) != null) {
+                inWork.remove(one.id());
+            }
         }
         wakeFetcher();
     }

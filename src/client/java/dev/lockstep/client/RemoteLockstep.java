@@ -32,6 +32,10 @@ public interface RemoteLockstep extends Lockstep {
         @Override
         void close();
 
+        /** Begins a stop without waiting, so a handler may call it. Another thread must still call {@link #close}. */
+        default void requestStop() {
+        }
+
         /**
          * Returns the error that currently prevents consuming, such as a rejected token or a wrong database. The consumer keeps retrying.
          * Exceptions from the handler are not reported here.

@@ -1,8 +1,11 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.client.internal.Disconnection;
+import dev.lockstep.client.internal.OwnTransactions;
 import dev.lockstep.internal.CallState;
 import java.lang.System.Logger.Level;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,32 +23,25 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class RunningCall {
     static final String INTERRUPTED = "the call was interrupted, so its result does not count";
-
-    /** How another thread can end the call's transaction. */
-    interface Session {
-        Session NONE = new Session() { };
-
-        default void cancelStatement() {
-        }
-
-        /** Also cancels the statement. */
-        default void disconnect() {
-        }
-    }
+    /** A call that ends just before its timeout still gets this time for its commit. */
+    private static final Duration COMMIT_TIME = Duration.ofSeconds(1);
 
     private final CallState state = new CallState();
     private final StopSignal signal = new StopSignal(state);
+    private final OwnTransactions ownTransactions = new OwnTransactions(state);
     private final ConsumerContext context;
     private final Assignment assignment;
     private final Function<TimeoutException, JsonNode> afterTimeout;
     private volatile List<Leased> messages;
-    private volatile Session session = Session.NONE;
+    /** Ends the transaction of the ack. */
+    private volatile Optional<Disconnection> session = Optional.empty();
     /** The call's age when the handler was entered. A wait for a connection is no fault of the message, so the timeout counts from here. */
     private volatile @Nullable Duration enteredAfter;
     private volatile boolean isOpen = true;
-    /** Only the watching thread uses these two. */
+    /** Only the watching thread uses these three. */
     private boolean isReportedAsSlow;
     private boolean hasSuccessor;
+    private boolean hasReleasedOthers;
 
     RunningCall(ConsumerContext context, Assignment assignment, List<Leased> messages, Function<TimeoutException, JsonNode> afterTimeout) {
         this.context = context;
@@ -63,6 +59,7 @@ final class RunningCall {
     <T> @Nullable T run(List<Leased> handled, Record handlerContext, Callable<T> handler) throws Exception {
         messages = handled;
         signal.offerTo(handlerContext);
+        ownTransactions.bindToThread();
         if (enteredAfter == null) {
             enteredAfter = state.age();
         }
@@ -85,22 +82,22 @@ final class RunningCall {
         }
     }
 
-    void attach(Session opened) throws InterruptedException {
-        session = opened;
+    void attach(Connection opened) throws InterruptedException {
+        session = Optional.of(new Disconnection(opened));
         requireNotAbandoned();
     }
 
     /** Must precede the return of the connection to its pool. It waits for a thread that is using the session. */
     synchronized void detach() {
-        session = Session.NONE;
+        session = Optional.empty();
     }
 
     synchronized void disconnect() {
-        session.disconnect();
+        session.ifPresent(Disconnection::disconnect);
     }
 
     private synchronized void cancelStatement() {
-        session.cancelStatement();
+        session.ifPresent(Disconnection::cancelStatement);
     }
 
     /** Returns whether the call's result counts. From here on it cannot be abandoned. */
@@ -112,6 +109,7 @@ final class RunningCall {
     void close() {
         isOpen = false;
         detach();
+        OwnTransactions.unbindFromThread();
         state.finish();
     }
 
@@ -143,9 +141,9 @@ final class RunningCall {
         state.askToStop();
     }
 
-    /** Abandons the call for a stop, and cancels its SQL. Its own thread rolls back, and releases the messages. */
+    /** Abandons the call for a stop, and cancels its SQL. If its thread returns in time, that rolls back and releases the messages. */
     boolean interrupt() {
-        if (!state.abandon(this::cancelStatement)) {
+        if (!abandon(this::cancelStatement)) {
             return false;
         }
         try {
@@ -156,13 +154,53 @@ final class RunningCall {
         return true;
     }
 
+    /** A stop and a timeout both end the call's own transactions before its thread is interrupted. */
+    private boolean abandon(Runnable action) {
+        return state.abandon(() -> {
+            try {
+                ownTransactions.endAll();
+            } finally {
+                action.run();
+            }
+        });
+    }
+
     /** Starts a successor, once, if the call has exceeded the timeout. */
     void replaceIfOverdue(Duration timeout, Runnable startSuccessor) {
-        Duration entered = enteredAfter;
-        if (!hasSuccessor && entered != null && state.isRunning() && state.age().minus(entered).compareTo(timeout) >= 0) {
+        if (!hasSuccessor && state.isRunning() && hasRunFor(timeout)) {
             startSuccessor.run();
             hasSuccessor = true;
         }
+    }
+
+    private boolean hasRunFor(Duration time) {
+        Duration entered = enteredAfter;
+        return entered != null && state.age().minus(entered).compareTo(time) >= 0;
+    }
+
+    /**
+     * Releases the thread's other messages, once, if the call hangs in or after its commit. The thread is not interrupted, because a
+     * callback would never be repeated.
+     *
+     * @param timeout without one, this waits until the call is reported as slow
+     */
+    void releaseOthersIfStuck(@Nullable Duration timeout) {
+        boolean isStuck = isFinished() && (timeout == null ? isReportedAsSlow : hasRunFor(timeout) && hasRunFor(timeout.plus(COMMIT_TIME)));
+        if (isStuck && !hasReleasedOthers && releaseOthers()) {
+            hasReleasedOthers = true;
+            ConsumerContext.LOG.log(Level.WARNING, "The handler of " + messages.get(0).subject() + " has returned, but its commit or a"
+                + " callback after it is still running. The other messages of its thread are released",
+                state.withStack(new Exception("the stack of the call's thread")));
+        }
+    }
+
+    /** The call's thread cannot pass {@link #close} meanwhile, so it does not use the assignment. */
+    private synchronized boolean releaseOthers() {
+        if (!isOpen) {
+            return false;
+        }
+        assignment.releaseAllBut(messages);
+        return true;
     }
 
     /**
@@ -174,7 +212,7 @@ final class RunningCall {
     Optional<Supplier<JsonNode>> timeOut(Duration limit, Runnable takeOver) {
         TimeoutException timeout = state.withStack(new TimeoutException("the handler timed out after " + text(limit)));
         Supplier<JsonNode> rest = () -> afterTimeout.apply(timeout);
-        boolean isAbandoned = state.abandon(() -> {
+        boolean isAbandoned = abandon(() -> {
             isOpen = false;
             takeOver.run();
             disconnect();

@@ -79,8 +79,8 @@ final class Settlement {
     }
 
     /**
-     * Reports a failure whose lease has ended under the lock of its transaction. Without a lease it applies to whoever has the message now,
-     * so it is sent at once or never. Returns whether it has counted.
+     * Reports a failure or a snooze whose lease has ended under the lock of its transaction. Without a lease it applies to whoever has the
+     * message now, so it is sent at once or never. Returns whether it has counted.
      */
     boolean settleWithoutLease(Ack outcome) {
         Step step = new Step().ack(outcome.lease(null).offset(received.message().offset()));
@@ -111,7 +111,7 @@ final class Settlement {
             StepJson.stream(body.path("operations")).filter(part -> part.path("type").asText().equals("ack") && !part.has("consumerGroup"))
                 .forEach(ack -> ((ObjectNode) ack).put("consumerGroup", Ack.QUEUE_MODE));
         }
-        if (takesNext && !context.isClosing() && !context.hasTooManyTimedOutCalls()) {
+        if (takesNext && !context.isClosing() && !context.timedOutCalls().areTooMany()) {
             body.set("pop", context.subscription().popOfStep());
         }
         return new Submission(calls, step, body, calls.newKey(), received.message().traceparent());

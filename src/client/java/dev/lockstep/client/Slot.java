@@ -1,19 +1,43 @@
 package dev.lockstep.client;
 
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** One unit of a consumer's concurrency. It has one thread and one call at a time. After a timeout, a new thread takes it over. */
+/** One unit of a consumer's concurrency. It has one thread and one call at a time. If a call is given up, a new thread takes over. */
 @NullMarked
 final class Slot {
+    private final CountDownLatch ended = new CountDownLatch(1);
     private volatile @Nullable Thread thread;
     private volatile @Nullable RunningCall call;
     private volatile boolean isAskedToStop;
     private volatile boolean isInterrupted;
 
-    void takeOver() {
-        thread = Thread.currentThread();
+    /** Gives the slot to the current thread. Returns false if the slot has ended. */
+    synchronized boolean takeOver() {
+        if (ended.getCount() > 0) {
+            thread = Thread.currentThread();
+        }
+        return ended.getCount() > 0;
+    }
+
+    /** Returns false if another thread has taken over, and will end the slot instead. */
+    synchronized boolean end() {
+        if (isOfThisThread()) {
+            ended.countDown();
+        }
+        return isOfThisThread();
+    }
+
+    boolean endsWithin(Duration limit) {
+        try {
+            return ended.await(limit.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            return false;
+        }
     }
 
     boolean isOfThisThread() {

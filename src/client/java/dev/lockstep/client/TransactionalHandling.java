@@ -20,13 +20,21 @@ final class TransactionalHandling implements Consumer.Handler {
     private static final int MAX_UNCOUNTED = 10;
     private static final int MAX_UNREPORTED = 10_000;
 
-    private record Unreported(int attempt, Ack outcome) {
+    private record Unreported(int attempt, Ack outcome, long since) {
+        /** Empty for a snooze whose time has passed. */
+        Optional<Ack> remainder() {
+            if (outcome.status().isFailure()) {
+                return Optional.of(outcome);
+            }
+            return Optional.ofNullable(outcome.delay()).map(delay -> delay.minusMillis((System.nanoTime() - since) / 1_000_000))
+                .filter(rest -> rest.toMillis() > 0).map(outcome::delay);
+        }
     }
 
     private final Plan plan;
     /**
-     * Failures that the server has not counted, because the lease had expired: it cannot be renewed while the ack locks the message. They
-     * are reported at the next delivery. Otherwise a slow handler that always fails would never reach the retry limit.
+     * Failures and snoozes that the server has refused, because the lease had expired: it cannot be renewed while the ack locks the
+     * message. They are reported at the next delivery. Otherwise a slow handler would never reach the retry limit, or never rest.
      */
     private final Map<UUID, Unreported> unreported = new ConcurrentHashMap<>();
 
@@ -39,7 +47,7 @@ final class TransactionalHandling implements Consumer.Handler {
     public JsonNode handle(Assignment assignment) {
         for (Optional<Turn> turn = assignment.next(); turn.isPresent(); turn = assignment.next()) {
             Delivery delivery = new Delivery(assignment, turn.get());
-            if (!delivery.reportEarlierFailure()) {
+            if (!delivery.reportEarlierOutcome()) {
                 Attempt attempt = new AckingTransaction(plan, assignment, turn.get(), delivery::settleAndGoOn).execute();
                 delivery.settle(attempt);
             }
@@ -67,13 +75,14 @@ final class TransactionalHandling implements Consumer.Handler {
         }
 
         /** Returns whether there was one. It has then used up this delivery. */
-        boolean reportEarlierFailure() {
+        boolean reportEarlierOutcome() {
             Unreported earlier = unreported.remove(leased.id());
             if (earlier == null || earlier.attempt() >= leased.received().attempt()) {
                 return false;
             }
-            report(earlier.outcome().lease(ack.leaseId()), false);
-            return true;
+            Optional<Ack> remainder = earlier.remainder();
+            remainder.ifPresent(outcome -> report(outcome.lease(ack.leaseId()), false));
+            return remainder.isPresent();
         }
 
         JsonNode settleAndGoOn(Attempt timedOut) {
@@ -143,22 +152,20 @@ final class TransactionalHandling implements Consumer.Handler {
             }
             if (Failures.isFull(failure)) {
                 ConsumerContext.LOG.log(Level.WARNING, "The handler of " + settlement.subject() + " waits for room: " + failure);
-                report(ack.retry().delay(ResultAcks.PAUSE), false);
+                report(ack.retry().delay(ResultAcks.PAUSE), isLate);
             } else {
                 report(settlement.failed(failure.toString(), failure), isLate);
             }
         }
 
         private void report(Ack outcome, boolean isLate) {
-            boolean isFailure = outcome.status().isFailure();
-            boolean hasCounted = isLate && isFailure && settlement.settleWithoutLease(outcome)
-                || !settlement.settle(outcome).isMissingNode();
-            if (isFailure && !hasCounted) {
+            boolean hasCounted = isLate && settlement.settleWithoutLease(outcome) || !settlement.settle(outcome).isMissingNode();
+            if (!hasCounted) {
                 if (unreported.size() >= MAX_UNREPORTED) {
                     // other consumers have settled them
                     unreported.clear();
                 }
-                unreported.put(leased.id(), new Unreported(leased.received().attempt(), outcome));
+                unreported.put(leased.id(), new Unreported(leased.received().attempt(), outcome, System.nanoTime()));
             }
             assignment.failed(leased);
         }

@@ -1,4 +1,4 @@
-package dev.lockstep.client;
+package dev.lockstep.client.internal;
 
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
@@ -7,9 +7,16 @@ import org.jspecify.annotations.NullMarked;
 
 /** Ends a transaction whose own thread does not. */
 @NullMarked
-record Disconnection(Connection connection) implements RunningCall.Session {
+public final class Disconnection {
+    private static final System.Logger LOG = System.getLogger("dev.lockstep.client.Consumer");
+
+    private final Connection connection;
+
+    public Disconnection(Connection connection) {
+        this.connection = connection;
+    }
+
     /** Breaks the connection, and frees its place in the pool. */
-    @Override
     public void disconnect() {
         cancelStatement();
         try {
@@ -17,7 +24,7 @@ record Disconnection(Connection connection) implements RunningCall.Session {
             // only after the abort: a pool must not get a connection that the handler can still use
             connection.close();
         } catch (SQLException | RuntimeException e) {
-            ConsumerContext.LOG.log(Level.DEBUG, "The connection of an interrupted call is closed already", e);
+            LOG.log(Level.DEBUG, "The connection of an interrupted call is closed already", e);
         }
     }
 
@@ -25,16 +32,17 @@ record Disconnection(Connection connection) implements RunningCall.Session {
      * PostgreSQL notices a closed connection only when its statement ends. JDBC cannot cancel a statement without a reference to it, so
      * this calls the driver's public API. The application brings the driver, hence the reflection.
      */
-    @Override
     public void cancelStatement() {
         try {
             if (!connection.isClosed()) {
                 ClassLoader loader = connection.unwrap(Connection.class).getClass().getClassLoader();
                 Class<?> driver = Class.forName("org.postgresql.PGConnection", false, loader);
-                driver.getMethod("cancelQuery").invoke(connection.unwrap(driver));
+                if (connection.isWrapperFor(driver)) {
+                    driver.getMethod("cancelQuery").invoke(connection.unwrap(driver));
+                }
             }
         } catch (SQLException | ReflectiveOperationException | RuntimeException e) {
-            ConsumerContext.LOG.log(Level.WARNING, "The SQL of an interrupted call could not be cancelled", e);
+            LOG.log(Level.WARNING, "The SQL of an interrupted call could not be cancelled", e);
         }
     }
 }
