@@ -78,6 +78,7 @@ final class BeanHooks implements BeanPostProcessor {
             if (!manager.getTransactionExecutionListeners().isEmpty()) {
                 addListener(manager, CommitCheck.AFTER_LISTENERS);
             }
+            addListener(manager, CallTransactions.LISTENER);
             if (!firstManager.compareAndSet(null, manager)) {
                 addListener(Objects.requireNonNull(firstManager.get()), LatePushes.MARKS_INNER);
                 addListener(manager, LatePushes.MARKS_INNER);
@@ -94,7 +95,7 @@ final class BeanHooks implements BeanPostProcessor {
     private static void addListener(ConfigurableTransactionManager manager, TransactionExecutionListener listener) {
         List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
         if (!listeners.contains(listener)) {
-            listeners.add(listener);
+            listeners.add(listener instanceof CallTransactions ? 0 : listeners.size(), listener);
             manager.setTransactionExecutionListeners(listeners);
         }
     }
