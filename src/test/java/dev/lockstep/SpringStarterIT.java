@@ -15,6 +15,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.spring.SpringDiscoveryIT",
     "dev.lockstep.spring.SpringExamplesIT",
     "dev.lockstep.spring.SpringFallbackIT",
+    "dev.lockstep.spring.SpringGivenUpIT",
     "dev.lockstep.spring.SpringHibernateIT",
     "dev.lockstep.spring.SpringKotlinIT",
     "dev.lockstep.spring.SpringLifecycleIT",

@@ -87,8 +87,14 @@ public class LockstepAutoConfiguration {
     }
 
     @Bean
+    ListenerStops lockstepListenerStops() {
+        return new ListenerStops();
+    }
+
+    @Bean
     LockstepListeners lockstepListeners(LockstepClient client, Declarations declarations, BeanHooks hooks, PayloadConverter payloads,
-                                        LockstepProperties properties, ApplicationCodec codec, ApplicationContext context) {
+                                        LockstepProperties properties, ApplicationCodec codec, ListenerStops stops,
+                                        ApplicationContext context) {
         ListenerDiscovery discovery = new ListenerDiscovery(hooks.beans(), properties.listener(),
             context.getBeanProvider(LockstepTemplate.class), payloads, context.getBean(Telemetry.class)::registry, context);
         DataSourcePoolMetadataProvider pools = new CompositeDataSourcePoolMetadataProvider(
@@ -96,7 +102,7 @@ public class LockstepAutoConfiguration {
         // as Spring Boot's Threading decides, which versions 3 and 4 have in different packages
         boolean usesVirtualThreads = context.getEnvironment().getProperty("spring.threads.virtual.enabled", boolean.class, false)
             && Runtime.version().feature() >= 21;
-        return new LockstepListeners(new ListenerStarter(client, pools, codec, usesVirtualThreads), discovery, declarations);
+        return new LockstepListeners(new ListenerStarter(client, pools, codec, usesVirtualThreads), discovery, declarations, stops);
     }
 
     /** Reads the property as {@link LockstepProperties} does, which also takes {@code off} for false. */

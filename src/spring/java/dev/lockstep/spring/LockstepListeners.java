@@ -4,16 +4,12 @@ import dev.lockstep.client.RemoteLockstep.Consuming;
 import dev.lockstep.spring.ListenerDiscovery.Listener;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.DisposableBean;
@@ -31,22 +27,15 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
     private final ListenerDiscovery discovery;
     private final Declarations declarations;
     private final Map<Listener, Consuming> consumers = new ConcurrentHashMap<>();
-    /** The ids of the consumers that are stopping. */
-    private final Map<Consuming, String> stopping = new ConcurrentHashMap<>();
-    /** The last stop of each listener, which may still wait for running calls. */
-    private final Map<Listener, CompletableFuture<Void>> stops = new HashMap<>();
-    private final ExecutorService closing = Executors.newCachedThreadPool(work -> {
-        Thread thread = new Thread(work, "lockstep-stop");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ListenerStops stops;
     private volatile List<Listener> listeners = List.of();
     private volatile boolean isRunning;
 
-    LockstepListeners(ListenerStarter starter, ListenerDiscovery discovery, Declarations declarations) {
+    LockstepListeners(ListenerStarter starter, ListenerDiscovery discovery, Declarations declarations, ListenerStops stops) {
         this.starter = starter;
         this.discovery = discovery;
         this.declarations = declarations;
+        this.stops = stops;
     }
 
     @Override
@@ -126,12 +115,10 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
         for (Listener listener : chosen) {
             Consuming consumer = consumers.remove(listener);
             if (consumer != null) {
-                stopping.put(consumer, listener.name());
-                stops.merge(listener, CompletableFuture.runAsync(consumer::close, closing).thenRun(() -> stopping.remove(consumer)),
-                    CompletableFuture::allOf);
+                stops.begin(listener.name(), consumer);
             }
         }
-        return CompletableFuture.allOf(chosen.stream().filter(stops::containsKey).map(stops::get).toArray(CompletableFuture<?>[]::new));
+        return stops.endOf(chosen.stream().map(Listener::name).toList()::contains);
     }
 
     @Override
@@ -151,18 +138,16 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
         return found;
     }
 
-    /** Interrupts the listeners that have not returned within Spring's shutdown timeout, and lets them roll back. */
+    /** Gives up the calls of stopping listeners, unless Spring's shutdown has done that already. */
     @Override
     public void destroy() throws InterruptedException {
+        stops.stop();
         declarations.close();
-        closing.shutdownNow();
-        closing.awaitTermination(3, TimeUnit.SECONDS);
     }
 
     /** Zero if no call is running. */
     Duration ageOfOldestCall(String id) {
-        return Stream.concat(withId(id).stream().map(consumers::get).filter(Objects::nonNull),
-                stopping.entrySet().stream().filter(one -> one.getValue().equals(id)).map(Map.Entry::getKey))
+        return Stream.concat(withId(id).stream().map(consumers::get).filter(Objects::nonNull), stops.consumersOf(id))
             .map(Consuming::ageOfOldestCall).max(Comparator.naturalOrder()).orElse(Duration.ZERO);
     }
 
