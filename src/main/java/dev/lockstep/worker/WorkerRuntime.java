@@ -130,17 +130,9 @@ public class WorkerRuntime extends HandlerHost {
         List<Worker> starting = workers.stream().filter(worker -> worker.plan().startsOnDeployment()).toList();
         declared.declare(queuesOf(deployment));
         markStarted(starting, () -> deployed.put(deployment, workers));
-        handlers.forEach(WorkerRuntime::warnOfUnusedListOption);
+        handlers.forEach(handler -> HandlerWarnings.of(handler).forEach(text -> LOG.log(System.Logger.Level.WARNING, text)));
         starting.forEach(this::open);
         scheduling.declare(nameOf(deployment), schedules);
-    }
-
-    private static void warnOfUnusedListOption(DeployedHandler handler) {
-        if (handler.options().messagesPerTransaction() > 1 && !(handler.handler() instanceof ListAdapter)) {
-            LOG.log(System.Logger.Level.WARNING, "messagesPerTransaction has no effect on {0}, which takes one message in each"
-                + " transaction. The option needs a @QueueHandler that implements ListHandler<T>:"
-                + " HandlerResult onMessages(List<T> messages, HandlerContext context)", handler.type().getName());
-        }
     }
 
     /** Marks all of the workers as started or none, so that handlers that start at the same time share the connection pool's limit. */
