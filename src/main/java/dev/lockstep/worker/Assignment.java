@@ -6,6 +6,7 @@ import dev.lockstep.internal.PrefetchPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -37,6 +38,7 @@ final class Assignment {
     private final List<HeldMessage> messages;
     private final Consumer<Ending> onEnd;
     private final long since = System.nanoTime();
+    private final AtomicBoolean hasEnded = new AtomicBoolean();
     private int begun;
 
     private Assignment(List<HeldMessage> messages, Consumer<Ending> onEnd) {
@@ -69,8 +71,10 @@ final class Assignment {
         return messages;
     }
 
-    /** Tells the source that the slot is done. Must be called exactly once. */
+    /** Tells the source that the slot is done. Only the first call counts. */
     void end(Ending ending) {
-        onEnd.accept(ending);
+        if (!hasEnded.getAndSet(true)) {
+            onEnd.accept(ending);
+        }
     }
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -28,11 +29,15 @@ final class Deadline implements Synchronization {
     record Takeover(Function<Throwable, Disposition> ofTimeout, Consumer<Disposition> endWork, Consumer<Disposition> settle) {
     }
 
+    /** A call that ends just before its timeout still gets this time for its commit. */
+    private static final Duration COMMIT_TIME = Duration.ofSeconds(1);
+
     private final CallState call;
     private final Duration timeout;
     private final Optional<Duration> rollbackDelay;
     private final Takeover takeover;
     private final CompletableFuture<Integer> ended = new CompletableFuture<>();
+    private final AtomicReference<Optional<Runnable>> ifStuck = new AtomicReference<>(Optional.empty());
     private volatile boolean hasReturned;
 
     /**
@@ -53,6 +58,25 @@ final class Deadline implements Synchronization {
         Deadline deadline = new Deadline(call, timeout, Optional.empty(), new Takeover(ofTimeout, any -> { }, settle));
         deadline.afterCompletion(Status.STATUS_NO_TRANSACTION);
         return deadline;
+    }
+
+    /** Until {@link #endWatch}, sets what to do if the call has finished in time, but its thread hangs in a callback of the transaction. */
+    void watchEnd(Runnable rescue) {
+        ifStuck.set(Optional.of(rescue));
+    }
+
+    void endWatch() {
+        ifStuck.set(Optional.empty());
+    }
+
+    /** Returns the action of {@link #watchEnd} when it is due, once. It never waits. */
+    Optional<Runnable> dueRescue() {
+        boolean isLate = call.age().minus(COMMIT_TIME).compareTo(timeout.isZero() ? HandlerActivity.LONG_CALL : timeout) >= 0;
+        return isLate ? takeRescue() : Optional.empty();
+    }
+
+    private Optional<Runnable> takeRescue() {
+        return call.isRunning() || call.isAbandoned() ? Optional.empty() : ifStuck.getAndSet(Optional.empty());
     }
 
     /** Whether it is time to call {@link #expire}. It never waits. */
@@ -79,6 +103,7 @@ final class Deadline implements Synchronization {
     /** Like {@link #expire}, at a stop. The attempt does not count. */
     void cutOff(Runnable afterwards) {
         takeOver(Disposition.abandoned("stopped"), afterwards);
+        takeRescue().ifPresent(Runnable::run);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the action throws nothing

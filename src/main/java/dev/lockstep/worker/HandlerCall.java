@@ -184,6 +184,12 @@ final class HandlerCall {
         log(System.Logger.Level.WARNING, "the lease is lost, so the result has no effect and the job may run twice", null);
     }
 
+    /** Reports that the thread hangs at the end of the transaction. */
+    void reportStuck() {
+        log(System.Logger.Level.WARNING, "has returned, but the end of its transaction or a callback after it is still running, and holds"
+            + " a slot", state.withStack(new Throwable("the stack of its thread")));
+    }
+
     /** Reports that a list was rolled back, and that its messages come again one by one. */
     void reportSplit(Disposition disposition) {
         fire(Kind.ABANDONED, "its list was rolled back: " + disposition.reason(), null);

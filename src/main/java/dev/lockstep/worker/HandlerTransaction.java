@@ -7,6 +7,7 @@ import jakarta.transaction.RollbackException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -28,7 +29,7 @@ final class HandlerTransaction {
         ROLLED_BACK,
         /** It rolled back before the step was tried. */
         FAILED_IN_FLUSH,
-        /** The {@link Deadline} has abandoned the call, and settles its messages. */
+        /** The {@link Deadline} settles the messages, because the call or its rollback has hung. */
         TAKEN_OVER
     }
 
@@ -40,6 +41,9 @@ final class HandlerTransaction {
     private final Services services;
     private final WorkerTransactionService transaction;
     private Supplier<Optional<CompletableFuture<?>>> appended = Optional::empty;
+    /** Why the transaction rolls back, from just before its callbacks run. */
+    private volatile Optional<Disposition> rollingBack = Optional.empty();
+    private final AtomicBoolean hasSettler = new AtomicBoolean();
     private boolean isFlushing;
     private Optional<Disposition> failureOfStep = Optional.empty();
 
@@ -54,11 +58,16 @@ final class HandlerTransaction {
     /** Calls the handler and ends the transaction. */
     Attempt run(ApplicationCode application) {
         Disposition disposition = application.inRequest(this::callAndEnd, failure -> rollBack(call.dispositionOf(failure)));
-        if (!call.state().finish()) {
+        if (!call.state().finish() || hasSettler.getAndSet(true)) {
             return new Attempt(Outcome.TAKEN_OVER, disposition);
         }
         Outcome ofFailure = isFlushing ? Outcome.FAILED_IN_FLUSH : Outcome.ROLLED_BACK;
         return new Attempt(disposition.keepsWork() ? Outcome.COMMITTED : ofFailure, disposition);
+    }
+
+    /** If the thread is in a rollback, returns its reason. The caller must then settle the messages. */
+    Optional<Disposition> takeOverRollback() {
+        return rollingBack.filter(any -> !hasSettler.getAndSet(true));
     }
 
     /** After the commit, a future that completes once the pushes that took a detour are in their queues. */
@@ -134,6 +143,7 @@ final class HandlerTransaction {
         if (transaction.isActive(key) || transaction.isMarkedForRollback(key)) {
             reserveFor(judged);
         }
+        rollingBack = Optional.of(judged);
         return judged;
     }
 

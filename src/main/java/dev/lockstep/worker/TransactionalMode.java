@@ -55,6 +55,7 @@ public class TransactionalMode {
     void handle(RunningHandler worker, LeaseReleases releases, Assignment taken, Consumer<Deadline> watch) {
         CallState state = new CallState();
         Ending ending = Ending.after(MessageSource.PAUSE);
+        boolean isTakenOver = false;
         try {
             Object key = transaction.key();
             HandlerCall call = worker.call(taken.messages(), state, () -> transaction.isCurrent(key));
@@ -64,7 +65,14 @@ public class TransactionalMode {
                 new Deadline.Takeover(call::timeOut, work::disconnect, late -> undoAndEnd(releases, taken, call, late)));
             transaction.register(deadline);
             watch.accept(deadline);
-            Attempt attempt = work.run(worker.application());
+            deadline.watchEnd(() -> rescue(releases, taken, call, work));
+            Attempt attempt;
+            try {
+                attempt = work.run(worker.application());
+            } finally {
+                deadline.endWatch();
+            }
+            isTakenOver = attempt.outcome() == HandlerTransaction.Outcome.TAKEN_OVER;
             ending = switch (attempt.outcome()) {
                 case COMMITTED -> reportCommit(worker, work, call, attempt.disposition());
                 case ROLLED_BACK -> undo(releases, call, attempt.disposition());
@@ -78,12 +86,25 @@ public class TransactionalMode {
             }
             throw e;
         } finally {
-            boolean isOwn = state.finish();
+            boolean isOwn = state.finish() && !isTakenOver;
             transaction.rollBack();
             if (isOwn) {
                 taken.end(ending);
             }
         }
+    }
+
+    /** Frees what waits for a thread that hangs in a callback. That thread keeps its slot, and an interrupt could lose its callback. */
+    private void rescue(LeaseReleases releases, Assignment taken, HandlerCall call, HandlerTransaction work) {
+        call.reportStuck();
+        Optional<Disposition> undone = work.takeOverRollback();
+        if (undone.isPresent()) {
+            undoAndEnd(releases, taken, call, undone.get());
+        } else if (!call.held().isShared()) {
+            // if the commit is still under way, its lock keeps other slots from the partition
+            taken.end(new Assignment.Done(Recheck.NOW));
+        }
+        releases.releaseBuffered();
     }
 
     /** Runs in the thread that has taken the call over. */

@@ -261,6 +261,8 @@ final class Worker implements RunningHandler {
             Deadline latest = deadline;
             if (latest != null && latest.isDue()) {
                 services.threads().execute(() -> latest.expire(this::giveUpThread));
+            } else if (latest != null) {
+                latest.dueRescue().ifPresent(services.threads()::execute);
             }
         }
 

@@ -39,6 +39,18 @@ class DeadlineTest {
     }
 
     @Test
+    void aFinishedCallIsRescuedOnceAndOnlyIfItsEndIsLate() {
+        Deadline late = deadline(Duration.ofMillis(1));
+        Deadline ended = deadline(Duration.ofMillis(1));
+        List<Deadline> all = List.of(late, ended, deadline(Duration.ofHours(1)), deadline(Duration.ZERO));
+        all.forEach(one -> one.watchEnd(() -> { }));
+        assertTrue(call.finish());
+        ended.endWatch();
+        await().until(() -> late.dueRescue().isPresent());
+        assertTrue(all.stream().allMatch(one -> one.dueRescue().isEmpty()));
+    }
+
+    @Test
     void leavesAFinishedCallAlone() {
         assertTrue(call.finish());
 
