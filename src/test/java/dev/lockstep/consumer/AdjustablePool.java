@@ -14,6 +14,10 @@ public class AdjustablePool extends HikariDataSource {
         setMaximumPoolSize(20);
     }
 
+    public int busyConnections() {
+        return getHikariPoolMXBean() == null ? 0 : getHikariPoolMXBean().getActiveConnections();
+    }
+
     @Override
     public Connection getConnection() throws SQLException {
         return getHikariPoolMXBean() instanceof HikariPool started ? started.getConnection(getConnectionTimeout()) : super.getConnection();

@@ -1,6 +1,7 @@
 package dev.lockstep.consumer;
 
-import com.zaxxer.hikari.HikariDataSource;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.client.StepHandler.Delivery;
 import dev.lockstep.client.TransactionalHandler.Transaction;
@@ -11,12 +12,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 
 /** The Java client, with a {@code DataSource} or with a handler that returns steps. */
 final class ClientDriver implements Driver, AutoCloseable {
     private final LockstepClient client = new LockstepClient(server());
-    private final HikariDataSource pool = new AdjustablePool();
+    private final AdjustablePool pool = new AdjustablePool();
 
     @Override
     public List<Variant> variants() {
@@ -57,6 +59,11 @@ final class ClientDriver implements Driver, AutoCloseable {
     }
 
     @Override
+    public void assertPoolIsIdle() {
+        assertEquals(0, pool.busyConnections(), "busy connections");
+    }
+
+    @Override
     public void close() {
         pool.close();
     }
@@ -88,6 +95,16 @@ final class ClientDriver implements Driver, AutoCloseable {
                 work.run(transaction.connection());
             } else {
                 inNewTransaction(work);
+            }
+        }
+
+        @Override
+        public void inOwnTransaction(SqlWork first, Callable<?> rest) throws Exception {
+            try (Connection other = pool.getConnection()) {
+                other.setAutoCommit(false);
+                first.run(other);
+                rest.call();
+                other.commit();
             }
         }
 

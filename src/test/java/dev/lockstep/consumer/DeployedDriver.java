@@ -7,6 +7,8 @@ import dev.lockstep.consumer.server.Basket;
 import dev.lockstep.consumer.server.ContractHandlers;
 import dev.lockstep.consumer.server.ContractServlet;
 import dev.lockstep.consumer.server.ServerJobs;
+import dev.lockstep.consumer.server.Transfers;
+import dev.lockstep.consumer.server.TransfersBean;
 import dev.lockstep.testing.Http;
 import dev.lockstep.worker.BesideArchive;
 import java.util.List;
@@ -33,7 +35,7 @@ abstract class DeployedDriver implements Driver {
 
     static WebArchive archive() {
         return BesideArchive.named(WAR).addPackage(Job.class.getPackage())
-            .addClasses(ServerJobs.class, Basket.class, ContractHandlers.class, ContractServlet.class)
+            .addClasses(ServerJobs.class, Basket.class, ContractHandlers.class, ContractServlet.class, Transfers.class, TransfersBean.class)
             .addAsResource(new StringAsset(UNIT), "META-INF/persistence.xml");
     }
 

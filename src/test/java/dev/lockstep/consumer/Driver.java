@@ -66,6 +66,10 @@ public interface Driver {
     default void connectionTimeout(Duration limit) {
     }
 
+    /** For a consumer with a pool of its own. */
+    default void assertPoolIsIdle() {
+    }
+
     default URI server() {
         return URI.create("http://localhost:" + Integer.getInteger("test.http.port"));
     }

@@ -8,6 +8,8 @@ import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The contract for the consumers outside the server: the Java client and Spring listeners. */
 @ArquillianTest
@@ -36,5 +38,12 @@ class RemoteConsumersIT implements FullContract {
     @Override
     public Variants variants() {
         return Variants.of(client, spring);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"IN_A_SOCKET_IN_TWO_OWN_TRANSACTIONS", "IN_SQL_IN_ITS_OWN_TRANSACTION"})
+    void theTransactionsOfSpringEndWithoutTheirThread(Stuck stuck) {
+        aTimeoutLeavesNothingBehind(stuck);
+        aShutdownLeavesNothingBehind(stuck);
     }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.consumer;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.client.FailedMessage;
@@ -118,7 +119,7 @@ public final class Run implements AutoCloseable {
     }
 
     void stopAndInterrupt() throws Exception {
-        driver.stopAndInterrupt(consumer);
+        assertTimeoutPreemptively(Duration.ofMinutes(1), () -> driver.stopAndInterrupt(consumer));
         consumer = null;
     }
 

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a stop leaves behind. */
 public interface StopCases extends Cases {
@@ -46,17 +48,25 @@ public interface StopCases extends Cases {
         });
     }
 
-    @Test
-    default void theEndOfTheGracePeriodCancelsAStatement() {
-        String running = "select count(*) from pg_stat_activity where state = 'active' and query like ?";
-        variants().with(Trait.TRANSACTIONAL, Trait.ORDERED).together(run -> {
-            run.retryLimit(0).start().push("sql:select pg_sleep(300), '" + run.id + "'");
-            await().until(() -> run.database.number(running, "select pg_sleep(300), '" + run.id + "%") == 1);
-        }, run -> {
+    @ParameterizedTest
+    @EnumSource(names = {"IN_A_SLEEP", "IN_A_SOCKET", "IN_SQL", "IN_ITS_OWN_TRANSACTION"})
+    default void aShutdownLeavesNothingBehind(Stuck stuck) {
+        variants().where(stuck::appliesTo).together(run -> stuck.awaitCall(run.retryLimit(0).start().push(stuck.script)), run -> {
             run.stopAndInterrupt();
-            await().until(() -> run.database.number(running, "select pg_sleep(300), '" + run.id + "%") == 0);
             assertAvailable(run, 1);
+            stuck.assertNoConnectionIsLeft(run);
+            assertEquals(List.of(), run.committed());
         });
+    }
+
+    @Test
+    default void aShutdownDoesNotWaitForACallbackThatHangsAfterTheCommit() {
+        variants().with(Trait.CALLBACKS, Trait.PREFETCH).where(variant -> !variant.has(Trait.LISTS))
+            .together(run -> run.startWarm().push("hangAfterCommit", "ok", "ok").awaitGate(), run -> {
+                run.stopAndInterrupt();
+                assertAvailable(run, 2);
+                assertEquals(List.of("0@1"), run.committed());
+            });
     }
 
     /** Another consumer gets that many messages, each for the first time. */

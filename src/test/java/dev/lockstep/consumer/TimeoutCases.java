@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A call that exceeds its timeout fails its attempt, and holds nothing up. */
 public interface TimeoutCases extends Cases {
@@ -25,12 +27,35 @@ public interface TimeoutCases extends Cases {
         });
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"IN_A_SLEEP", "IN_A_SOCKET", "IN_SQL", "IN_ITS_OWN_TRANSACTION"})
+    default void aTimeoutLeavesNothingBehind(Stuck stuck) {
+        variants().with(Trait.TIMEOUT).where(stuck::appliesTo).together(run -> run.concurrency(2).startWarm(), run -> {
+            run.push(stuck.script + " | ok", "ok").assertCommitted("0@2", "1@1");
+            stuck.assertNoConnectionIsLeft(run);
+            run.assertCommitted("0@2", "1@1");
+        });
+    }
+
+    /** A list that fails leaves its other messages with the thread, even on a machine that is too busy for prefetching. */
     @Test
-    default void aTimeoutCancelsAStatement() {
-        variants().with(Trait.TIMEOUT, Trait.TRANSACTIONAL).together(Run::startWarm, run -> {
-            run.push("sql:select pg_sleep(300), '" + run.id + "' | ok", "ok").assertCommitted("0@2", "1@1");
-            await().until(() -> run.database.number("select count(*) from pg_stat_activity where state = 'active' and query like ?",
-                "select pg_sleep(300), '" + run.id + "%") == 0);
+    default void aHangAfterTheCommitHoldsNoOtherJobUp() {
+        variants().with(Trait.TIMEOUT, Trait.CALLBACKS).together(run -> run.concurrency(2).startWithLists(), run -> {
+            run.push("hangAfterCommit", "throwOnce", "ok", "ok").awaitGate();
+            run.push("ok").awaitSettled().openGate();
+            run.stop();
+            List<Integer> jobs = run.committedJobs();
+            assertEquals(List.of(0, 1, 2, 3, 4), run.has(Trait.ORDERED) ? jobs : jobs.stream().sorted().toList());
+            assertEquals(List.of(), run.notes("interrupted"));
+        });
+    }
+
+    @Test
+    default void aHangAfterTheRollbackDoesNotKeepTheJob() {
+        variants().with(Trait.TIMEOUT, Trait.CALLBACKS).together(run -> run.concurrency(2).startWarm(), run -> {
+            run.push("hangAfterRollback; throw | ok").assertCommitted("0@2");
+            run.openGate();
+            run.push("ok").assertCommitted("0@2", "1@1");
         });
     }
 

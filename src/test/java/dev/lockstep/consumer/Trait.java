@@ -11,7 +11,7 @@ public enum Trait {
     LISTS,
     /** It sets {@code messagesPerTransaction}, but its method takes one message. */
     UNUSED_LIST_OPTION,
-    /** Its calls time out after a second. Only cases that ask for this trait get such a variant. */
+    /** Its calls time out after {@link Driver#TIMEOUT}. Only cases that ask for this trait get such a variant. */
     TIMEOUT,
     /** A job can ask whether it should stop. */
     STOP_SIGNAL,
@@ -21,6 +21,8 @@ public enum Trait {
     TRANSACTIONAL,
     /** A job can register callbacks with its transaction. */
     CALLBACKS,
+    /** Spring manages the transactions that a job begins itself. */
+    SPRING,
     /** A job can return a {@code HandlerResult}. */
     RESULTS,
     /** With one thread it keeps the order even on a work queue, as Jakarta Messaging promises. */

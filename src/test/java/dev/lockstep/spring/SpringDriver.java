@@ -1,5 +1,7 @@
 package dev.lockstep.spring;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.client.StepHandler.Delivery;
@@ -23,7 +25,9 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import javax.sql.DataSource;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -34,7 +38,10 @@ import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -50,11 +57,12 @@ public final class SpringDriver implements Driver, AutoCloseable {
 
     @Override
     public List<Variant> variants() {
-        Variant regular = Variant.of(Trait.RESULTS, Trait.STOP_SIGNAL);
+        Variant regular = Variant.of(Trait.SPRING, Trait.RESULTS, Trait.STOP_SIGNAL);
         Variant plain = regular.with(Trait.TRANSACTIONAL, Trait.CALLBACKS);
         Variant lists = plain.with(Trait.PREFETCH, Trait.LISTS);
         return Variant.onBothQueues(regular, plain.with(Trait.PREFETCH, Trait.UNUSED_LIST_OPTION), plain.with(Trait.JPA), lists,
-            lists.with(Trait.JPA), regular.with(Trait.TIMEOUT), plain.with(Trait.JPA, Trait.TIMEOUT), lists.with(Trait.TIMEOUT));
+            lists.with(Trait.JPA), regular.with(Trait.TIMEOUT), plain.with(Trait.JPA, Trait.PREFETCH, Trait.TIMEOUT),
+            lists.with(Trait.TIMEOUT));
     }
 
     @Override
@@ -84,6 +92,11 @@ public final class SpringDriver implements Driver, AutoCloseable {
     }
 
     @Override
+    public void assertPoolIsIdle() {
+        assertEquals(0, context.getBean(AdjustablePool.class).busyConnections(), "busy connections");
+    }
+
+    @Override
     public void close() {
         context.close();
     }
@@ -91,7 +104,7 @@ public final class SpringDriver implements Driver, AutoCloseable {
     @AutoConfigurationPackage(basePackageClasses = JobRow.class)
     static class Managers {
         @Bean
-        HikariDataSource pool() {
+        AdjustablePool pool() {
             return new AdjustablePool();
         }
 
@@ -176,6 +189,19 @@ public final class SpringDriver implements Driver, AutoCloseable {
                 work.run(connection);
                 return null;
             });
+        }
+
+        @Override
+        public void inOwnTransaction(SqlWork first, Callable<?> rest) throws Exception {
+            Callable<?> both = () -> {
+                withConnection(first);
+                return rest.call();
+            };
+            ProxyFactory proxy = new ProxyFactory(both);
+            // the default rules of @Transactional, which commit at a checked exception
+            proxy.addAdvice(new TransactionInterceptor((TransactionManager) manager,
+                (method, type) -> new DefaultTransactionAttribute(TransactionDefinition.PROPAGATION_REQUIRES_NEW)));
+            ((Callable<?>) proxy.getProxy()).call();
         }
 
         @Override

@@ -6,6 +6,10 @@ import dev.lockstep.step.Step;
 import dev.lockstep.worker.spi.DeadLettered;
 import dev.lockstep.worker.spi.HandlerResult;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -51,8 +55,7 @@ public record Job(String run, int number, JobContext context) {
             writeRow();
         }
         for (String command : script.split("; ")) {
-            String[] parts = command.split(":", 2);
-            HandlerResult result = execute(parts[0], parts.length > 1 ? parts[1] : "");
+            HandlerResult result = execute(command);
             if (result == null || result.kind() != HandlerResult.Kind.COMPLETED) {
                 return result;
             }
@@ -63,7 +66,10 @@ public record Job(String run, int number, JobContext context) {
         return HandlerResult.completed();
     }
 
-    private HandlerResult execute(String word, String argument) throws Exception {
+    private HandlerResult execute(String command) throws Exception {
+        String[] parts = command.split(":", 2);
+        String word = parts[0];
+        String argument = parts.length > 1 ? parts[1] : "";
         return switch (word) {
             case "throw" -> throw new IOException("the bank is down");
             case "error" -> throw new AssertionError("an error");
@@ -92,6 +98,9 @@ public record Job(String run, int number, JobContext context) {
                 waitIgnoringInterrupts(() -> false);
                 note("returned", "");
             }
+            case "socket" -> readSilentSocket();
+            case "endlessSql" -> context.withConnection(statement("select pg_sleep(300) -- " + run));
+            case "own" -> context.inOwnTransaction(insertion(), () -> execute(argument));
             case "untilStopped" -> {
                 waitIgnoringInterrupts(context::isStopRequested);
                 if (context.isStopRequested()) {
@@ -118,6 +127,8 @@ public record Job(String run, int number, JobContext context) {
                 () -> note("afterRollback", ""));
             case "failBeforeCommit" -> context.synchronize(Job::failInCallback, () -> { }, () -> { });
             case "failAfterCommit" -> context.synchronize(() -> { }, Job::failInCallback, () -> { });
+            case "hangAfterCommit" -> context.synchronize(() -> { }, () -> waitIgnoringInterrupts(() -> false), () -> { });
+            case "hangAfterRollback" -> context.synchronize(() -> { }, () -> { }, () -> waitIgnoringInterrupts(() -> false));
             default -> throw new IllegalArgumentException("unknown word " + word);
         }
     }
@@ -147,6 +158,24 @@ public record Job(String run, int number, JobContext context) {
         }
     }
 
+    /** Reads until the gate opens, and then fails. An interrupt does not end the read of a socket. */
+    private void readSilentSocket() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+             Socket socket = new Socket(silent.getInetAddress(), silent.getLocalPort())) {
+            socket.setSoTimeout(100);
+            note("gate", "");
+            while (true) {
+                try {
+                    throw new IOException("the silent socket has sent " + socket.getInputStream().read());
+                } catch (SocketTimeoutException e) {
+                    if (Journal.of(run).isOpen()) {
+                        throw e;
+                    }
+                }
+            }
+        }
+    }
+
     private static void failInCallback() {
         throw new IllegalStateException("the callback fails");
     }
@@ -165,9 +194,13 @@ public record Job(String run, int number, JobContext context) {
         if (context.entities().isPresent()) {
             context.entities().get().persist(new JobRow(run, number, context.attempt()));
         } else {
-            context.withConnection(statement(
-                "insert into public.consumer_row (run, job, attempt) values ('" + run + "', " + number + ", " + context.attempt() + ")"));
+            context.withConnection(insertion());
         }
+    }
+
+    private JobContext.SqlWork insertion() {
+        return statement(
+            "insert into public.consumer_row (run, job, attempt) values ('" + run + "', " + number + ", " + context.attempt() + ")");
     }
 
     static JobContext.SqlWork statement(String sql) {

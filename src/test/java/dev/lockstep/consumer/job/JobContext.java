@@ -5,6 +5,7 @@ import jakarta.persistence.EntityManager;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 
 /** What a consumer offers to one call of a {@link Job}. */
 public interface JobContext {
@@ -32,6 +33,9 @@ public interface JobContext {
 
     /** Runs and commits on another connection, as {@code REQUIRES_NEW} does. */
     void inNewTransaction(SqlWork work) throws SQLException;
+
+    /** Runs both in a new transaction, which is declared as the manual advises for this kind of consumer. */
+    void inOwnTransaction(SqlWork first, Callable<?> rest) throws Exception;
 
     /** Empty in a variant with JDBC. */
     default Optional<EntityManager> entities() {

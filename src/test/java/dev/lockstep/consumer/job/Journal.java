@@ -36,6 +36,10 @@ public final class Journal {
         return notes.contains(note);
     }
 
+    boolean isOpen() {
+        return gate.getCount() == 0;
+    }
+
     void awaitGate() throws InterruptedException {
         gate.await();
     }

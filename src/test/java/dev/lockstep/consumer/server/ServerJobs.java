@@ -21,6 +21,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import javax.sql.DataSource;
@@ -40,6 +41,10 @@ public class ServerJobs {
     private OfTransaction ofTransaction;
     @Inject
     private Basket basket;
+    @Inject
+    private Transfers transfers;
+    @Inject
+    private TransfersBean transfersBean;
 
     /** Fails if a second job finds the same instance. */
     public static class SingleUse implements Serializable {
@@ -82,6 +87,12 @@ public class ServerJobs {
         @Transactional(Transactional.TxType.REQUIRES_NEW)
         public void runInNewTransaction(JobContext.SqlWork work) throws SQLException {
             run(work);
+        }
+
+        @Transactional(value = Transactional.TxType.REQUIRES_NEW, rollbackOn = Exception.class)
+        public void runInOwnTransaction(JobContext.SqlWork first, Callable<?> rest) throws Exception {
+            run(first);
+            rest.call();
         }
     }
 
@@ -135,6 +146,21 @@ public class ServerJobs {
         @Override
         public Queues queues() throws NamingException {
             return InitialContext.doLookup(Queues.JNDI_NAME);
+        }
+
+        @Override
+        public void inOwnTransaction(SqlWork first, Callable<?> rest) throws Exception {
+            Transfers.Transfer transfer = new Transfers.Transfer(() -> {
+                withConnection(first);
+                return true;
+            }, rest);
+            if (isTransactional()) {
+                jobs.connections.runInOwnTransaction(first, rest);
+            } else if (queue.endsWith("ordered")) {
+                jobs.transfers.book(transfer);
+            } else {
+                jobs.transfersBean.book(transfer);
+            }
         }
 
         @Override
