@@ -1,5 +1,6 @@
 package dev.lockstep.worker.spi;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -62,6 +63,7 @@ public record HandlerResult(Kind kind, Duration delay, String reason) {
     }
 
     /** Whether this is a result of {@link #snooze}. */
+    @JsonIgnore
     public boolean isSnooze() {
         return kind == Kind.ABANDON && delay != null;
     }
