@@ -1,6 +1,8 @@
 package dev.lockstep.internal;
 
+import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** Rules for text that leaves the JVM. The JDK silently writes {@code ?} for what it cannot encode, which makes different names equal. */
@@ -24,6 +26,17 @@ public final class WireText {
     /** For text that only describes something: replaces what the database cannot store with U+FFFD. */
     public static String storable(String text) {
         return replaceLoneSurrogates(text, half -> "\uFFFD").replace('\0', '\uFFFD');
+    }
+
+    /** An unmodifiable copy, with U+FFFD for each half of a surrogate pair in a value. Shortening a text can leave such a half. */
+    public static Map<String, String> headers(Map<String, String> headers) {
+        for (String value : headers.values()) {
+            if (hasSurrogate(value)) {
+                return headers.entrySet().stream().collect(
+                    Collectors.toUnmodifiableMap(Map.Entry::getKey, header -> replaceLoneSurrogates(header.getValue(), half -> "\uFFFD")));
+            }
+        }
+        return Map.copyOf(headers);
     }
 
     /** Writes each half of a surrogate pair in JSON as an escape, so that the server sees it. */

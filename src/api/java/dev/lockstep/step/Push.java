@@ -1,5 +1,6 @@
 package dev.lockstep.step;
 
+import dev.lockstep.internal.WireText;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -27,7 +28,7 @@ public record Push(String queue, String partition, String transactionId, UUID tr
     public Push {
         partition = partition == null || partition.isEmpty() ? DEFAULT_PARTITION : partition;
         Objects.requireNonNull(payload, "payload");
-        headers = headers == null ? Map.of() : Map.copyOf(headers);
+        headers = headers == null ? Map.of() : WireText.headers(headers);
         delay = delay == null ? Duration.ZERO : delay;
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.step;
 
+import dev.lockstep.internal.WireText;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
@@ -59,7 +60,7 @@ public sealed interface Timer {
             partition = partition == null ? Push.DEFAULT_PARTITION : partition;
             Objects.requireNonNull(delay, "delay");
             Objects.requireNonNull(payload, "payload");
-            headers = headers == null ? Map.of() : Map.copyOf(headers);
+            headers = headers == null ? Map.of() : WireText.headers(headers);
         }
 
         /** A timer that waits for no bundle. */

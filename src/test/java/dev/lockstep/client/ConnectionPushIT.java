@@ -19,6 +19,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -74,9 +75,23 @@ class ConnectionPushIT {
     @Test
     void halfOfASurrogatePairIsRejected() {
         Push push = Push.to(queue.name(), 1);
-        for (Push invalid : List.of(push.transactionId("t\ud83d"), push.partition("p\ud83d"), push.header("h", "\ude00"))) {
+        for (Push invalid : List.of(push.transactionId("t\ud83d"), push.partition("p\ud83d"), push.header("h\ude00", "v"))) {
             assertThrows(IllegalArgumentException.class, () -> client.push(connection, invalid));
         }
+    }
+
+    @Test
+    void halfAnEmojiInAHeadersValueIsReplaced() throws SQLException {
+        Map<String, String> headers = Map.of("subject", "\ud83d\ude00\ud83d");
+        Push push = Push.to(queue.name(), 1).headers(headers);
+        client.push(connection, push);
+        client.timer(connection, Timer.schedule(queue.name(), "sql", Duration.ZERO, "sql", 1).headers(headers));
+        connection.commit();
+        client.apply(new Step().push(push).timer(Timer.schedule(queue.name(), "http", Duration.ZERO, "http", 1).headers(headers)));
+
+        Awaitility.await().until(() -> queue.total() == 4);
+        assertEquals(Collections.nCopies(4, "\ud83d\ude00\ufffd"), client.pop(Subscription.to(queue.name(), "g"), 4, Duration.ofSeconds(30))
+            .stream().map(received -> received.message().headers().get("subject")).toList());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.lockstep.jms.message;
 
+import dev.lockstep.internal.WireText;
 import dev.lockstep.queues.Head;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Json;
@@ -139,7 +140,7 @@ public final class MessageMapping {
             if (value instanceof String text && headers.size() < MAX_PLAIN && PLAIN.matcher(name).matches()) {
                 headers.put(name, text);
             } else {
-                typed.put(name, value);
+                typed.put(WireText.requireUnicode(name), value);
             }
         }
         put(headers, PROPERTIES, typed.isEmpty() ? null : TypedJson.ofMap(typed), null);

@@ -142,4 +142,22 @@ class MessageMappingTest {
         assertThrows(IllegalArgumentException.class, () -> new BeanOptions().setSubscriptionDurability("true"));
         assertThrows(IllegalArgumentException.class, () -> new BeanOptions().setMessageSelector("a ="));
     }
+
+    @Test
+    void replacesHalfAnEmojiInAValue() throws Exception {
+        Message message = new JmsTextMessage("text");
+        message.setStringProperty("plain", "\ud83d\ude00\ud83d");
+        message.setStringProperty("inJson", "\ud83d\ude00\ud83d");
+        message.setJMSType("\ud83d");
+        Message got = sent(message, "");
+        assertEquals(List.of("\ud83d\ude00\ufffd", "\ud83d\ude00\ufffd", "\ufffd"),
+            List.of(got.getStringProperty("plain"), got.getStringProperty("inJson"), got.getJMSType()));
+    }
+
+    @Test
+    void refusesHalfAnEmojiInAPropertysName() throws Exception {
+        Message withProperty = new JmsTextMessage("text");
+        withProperty.setIntProperty("name\ud83d", 1);
+        assertThrows(MessageFormatException.class, () -> push(withProperty));
+    }
 }
