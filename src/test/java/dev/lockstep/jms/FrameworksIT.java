@@ -1,6 +1,7 @@
 package dev.lockstep.jms;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +9,7 @@ import dev.lockstep.jms.message.Failures;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
+import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageListener;
 import jakarta.jms.Session;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
@@ -182,6 +185,38 @@ class FrameworksIT extends MessagingCase {
             container.shutdown();
         }
         awaitEachOnce(sent, handled);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"while it waits", "after its timeout", "before its ack"})
+    void aReceiveBehindAPoolResumesAfterAnOutage(String failure) throws Exception {
+        Relay relay = kept(new Relay());
+        Connection connection = started(pool(new LockstepConnectionFactory(relay.client().patience(Duration.ZERO))));
+        CompletableFuture<JMSException> told = new CompletableFuture<>();
+        connection.setExceptionListener(told::complete);
+        MessageConsumer consumer = connection.createSession().createConsumer(queue);
+        if (failure.equals("before its ack")) {
+            send(queue, "a");
+            relay.hold("leaseId");
+            CompletableFuture<Message> received = aside(consumer::receive);
+            relay.awaitHeld();
+            relay.set(Relay.Mode.REFUSE);
+            relay.letGo();
+            assertEquals("a", text(result(received)));
+        }
+        if (failure.equals("after its timeout")) {
+            relay.set(Relay.Mode.FREEZE);
+            assertNull(consumer.receive(1));
+            relay.set(Relay.Mode.REFUSE);
+        } else {
+            relay.set(Relay.Mode.REFUSE);
+            assertEquals("http_503", assertThrows(JMSException.class, consumer::receive).getErrorCode());
+        }
+        assertEquals("http_503", result(told).getErrorCode());
+
+        relay.set(Relay.Mode.FORWARD);
+        send(queue, "a");
+        assertEquals("a", text(consumer.receive(PATIENCE)));
     }
 
     @Test

@@ -97,10 +97,19 @@ final class ConnectionState {
         }
     }
 
-    /** Tells of a failure in the background. The listener gets a thread of its own, because it may close the connection. */
+    /** Tells of a failure in the background. */
     void report(JMSException failure) {
+        tell(listener, failure);
+    }
+
+    /** The same for a failure after which the application can simply receive again, so that a pool must not close the connection. */
+    void reportRecoverable(JMSException failure) {
+        tell(PoolListener.bypass(listener), failure);
+    }
+
+    /** The listener gets a thread of its own, because it may close the connection. */
+    private void tell(@Nullable ExceptionListener told, JMSException failure) {
         Provider.LOG.log(System.Logger.Level.WARNING, "A connection has a problem, and goes on: {0}", failure.toString());
-        ExceptionListener told = listener;
         if (told != null && reporting.compareAndSet(false, true)) {
             new Thread(() -> {
                 try {

@@ -59,7 +59,7 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
         this.forget = forget;
         this.tasks = session.tasks.child();
         this.poller = new MessagePoller(new Receiver(connection.provider, source,
-            message -> noLocal && connection.isLocal(message, durable), connection::report), session, tasks, this::mayDeliver);
+            message -> noLocal && connection.isLocal(message, durable), connection::reportRecoverable), session, tasks, this::mayDeliver);
         connection.consumed.add(source.destination());
     }
 
@@ -121,7 +121,7 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
             return poller.next(wait, hasTime, needsAnswer);
         } catch (JMSException e) {
             if (Failures.isOutage(e)) {
-                session.connection.report(e);
+                session.connection.reportRecoverable(e);
             }
             throw e;
         }

@@ -165,7 +165,7 @@ final class MessagePoller {
         if (isAwaited) {
             failure = thrown;
         } else if (mayDeliver.getAsBoolean()) {
-            session.connection.report(thrown);
+            session.connection.reportRecoverable(thrown);
         } else {
             Provider.LOG.log(System.Logger.Level.WARNING, "A consumer had stopped when its call failed: {0}", thrown.toString());
         }

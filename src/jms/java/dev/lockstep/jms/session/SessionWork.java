@@ -118,7 +118,7 @@ final class SessionWork {
         try {
             provider.run(queues -> insist(queues, step));
         } catch (JMSException e) {
-            connection.report(Failures.because(new JMSException("a message may be delivered again, because its ack has failed: "
+            connection.reportRecoverable(Failures.because(new JMSException("a message may be delivered again, because its ack has failed: "
                 + e.getMessage(), e.getErrorCode()), e));
         } finally {
             receipts.forEach(receipt -> receipt.ended().accept(false));
