@@ -4,6 +4,7 @@ import dev.lockstep.worker.spi.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -30,13 +31,14 @@ final class HeaderParameter {
     private final TypeDescriptor type;
     private final ConversionService conversions;
 
-    private HeaderParameter(MethodParameter parameter, MergedAnnotation<?> header, AttributeResolver attributes) {
+    private HeaderParameter(MethodParameter parameter, MergedAnnotation<?> header, AttributeResolver attributes,
+                            Consumer<String> warnings) {
         parameter.initParameterNameDiscovery(new DefaultParameterNameDiscoverer());
         String given = attributes.resolve(header.getString("name"));
         name = given.isEmpty() ? Objects.toString(parameter.getParameterName(), "") : given;
         Assert.hasLength(name, "a @Header needs a name, unless the class is compiled with -parameters");
         defaultValue = header.hasDefaultValue("defaultValue") ? null : attributes.resolve(header.getString("defaultValue"));
-        hasKotlinDefault = defaultValue == null && KotlinDefaults.hasDefault(parameter);
+        hasKotlinDefault = defaultValue == null && KotlinDefaults.hasDefault(parameter, warnings);
         isRequired = header.getBoolean("required") && !parameter.isOptional();
         type = new TypeDescriptor(parameter);
         conversions = Objects.requireNonNullElseGet(attributes.beans().getConversionService(),
@@ -51,7 +53,8 @@ final class HeaderParameter {
     }
 
     /** Returns what reads the argument from a message, or null if the parameter takes no headers. */
-    static @Nullable Function<Message, @Nullable Object> readerOf(MethodParameter parameter, AttributeResolver attributes) {
+    static @Nullable Function<Message, @Nullable Object> readerOf(MethodParameter parameter, AttributeResolver attributes,
+                                                                  Consumer<String> warnings) {
         MergedAnnotations annotations = MergedAnnotations.from(parameter.getParameterAnnotations());
         String type = parameter.getParameterType().getName();
         if (type.equals(SpringMessages.HEADERS)) {
@@ -64,7 +67,7 @@ final class HeaderParameter {
             Assert.isTrue(parameter.getParameterType() == Map.class, "a parameter with @Headers must be a Map");
             return Message::headers;
         }
-        return annotations.isPresent(HEADER) ? new HeaderParameter(parameter, annotations.get(HEADER), attributes)::read : null;
+        return annotations.isPresent(HEADER) ? new HeaderParameter(parameter, annotations.get(HEADER), attributes, warnings)::read : null;
     }
 
     private @Nullable Object read(Message message) {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import kotlin.reflect.KClass;
 import kotlin.reflect.KFunction;
@@ -18,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodParameter;
-import org.springframework.util.Assert;
 import org.springframework.util.ConcurrentReferenceHashMap;
 
 /** Calls a method so that Kotlin fills in the default values of its parameters. Methods in Java need nothing of Kotlin. */
@@ -30,8 +30,8 @@ final class KotlinDefaults {
     private KotlinDefaults() {
     }
 
-    /** Throws an {@link IllegalArgumentException} if the parameter may have a default value that cannot be used. */
-    static boolean hasDefault(MethodParameter parameter) {
+    /** A default value that cannot be used counts as none, and causes a warning. */
+    static boolean hasDefault(MethodParameter parameter, Consumer<String> warnings) {
         Method method = Objects.requireNonNull(parameter.getMethod());
         if (!KotlinDetector.isKotlinType(method.getDeclaringClass())) {
             return false;
@@ -39,13 +39,16 @@ final class KotlinDefaults {
         boolean declaresDefaults = Stream.of(method.getDeclaringClass().getDeclaredMethods())
             .anyMatch(other -> other.getName().equals(method.getName() + "$default"));
         if (!KotlinDetector.isKotlinReflectPresent()) {
-            Assert.isTrue(!declaresDefaults,
-                "the default values of its parameters need the dependency org.jetbrains.kotlin:kotlin-reflect");
+            if (declaresDefaults) {
+                warnings.accept("ignores the default values of its parameters. Add the dependency org.jetbrains.kotlin:kotlin-reflect");
+            }
             return false;
         }
-        Assert.isTrue(!declaresDefaults || Reflection.overloadsOf(method) == 0,
-            "each of its overloads would be a listener and ignore some headers, so remove @JvmOverloads");
-        return Reflection.hasDefault(method, parameter.getParameterIndex());
+        if (declaresDefaults && Reflection.overloadsOf(method) > 0) {
+            warnings.accept("has overloads that each get some of its messages, and ignore headers or default values. Remove @JvmOverloads");
+            return false;
+        }
+        return Reflection.hasDefault(method, parameter.getParameterIndex(), warnings);
     }
 
     /** Throws what the method throws. */
@@ -65,16 +68,19 @@ final class KotlinDefaults {
                 .filter(other -> ReflectJvmMapping.getKotlinFunction(other) == null).count();
         }
 
-        static boolean hasDefault(Method method, int index) {
+        static boolean hasDefault(Method method, int index, Consumer<String> warnings) {
             KFunction<?> function = ReflectJvmMapping.getKotlinFunction(method);
             if (function == null || !function.getParameters().stream().filter(one -> one.getKind() != KParameter.Kind.INSTANCE).toList()
                     .get(index).isOptional()) {
                 return false;
             }
             // the JVM's method takes the content of a value class, and Kotlin's function an instance
-            Assert.isTrue(function.getParameters().stream()
-                    .noneMatch(one -> one.getType().getClassifier() instanceof KClass<?> type && type.isValue()),
-                "beside a parameter of a value class, use the defaultValue of @Header in place of a default value of Kotlin");
+            if (function.getParameters().stream()
+                    .anyMatch(one -> one.getType().getClassifier() instanceof KClass<?> type && type.isValue())) {
+                warnings.accept("ignores the default values of its parameters, because one is of a value class."
+                    + " Use the defaultValue of @Header");
+                return false;
+            }
             return true;
         }
 

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.GenericTypeResolver;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedMethod;
@@ -48,16 +50,19 @@ final class ListenerArguments {
      * Throws an {@link IllegalArgumentException} if a listener cannot have these parameters.
      *
      * @param hasBatchSize whether {@code messagesPerTransaction} is set
+     * @param warnings takes the rest of a sentence that begins with the listener's name
      */
     ListenerArguments(Class<?> bean, Method method, Mode mode, boolean hasBatchSize, PayloadConverter payloads,
-                      AttributeResolver attributes) {
+                      AttributeResolver attributes, Consumer<String> warnings) {
+        Assert.isTrue(!KotlinDetector.isSuspendingFunction(method),
+            "a suspend function can return before its work is done. Remove suspend, and call suspending code in runBlocking");
         this.payloads = payloads;
         for (MethodParameter parameter : new AnnotatedMethod(method).getMethodParameters()) {
-            Function<Message, @Nullable Object> header = HeaderParameter.readerOf(parameter, attributes);
+            Function<Message, @Nullable Object> header = HeaderParameter.readerOf(parameter, attributes, warnings);
             needsSingleMessage |= header != null;
             resolvers.add(header != null ? (messages, context) -> header.apply(messages.get(0))
                 : resolverOf(GenericTypeResolver.resolveType(parameter.getGenericParameterType(), bean), mode,
-                    () -> PayloadValidation.of(parameter, bean, attributes.beans())));
+                    () -> PayloadValidation.of(parameter, bean, attributes.beans(), warnings)));
         }
         Assert.isTrue(!takesMessages || payloadType == null && !needsSingleMessage,
             "beside a List<Message> it may take only a Transaction");

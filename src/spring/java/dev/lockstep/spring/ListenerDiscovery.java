@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.commons.logging.Log;
@@ -73,8 +74,9 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
     List<Listener> listeners() {
         List<Listener> all = new ArrayList<>();
         Set<String> ids = new HashSet<>();
+        Set<String> warned = new HashSet<>();
         beans.all().forEach((bean, type) -> ApplicationBeans.listenersOf(type).forEach((method, annotation) -> {
-            Listener one = listener(bean, type, method, annotation);
+            Listener one = listener(bean, type, method, annotation, warned);
             // overloaded methods share their default id
             Assert.state(ids.add(one.name()) || annotation.id().isEmpty(), () -> "two listeners have the id " + one.name());
             all.add(one);
@@ -96,7 +98,7 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
                 + " where = \"headers.type = 'placed'\". Or let one method take all types");
     }
 
-    private Listener listener(String bean, Class<?> type, Method method, LockstepListener annotation) {
+    private Listener listener(String bean, Class<?> type, Method method, LockstepListener annotation, Set<String> warned) {
         String name = bean + "." + method.getName();
         try {
             name = setting(annotation.id(), Function.identity(), name);
@@ -106,7 +108,8 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
             boolean hasBatchSize = subscription.messagesPerTransaction() > 1 || !annotation.messagesPerTransaction().isEmpty()
                 || mode != Mode.REGULAR && environment.containsProperty(BATCH_SIZE);
             ListenerMethod handler = new ListenerMethod(beans.factory().getBean(bean), type, method, mode,
-                new ListenerArguments(type, method, mode, hasBatchSize, payloads, new AttributeResolver(beans.factory())));
+                new ListenerArguments(type, method, mode, hasBatchSize, payloads, new AttributeResolver(beans.factory()),
+                    warningsOf(name, warned)));
             if (subscription.messagesPerTransaction() > 1 && !handler.parameters().takesBatches()) {
                 warnOfUnusedBatchSize(name, method, handler.parameters());
                 subscription = subscription.messagesPerTransaction(1);
@@ -120,6 +123,16 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
         } catch (IllegalArgumentException e) {
             throw new IllegalStateException("the @LockstepListener " + name + " is refused: " + e.getMessage(), e);
         }
+    }
+
+    /** Logs each text once, however many parameters and overloads cause it. */
+    private static Consumer<String> warningsOf(String name, Set<String> warned) {
+        return text -> {
+            String warning = "The listener " + name + " " + text;
+            if (warned.add(warning)) {
+                LOG.warn(warning);
+            }
+        };
     }
 
     private static void warnOfUnusedBatchSize(String name, Method method, ListenerArguments parameters) {

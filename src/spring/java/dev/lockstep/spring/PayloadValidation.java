@@ -3,7 +3,6 @@ package dev.lockstep.spring;
 import jakarta.validation.ConstraintViolation;
 import jakarta.validation.Path;
 import jakarta.validation.Validator;
-import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedArrayType;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.AnnotatedParameterizedType;
@@ -17,12 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.annotation.MergedAnnotations;
@@ -33,33 +33,41 @@ import org.springframework.validation.annotation.Validated;
 /** Validates the payload of a parameter that has {@code @Valid} or {@code @Validated}. Bean Validation is needed only then. */
 @NullMarked
 interface PayloadValidation {
+    PayloadValidation NONE = payload -> { };
+    String NO_VALIDATOR = "does not validate its payload, because there is no jakarta.validation.Validator."
+        + " Add spring-boot-starter-validation, or remove @Valid or @Validated from the parameter";
+
     /** Throws an {@link IllegalArgumentException} that names the violations. */
     void check(@Nullable Object payload);
 
-    /** Throws an {@link IllegalArgumentException} if the parameter asks for a validation that cannot work. */
-    static PayloadValidation of(MethodParameter parameter, Class<?> bean, BeanFactory beans) {
+    /** Warns if the parameter asks for a validation that cannot work. */
+    static PayloadValidation of(MethodParameter parameter, Class<?> bean, ListableBeanFactory beans, Consumer<String> warnings) {
         Method method = Objects.requireNonNull(parameter.getMethod());
         List<AnnotatedType> types = Stream.of(method, ClassUtils.getInterfaceMethodIfPossible(method, bean))
             .flatMap(declared -> partsOf(declared.getAnnotatedParameterTypes()[parameter.getParameterIndex()])).toList();
         MergedAnnotations own = MergedAnnotations.from(parameter.getParameterAnnotations());
         if (!own.isPresent(Validated.class) && !isValid(own) && types.stream().noneMatch(PayloadValidation::isValid)) {
-            return payload -> { };
+            return NONE;
         }
         Validated ofClass = AnnotationUtils.findAnnotation(bean, Validated.class);
-        Assert.isTrue(ofClass == null || types.stream()
-                .filter(type -> type.getType().getTypeName().startsWith(SpringMessages.MESSAGE + "<"))
-                .flatMap(type -> partsOf(type).skip(1)).noneMatch(PayloadValidation::isValid),
-            "the validation of a @Validated class cannot look into a Message, so put @Valid before the parameter");
         Class<?>[] groups = Stream.of(own.isPresent(Validated.class) ? own.get(Validated.class).synthesize() : null,
                 AnnotationUtils.findAnnotation(method, Validated.class), ofClass)
             .filter(Objects::nonNull).findFirst().map(Validated::value).orElseGet(() -> new Class<?>[0]);
-        PayloadValidation validation = ClassUtils.isPresent("jakarta.validation.Validator", PayloadValidation.class.getClassLoader())
-            ? Constraints.find(beans, groups) : null;
-        if (validation == null) {
-            throw new IllegalArgumentException("its payload is to be validated, but there is no single jakarta.validation.Validator bean."
-                + " Add spring-boot-starter-validation, or remove @Valid or @Validated from the parameter");
+        if (!ClassUtils.isPresent("jakarta.validation.Validator", PayloadValidation.class.getClassLoader())) {
+            warnings.accept(NO_VALIDATOR);
+            return NONE;
         }
-        return validation;
+        Optional<PayloadValidation> validation = Constraints.find(beans, groups, warnings);
+        if (validation.isPresent() && ofClass != null && types.stream().anyMatch(PayloadValidation::isMessageOfValid)) {
+            warnings.accept("is in a @Validated class, whose validation fails each call because it cannot look into a Message."
+                + " Put @Valid before the parameter, instead of inside its type");
+        }
+        return validation.orElse(NONE);
+    }
+
+    private static boolean isMessageOfValid(AnnotatedType type) {
+        return type.getType().getTypeName().startsWith(SpringMessages.MESSAGE + "<")
+            && partsOf(type).skip(1).anyMatch(PayloadValidation::isValid);
     }
 
     /** The type and all types within it. */
@@ -82,19 +90,36 @@ interface PayloadValidation {
     /** The error quotes no value: some who see errors may not see payloads. */
     final class Constraints implements PayloadValidation {
         private static final int MOST_NAMED = 10;
-        private static final Pattern STANDARD_MESSAGE = Pattern.compile("\\{(jakarta|org\\.hibernate)\\.[\\w.]+}");
 
         private final Validator validator;
         private final Class<?>[] groups;
+        private final ViolationMessages messages;
 
         private Constraints(Validator validator, Class<?>[] groups) {
             this.validator = validator;
             this.groups = groups;
+            messages = new ViolationMessages(validator);
         }
 
-        static @Nullable PayloadValidation find(BeanFactory beans, Class<?>[] groups) {
+        static Optional<PayloadValidation> find(ListableBeanFactory beans, Class<?>[] groups, Consumer<String> warnings) {
             Validator validator = beans.getBeanProvider(Validator.class).getIfUnique();
-            return validator == null ? null : new Constraints(validator, groups);
+            if (validator != null && hasProvider(validator)) {
+                return Optional.of(new Constraints(validator, groups));
+            }
+            List<String> names = List.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, Validator.class));
+            warnings.accept(validator != null || names.size() < 2 ? NO_VALIDATOR
+                : "does not validate its payload, because there are several Validator beans: " + names + ". Mark one as @Primary");
+            return Optional.empty();
+        }
+
+        /** Spring MVC registers a validator even if the application has only the API of Bean Validation. */
+        private static boolean hasProvider(Validator validator) {
+            try {
+                validator.getConstraintsForClass(Object.class);
+                return true;
+            } catch (IllegalStateException e) {
+                return false;
+            }
         }
 
         @Override
@@ -126,7 +151,7 @@ interface PayloadValidation {
             }
         }
 
-        private static String describe(String root, ConstraintViolation<?> violation) {
+        private String describe(String root, ConstraintViolation<?> violation) {
             StringBuilder path = new StringBuilder(root);
             for (Path.Node node : violation.getPropertyPath()) {
                 if (node.isInIterable()) {
@@ -137,18 +162,7 @@ interface PayloadValidation {
                     path.append(path.isEmpty() ? "" : ".").append(node.getName());
                 }
             }
-            Annotation constraint = violation.getConstraintDescriptor().getAnnotation();
-            return (path.isEmpty() ? "" : path + ": ")
-                + (mayQuote(violation) ? "violates @" + constraint.annotationType().getSimpleName() : violation.getMessage());
-        }
-
-        /** Whether its message has the value in it, or was put together by a validator, which may have taken a part of the value. */
-        private static boolean mayQuote(ConstraintViolation<?> violation) {
-            String template = violation.getMessageTemplate();
-            String value = Objects.toString(violation.getInvalidValue(), "");
-            return !STANDARD_MESSAGE.matcher(template).matches() && (template.contains("validatedValue")
-                || !template.equals(violation.getConstraintDescriptor().getMessageTemplate())
-                || (!value.isBlank() && violation.getMessage().contains(value)));
+            return (path.isEmpty() ? "" : path + ": ") + messages.withoutValue(violation);
         }
     }
 }

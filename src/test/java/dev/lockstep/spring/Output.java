@@ -1,5 +1,7 @@
 package dev.lockstep.spring;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +18,12 @@ final class Output implements AutoCloseable {
 
     List<String> linesWith(String text) {
         return written.toString(StandardCharsets.UTF_8).lines().filter(line -> line.contains(text)).toList();
+    }
+
+    /** All listeners together have caused one warning at the start. */
+    void assertOneWarning(String remedy) {
+        List<String> warnings = linesWith("The listener ");
+        assertTrue(warnings.size() == 1 && warnings.get(0).contains("WARN") && warnings.get(0).contains(remedy), warnings.toString());
     }
 
     @Override

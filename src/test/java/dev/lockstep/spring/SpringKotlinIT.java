@@ -9,9 +9,11 @@ import dev.lockstep.testing.TestQueue;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.awaitility.Awaitility;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
@@ -20,8 +22,15 @@ class SpringKotlinIT extends OnSharedServer {
     public static class WithoutReflection implements Runnable {
         @Override
         public void run() {
-            new Application().with("queue", new TestQueue().name())
-                .assertRefused("kotlin-reflect", ClassUtils.resolveClassName("dev.lockstep.spring.kotlin.Regular", null));
+            Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
+            SpringKotlinIT test = new SpringKotlinIT();
+            test.queue.push("a", "headers", Map.of("tenant", "t", "region", "us"));
+            test.queue.push("b", "headers", Map.of("tenant", "t"));
+            try (Output output = new Output()) {
+                assertEquals(List.of("t us"), test.callsOf(ClassUtils.resolveClassName("dev.lockstep.spring.kotlin.Regular", null)));
+                output.assertOneWarning("kotlin-reflect");
+            }
+            assertEquals(List.of("its result counts", "the header region is missing"), test.errors());
         }
     }
 
@@ -46,7 +55,10 @@ class SpringKotlinIT extends OnSharedServer {
     }
 
     private Object callsOf(String listener) throws Exception {
-        Class<?> type = listener(listener);
+        return callsOf(listener(listener));
+    }
+
+    private Object callsOf(Class<?> type) {
         try (ConfigurableApplicationContext context = application.start(type)) {
             await().until(() -> queue.depth("g") == 0);
             return ((Supplier<?>) context.getBean(type)).get();
@@ -83,9 +95,49 @@ class SpringKotlinIT extends OnSharedServer {
     }
 
     @SpringTest
-    void defaultValuesThatCannotWorkStopTheStart() throws Exception {
-        application.assertRefused("remove @JvmOverloads", listener("Overloaded"));
-        application.assertRefused("use the defaultValue of @Header", listener("WithValueClass"));
+    void validBeforeAListValidatesItsElements() throws Exception {
+        queue.pushAll(List.of(Map.of("amount", 0), Map.of("amount", 1)));
+        application.using("Jackson", "Validation");
+        assertEquals(List.of("1"), callsOf("Validating"));
+        assertEquals(List.of("the payload is invalid: amount: must be greater than 0"), errors());
+    }
+
+    @SpringTest
+    void noMessageOfHibernateValidatorQuotesTheValue() throws Exception {
+        String number = "4111111111111112";
+        queue.push(Map.of("luhn", number, "mod10", number, "mod11", number, "number", number, "code", "3", "limit", 1, "validity", "PT1S"));
+        application.using("Jackson", "Validation");
+        try (Output output = new Output()) {
+            assertEquals(List.of(), callsOf("Charging"));
+            assertEquals(List.of(), output.linesWith(number));
+            assertEquals(List.of(), output.linesWith("Exception"));
+        }
+        assertEquals(List.of("the payload is invalid: code: must match \"^\\d{3}$\"; limit: must be greater than or equal to 10; "
+            + "luhn: violates @LuhnCheck; mod10: violates @Mod10Check; mod11: violates @Mod11Check; number: invalid credit card number; "
+            + "validity: must be longer than or equal to 1 day"), errors());
+    }
+
+    @SpringTest
+    void aSuspendingFunctionIsRefusedAsSuch() throws Exception {
+        application.assertRefused("Remove suspend", listener("Suspending"));
+    }
+
+    @SpringTest
+    void defaultValuesWithOverloadsCauseAWarning() throws Exception {
+        queue.push("a", "headers", Map.of("region", "us", "shop", "s"));
+        try (Output output = new Output()) {
+            assertEquals(List.of("a"), callsOf("Overloaded"));
+            output.assertOneWarning("Remove @JvmOverloads");
+        }
+    }
+
+    @SpringTest
+    void soDoesAValueClass() throws Exception {
+        queue.push("a", "headers", Map.of("region", "us"));
+        try (Output output = new Output()) {
+            assertEquals(List.of("us null"), callsOf("WithValueClass"));
+            output.assertOneWarning("Use the defaultValue of @Header");
+        }
     }
 
     /** Spring Boot 4 itself needs that library for a bean in Kotlin. */

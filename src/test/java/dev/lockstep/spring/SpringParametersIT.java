@@ -8,20 +8,28 @@ import dev.lockstep.step.Step;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.worker.spi.Mode;
 import jakarta.validation.Valid;
+import jakarta.validation.Validation;
+import jakarta.validation.Validator;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Positive;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.context.support.StaticMessageSource;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.MessageHeaders;
 import org.springframework.messaging.handler.annotation.Headers;
 import org.springframework.messaging.handler.annotation.Payload;
 import org.springframework.messaging.support.MessageHeaderAccessor;
 import org.springframework.validation.annotation.Validated;
+import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
+import org.springframework.validation.beanvalidation.OptionalValidatorFactoryBean;
 
 /** Listeners that take Spring's own {@link Message}, or ask for validation. */
 class SpringParametersIT extends OnSharedServer {
@@ -153,8 +161,15 @@ class SpringParametersIT extends OnSharedServer {
 
     @Validated
     static class ValidatedTwice {
-        @LockstepListener(queue = "${queue}")
+        @LockstepListener(queue = "${queue}", group = "g")
         public void pay(Message<@Valid Payment> message) {
+        }
+    }
+
+    static class Paying extends Recording {
+        @LockstepListener(queue = "${queue}", group = "g")
+        void pay(@Valid Payment payment, @Validated Message<Payment> message) {
+            add(payment.amount());
         }
     }
 
@@ -181,7 +196,10 @@ class SpringParametersIT extends OnSharedServer {
                 await().atMost(Duration.ofMinutes(1)).until(() -> queue.total() == 2 && queue.depth("g") == 0);
                 assertEquals(List.of(), queue.deadLetters());
             }
-            application.assertRefused("spring-boot-starter-validation", ValidatedText.class);
+            try (Output output = new Output()) {
+                application.start(ValidatedText.class).close();
+                output.assertOneWarning("spring-boot-starter-validation");
+            }
         }
     }
 
@@ -192,6 +210,19 @@ class SpringParametersIT extends OnSharedServer {
         try (ConfigurableApplicationContext context = application.start(listener)) {
             await().until(() -> queue.depth("g") == 0);
             return context.getBean(listener).calls();
+        }
+    }
+
+    private void addValidator(String name, boolean isPrimary, Supplier<Validator> validator) {
+        application.initializedBy(context -> ((GenericApplicationContext) context)
+            .registerBean(name, Validator.class, validator, definition -> definition.setPrimary(isPrimary)));
+    }
+
+    private void assertWarnsAndDoesNotValidate(String remedy) {
+        queue.push(new Payment(0));
+        try (Output output = new Output()) {
+            assertEquals(List.of("0"), callsOf(Paying.class));
+            output.assertOneWarning(remedy);
         }
     }
 
@@ -255,9 +286,60 @@ class SpringParametersIT extends OnSharedServer {
     }
 
     @SpringTest
-    void validationThatCannotWorkStopsTheStart() {
-        application.assertRefused("spring-boot-starter-validation", Grouped.class);
-        application.using("Validation").assertRefused("put @Valid before the parameter", ValidatedTwice.class);
+    void norDoesItWithAMessageOfTheApplicationsBundle() {
+        StaticMessageSource bundle = new StaticMessageSource();
+        bundle.addMessage("jakarta.validation.constraints.Positive.message", Locale.getDefault(), "is ${-validatedValue} too low");
+        addValidator("translating", false, () -> {
+            LocalValidatorFactoryBean validator = new LocalValidatorFactoryBean();
+            validator.setValidationMessageSource(bundle);
+            return validator;
+        });
+        queue.push(new Payment(-4711));
+        assertEquals(List.of(), callsOf(Paying.class));
+        assertEquals(List.of("the payload is invalid: amount: violates @Positive"), errors());
+    }
+
+    @SpringTest
+    void withoutAValidatorItWarns() {
+        assertWarnsAndDoesNotValidate("Add spring-boot-starter-validation");
+    }
+
+    /** Spring MVC registers such a bean if the application has only the API of Bean Validation. */
+    @SpringTest
+    void aValidatorWithoutAProviderCountsAsNone() {
+        addValidator("mvcValidator", false, () -> {
+            OptionalValidatorFactoryBean validator = new OptionalValidatorFactoryBean();
+            validator.setValidationProviderResolver(List::of);
+            return validator;
+        });
+        assertWarnsAndDoesNotValidate("Add spring-boot-starter-validation");
+    }
+
+    @SpringTest
+    void ofSeveralValidatorsItTakesThePrimaryOneOrWarns() {
+        addValidator("first", false, LocalValidatorFactoryBean::new);
+        addValidator("second", false, LocalValidatorFactoryBean::new);
+        assertWarnsAndDoesNotValidate("[first, second]. Mark one as @Primary");
+
+        addValidator("third", true, () -> Validation.buildDefaultValidatorFactory().getValidator());
+        queue.pushAll(List.of(new Payment(0), new Payment(1)));
+        try (Output output = new Output()) {
+            assertEquals(List.of("1"), callsOf(Paying.class));
+            assertEquals(List.of(), output.linesWith("The listener "));
+        }
+        assertEquals(List.of(INVALID), errors());
+    }
+
+    @SpringTest
+    void aValidatedClassThatCannotLookIntoAMessageStartsAndLosesNothing() {
+        queue.configure("retryLimit", 0);
+        queue.push(new Payment(1));
+        application.using("Validation");
+        try (Output output = new Output(); ConfigurableApplicationContext context = application.start(ValidatedTwice.class)) {
+            await().until(() -> queue.depth("g") == 0);
+            output.assertOneWarning("Put @Valid before the parameter");
+        }
+        assertEquals(List.of(true), errors().stream().map(error -> error.contains("No value extractor")).toList());
     }
 
     @SpringTest(BootVersion.FOUR)
