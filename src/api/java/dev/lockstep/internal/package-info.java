@@ -1,2 +1,5 @@
-/** Rules that the server and the client share. Not for applications: these classes may change in any release. */
+/**
+ * Rules that the server and the libraries share. Not for applications. What a released library links to must stay, because a WAR may bundle
+ * that library and get these classes from a newer server.
+ */
 package dev.lockstep.internal;
