@@ -1,0 +1,91 @@
+package dev.lockstep.released;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.client.LockstepClient;
+import dev.lockstep.testing.Http;
+import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.Management;
+import dev.lockstep.testing.TestDatabase;
+import java.net.URI;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Servers are upgraded before libraries, so programs with the libraries of a release must work with today's server. */
+@ArquillianTest
+@RunAsClient
+class ReleasedProgramsIT {
+    private static final URI SERVER = URI.create("http://localhost:" + Integer.getInteger("test.http.port"));
+    private static final int LAST = 20;
+
+    @Deployment
+    static WebArchive war() {
+        return LockstepArchive.with();
+    }
+
+    static Stream<Arguments> programs() {
+        return Stream.of(Release.values()).flatMap(release -> ReleasedProgram.NAMES.stream().map(name -> Arguments.of(release, name)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("programs")
+    void aProgramOutsideTheServerWorks(Release release, String name) throws Exception {
+        try (ReleasedProgram program = new ReleasedProgram(release, name, List.of(SERVER), TestDatabase.ofTestServer())) {
+            IntStream.rangeClosed(1, LAST).forEach(program::send);
+            program.assertFinishes(LAST);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Release.class)
+    void aWarThatBundlesTheClientWorks(Release release) throws Exception {
+        byte[] war = Files.readAllBytes(release.war());
+        ResultQueue ofClient = ResultQueue.of(TestDatabase.ofTestServer(), "servlet");
+        ResultQueue ofHandler = ResultQueue.of(TestDatabase.ofTestServer(), "handler");
+        LockstepClient client = new LockstepClient(SERVER);
+        try (Management server = Management.ofTestServer()) {
+            server.execute("add", operation -> {
+                operation.get("content").add().get("bytes").set(war);
+                operation.get("enabled").set(true);
+            }, "deployment", "released.war");
+            try {
+                for (int number = 1; number <= LAST; number++) {
+                    Http.Response sent = Http.ofTestServer().post("/released/numbers?result=" + ofClient.name() + "&number=" + number, "");
+                    assertEquals(200, sent.status(), sent.text().replaceFirst("(?s)<style>.*</style>", ""));
+                    client.apply(ofHandler.throughHandler(number));
+                }
+                ofClient.awaitNumber(LAST);
+                ofHandler.awaitNumber(LAST);
+            } finally {
+                server.execute("remove", operation -> { }, "deployment", "released.war");
+            }
+        }
+        ofClient.assertEachOnceAndInOrder(LAST);
+        ofHandler.assertEachOnceAndInOrder(LAST);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Release.class)
+    void theGuardListsAllThatItsLibrariesLinkTo(Release release) throws Exception {
+        Set<String> links = new TreeSet<>();
+        for (String library : ApiLinks.LIBRARIES) {
+            links.addAll(ApiLinks.of(release.library(library)));
+        }
+        assertTrue(links.contains("step/Step.<init>()V = public"));
+        ApiLinks.BASELINE.lines().forEach(links::remove);
+        assertEquals(Set.of(), links);
+    }
+}

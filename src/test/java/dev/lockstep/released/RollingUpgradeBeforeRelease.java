@@ -1,0 +1,121 @@
+package dev.lockstep.released;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.client.LockstepClient;
+import dev.lockstep.testing.ServerProcess;
+import dev.lockstep.testing.TestDatabase;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Replaces two nodes of the latest release one after the other, as {@code docs/upgrading.md} describes. Meanwhile the programs of that
+ * release keep sending and forwarding numbers, outside the servers and in a handler on each node.
+ */
+class RollingUpgradeBeforeRelease {
+    private static final int NUMBERS_OF_A_STAGE = 20;
+
+    private final Release release = Release.latest();
+    private final TestDatabase database = TestDatabase.create("rolling_upgrade");
+    private final ResultQueue ofHandlers = ResultQueue.of(database, "handler");
+    private final List<ReleasedProgram> programs = new ArrayList<>();
+    private final ScheduledExecutorService sender = Executors.newSingleThreadScheduledExecutor();
+    private final AtomicInteger sent = new AtomicInteger();
+    private final List<RuntimeException> failedSends = new CopyOnWriteArrayList<>();
+
+    @Test
+    void losesAndRepeatsNothing() throws Exception {
+        Path old = release.buildServer();
+        try (ServerProcess firstOld = node(ServerProcess.builtIn(old, "rolling-old-1"));
+             ServerProcess secondOld = node(ServerProcess.builtIn(old, "rolling-old-2"));
+             ServerProcess firstNew = node(ServerProcess.named("rolling-new-1"));
+             ServerProcess secondNew = node(ServerProcess.named("rolling-new-2"))) {
+            assertEquals(release.toString(), versionOf(firstOld.start()));
+            secondOld.start();
+            startPrograms(firstOld, secondOld, firstNew, secondNew);
+            awaitProgress();
+
+            firstOld.stop();
+            assertNotEquals(release.toString(), versionOf(firstNew.start()));
+            awaitProgress();
+            assertEquals(200, secondOld.http().get("/health").status());
+            assertTrue(isUpgradeUnderWay());
+
+            secondOld.stop();
+            secondNew.start();
+            await("the end of the upgrade").atMost(ResultQueue.PATIENCE).pollInterval(Duration.ofSeconds(1))
+                .until(() -> !isUpgradeUnderWay());
+            awaitProgress();
+            assertAllFinish();
+        } finally {
+            sender.shutdownNow();
+            programs.forEach(ReleasedProgram::close);
+        }
+    }
+
+    private ServerProcess node(ServerProcess server) throws Exception {
+        return server.on(database).deploying(release.war());
+    }
+
+    private static String versionOf(ServerProcess node) {
+        return node.http().get("/health").json().required("version").asText();
+    }
+
+    private boolean isUpgradeUnderWay() {
+        return database.number("select count(*) from lockstep.system_switch where is_on and name like '%_nodes'") > 0;
+    }
+
+    private void startPrograms(ServerProcess... nodes) throws Exception {
+        List<URI> servers = Stream.of(nodes).map(node -> URI.create("http://localhost:" + node.httpPort())).toList();
+        for (String name : ReleasedProgram.NAMES) {
+            programs.add(new ReleasedProgram(release, name, servers, database));
+        }
+        LockstepClient client = LockstepClient.builder(servers.toArray(URI[]::new)).build();
+        sender.scheduleWithFixedDelay(() -> send(client), 0, 400, TimeUnit.MILLISECONDS);
+    }
+
+    private void send(LockstepClient client) {
+        try {
+            int number = sent.incrementAndGet();
+            programs.forEach(program -> program.send(number));
+            client.apply(ofHandlers.throughHandler(number));
+        } catch (RuntimeException e) {
+            failedSends.add(e);
+        }
+    }
+
+    private void awaitProgress() throws Exception {
+        int number = sent.get() + NUMBERS_OF_A_STAGE;
+        for (ReleasedProgram program : programs) {
+            program.awaitNumber(number);
+        }
+        assertEquals(List.of(), failedSends);
+        ofHandlers.awaitNumber(number);
+    }
+
+    private void assertAllFinish() throws Exception {
+        sender.shutdown();
+        assertTrue(sender.awaitTermination(ResultQueue.PATIENCE.toSeconds(), TimeUnit.SECONDS));
+        assertEquals(List.of(), failedSends);
+        for (ReleasedProgram program : programs) {
+            program.assertFinishes(sent.get());
+        }
+        ofHandlers.awaitNumber(sent.get());
+        ofHandlers.assertEachOnceAndInOrder(sent.get());
+        assertEquals(0, database.number("select count(*) from lockstep.dead_letter"));
+        System.out.println("Each program has forwarded " + sent + " numbers during the upgrade from " + release);
+    }
+}
