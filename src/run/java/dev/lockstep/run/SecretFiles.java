@@ -8,6 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** A variable such as {@code LOCKSTEP_PG_PASSWORD_FILE} names a file with the value of a setting. */
@@ -16,7 +20,7 @@ final class SecretFiles {
     private SecretFiles() {}
 
     /** Returns the environment with the values in place of the files, and with what the driver needs to read its files again. */
-    static Map<String, String> read(Map<String, String> environment) {
+    static Map<String, String> read(Map<String, String> environment, Consumer<String> warnings) {
         Map<String, String> read = new HashMap<>(environment);
         for (Setting setting : Setting.values()) {
             for (String name : setting.names()) {
@@ -28,6 +32,10 @@ final class SecretFiles {
                     throw new IllegalStateException("Both " + other + " and " + name + "_FILE are set; remove one");
                 });
                 String value = content(name + "_FILE", Path.of(file));
+                if (!value.equals(value.strip())) {
+                    warnings.accept(name + "_FILE names a file that begins or ends with a space or a blank line, which is kept as part of "
+                        + "the value: " + file);
+                }
                 read.put(name, value);
                 // a pipe gives its content only once
                 if ((setting == Setting.PG_USER || setting == Setting.PG_PASSWORD) && Files.isRegularFile(Path.of(file))) {
@@ -36,6 +44,12 @@ final class SecretFiles {
             }
         }
         return read;
+    }
+
+    /** The names whose values come from files. */
+    static Set<String> names(Map<String, String> environment) {
+        return Stream.of(Setting.values()).flatMap(setting -> setting.names().stream())
+            .filter(name -> !environment.getOrDefault(name + "_FILE", "").isEmpty()).collect(Collectors.toSet());
     }
 
     private static String content(String variable, Path file) {

@@ -48,7 +48,7 @@ final class ServerCommand {
     /** @throws IllegalStateException if a setting is invalid */
     ServerCommand(Map<String, String> variables, List<String> arguments) {
         this.arguments = arguments;
-        environment = SecretFiles.read(variables);
+        environment = SecretFiles.read(variables, warning -> System.err.println("[WARN] " + warning));
         String sizing = Stream.of("JAVA_OPTS", "JBOSS_JAVA_SIZING").map(name -> variables.getOrDefault(name, ""))
             .filter(value -> !value.isBlank()).findFirst().orElse(SIZING);
         usersOptions = words(variables.getOrDefault("SERVER_TOOL_OPTIONS", "") + " " + sizing);
@@ -56,7 +56,7 @@ final class ServerCommand {
         Stream.of(words(variables.getOrDefault("JAVA_TOOL_OPTIONS", "")), usersOptions, arguments).flatMap(List::stream)
             .filter(option -> option.startsWith("-D") && option.contains("=")).map(option -> option.substring(2).split("=", 2))
             .forEach(property -> values.put(property[0], property[1]));
-        settings = Settings.of(values);
+        settings = Settings.of(values, SecretFiles.names(variables));
         portOffset = Integer.parseInt(values.getOrDefault("jboss.socket.binding.port-offset", "0"));
 
         if (Runtime.version().feature() < 25) {

@@ -11,8 +11,10 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +24,31 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ServerCommandTest {
     @TempDir
     private Path home;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hush\n", "hush ", "hush\t", "hush\r\n", " hush"})
+    void keepsWhiteSpaceAroundASecretAndWarnsWithTheNameOfItsFile(String secret) throws IOException {
+        String file = file(secret + "\n");
+        List<String> warnings = new ArrayList<>();
+
+        assertEquals(secret, SecretFiles.read(Map.of("JWT_SECRET_FILE", file), warnings::add).get("JWT_SECRET"));
+
+        assertEquals(1, warnings.size());
+        assertTrue(warnings.get(0).startsWith("JWT_SECRET_FILE ") && warnings.get(0).endsWith(file), warnings::toString);
+        assertFalse(warnings.get(0).contains("hush"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a b", "a b\n", "a b\r\n"})
+    void doesNotWarnOfTheLastLineBreak(String content) throws IOException {
+        assertEquals("a b", SecretFiles.read(Map.of("JWT_SECRET_FILE", file(content)), Assertions::fail).get("JWT_SECRET"));
+    }
+
+    @Test
+    void anErrorNamesTheVariableOfTheFile() throws IOException {
+        assertRefused("LOCKSTEP_LOG_FORMAT_FILE (" + Setting.LOG_FORMAT.property() + ") must be one of text, json, and is \"json \"",
+            Map.of("LOCKSTEP_LOG_FORMAT_FILE", file("json \n")));
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"--help", "-h"})

@@ -36,21 +36,20 @@ public class Settings implements GivenSettings {
     /** @throws IllegalStateException if a value is invalid or a name is unknown; the application then does not start */
     @Inject
     public Settings(Config config) {
-        this(name -> SettingText.read(config, name), names(config));
+        this(name -> SettingText.read(config, name), names(config), Set.of());
         DatabaseAddress.check(this);
         LauncherSettings.check(this, Boolean.getBoolean("launcher.https"));
         InputLimits.use(this);
         log();
     }
 
-    private Settings(Function<String, Optional<String>> source, Set<String> names) {
+    private Settings(Function<String, Optional<String>> source, Set<String> names, Set<String> fromFiles) {
         List<String> errors = new ArrayList<>();
         for (Setting setting : Setting.values()) {
             read(setting, source).ifPresent(value -> given.put(setting, value));
         }
         given.forEach((setting, value) -> setting.shape().error(value)
-                .ifPresent(why -> errors.add(setting.environmentVariable() + " (" + setting.property() + ") " + why
-                        + ", and is " + shown(setting))));
+                .ifPresent(why -> errors.add(origin(setting, source, names, fromFiles) + " " + why + ", and is " + quoted(setting))));
         unknown(names).forEach(name -> errors.add(name + " is not a setting of Lockstep; see docs/configuration.md"));
         if (!errors.isEmpty()) {
             throw new IllegalStateException(String.join("; ", errors));
@@ -59,7 +58,12 @@ public class Settings implements GivenSettings {
 
     /** Reads settings from a map, for code outside a container. */
     public static Settings of(Map<String, String> values) {
-        return new Settings(name -> Optional.ofNullable(values.get(name)), values.keySet());
+        return of(values, Set.of());
+    }
+
+    /** The same if some of the names have got their values from the files that their {@code _FILE} variables name. */
+    public static Settings of(Map<String, String> values, Set<String> fromFiles) {
+        return new Settings(name -> Optional.ofNullable(values.get(name)), values.keySet(), fromFiles);
     }
 
     /** Reads one setting for code that runs before there is injection. An invalid value is reported later, when all settings are checked. */
@@ -118,13 +122,26 @@ public class Settings implements GivenSettings {
         return setting.shape().kind() == Kind.SECRET ? "(secret)" : SettingText.withoutCredentials(value(setting));
     }
 
+    private String quoted(Setting setting) {
+        return setting.shape().kind() == Kind.SECRET ? shown(setting) : '"' + shown(setting) + '"';
+    }
+
+    /** What the user has set. MicroProfile Config also finds an environment variable under its property name. */
+    private static String origin(Setting setting, Function<String, Optional<String>> source, Set<String> names, Set<String> fromFiles) {
+        String found = givenName(setting, source).orElseThrow();
+        String variable = Setting.environmentForm(found);
+        String name = names.contains(variable) && source.apply(variable).equals(source.apply(found)) ? variable : found;
+        String set = fromFiles.contains(name) ? "The content of " + name + "_FILE" : name;
+        return set.equals(setting.property()) ? set : set + " (" + setting.property() + ")";
+    }
+
     private static Optional<String> read(Setting setting, Function<String, Optional<String>> source) {
-        Stream<String> names = setting.names().stream();
-        return Stream.concat(Stream.ofNullable(REPORTED_BY_SERVER.get(setting)), names)
-                .map(source)
-                .flatMap(Optional::stream)
-                .map(SettingText::unwrapped)
-                .filter(value -> !value.isBlank())
+        return givenName(setting, source).flatMap(source).map(SettingText::unwrapped);
+    }
+
+    private static Optional<String> givenName(Setting setting, Function<String, Optional<String>> source) {
+        return Stream.concat(Stream.ofNullable(REPORTED_BY_SERVER.get(setting)), setting.names().stream())
+                .filter(name -> source.apply(name).map(SettingText::unwrapped).filter(value -> !value.isBlank()).isPresent())
                 .findFirst();
     }
 

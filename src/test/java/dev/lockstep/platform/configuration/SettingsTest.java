@@ -63,9 +63,16 @@ class SettingsTest {
     void reportsAllErrorsTogether() {
         String refusal = refusal(Map.of("PORT", "70000", "LOCKSTEP_PROT", "1", "lockstep.kv.max-value-bytes", "many"));
 
-        assertTrue(refusal.contains("LOCKSTEP_PORT (lockstep.port) must be from 1 to 65535"), refusal);
+        assertTrue(refusal.startsWith("PORT (lockstep.port) must be from 1 to 65535"), refusal);
         assertTrue(refusal.contains("LOCKSTEP_PROT is not a setting"), refusal);
         assertTrue(refusal.contains("must be a whole number"), refusal);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LOCKSTEP_NOTIFICATIONS, true", "LOCKSTEP_HINTS, true", "lockstep.hints, true", "lockstep.notifications, false"})
+    void anErrorNamesWhatWasSetAndQuotesItsValue(String name, boolean addsProperty) {
+        assertEquals(name + (addsProperty ? " (lockstep.notifications)" : "")
+            + " must be one of true, false, 1, 0, yes, no, on, off, and is \"maybe \\n\"", refusal(Map.of(name, "maybe \n")));
     }
 
     @Test
