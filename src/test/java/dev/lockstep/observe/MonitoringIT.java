@@ -349,6 +349,16 @@ class MonitoringIT {
         return null;
     }
 
+    /** An autoscaler needs the series before any consumer runs. */
+    @Test
+    void showsTheBacklogOfARegisteredGroupBeforeItsFirstPop() {
+        String queue = Broker.unique("backlog");
+        assertEquals(200, broker.http().post("/api/v1/pull/open", Map.of("queue", queue, "consumerGroup", "billing")).status());
+        broker.push(queue, "p", "t1", 1);
+
+        await(() -> scrape().value("lockstep_backlog_messages{group=\"billing\",queue=\"" + queue + "\"}") == 1);
+    }
+
     @Test
     void countsNoOlderMessagesForAGroupThatStartsWithNewOnes() {
         String queue = Broker.unique("backlog");
