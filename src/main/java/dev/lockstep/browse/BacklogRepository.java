@@ -188,7 +188,7 @@ public class BacklogRepository extends PipelineRepository {
 
     /** How far the tenant's queues are behind, over those that are. */
     public Lag lag(UUID tenant) {
-        return search(SPREAD, row -> new Lag(spread(row, "age"), spread(row, "messages")), tenant).list().get(0);
+        return searchQueues(SPREAD, row -> new Lag(spread(row, "age"), spread(row, "messages")), tenant).list().get(0);
     }
 
     private static Spread spread(ResultSet row, String of) throws SQLException {
@@ -198,7 +198,7 @@ public class BacklogRepository extends PipelineRepository {
     /** Each group that lags on a queue, the one with the oldest message first. */
     public List<QueueLag> lags(UUID tenant, QueueFilter filter) {
         Conditions asked = filter.conditions();
-        return search(Backlog.of(partitions(asked)) + LAGS, row -> new QueueLag(row.getString("queue"), row.getString("namespace"),
+        return searchQueues(Backlog.of(partitions(asked)) + LAGS, row -> new QueueLag(row.getString("queue"), row.getString("namespace"),
             row.getString("task"), row.getString("consumer_group"), row.getLong("partitions"), row.getLong("messages"),
             row.getLong("avg_ms"), row.getLong("max_ms")), asked.between(List.of(tenant), MAX_LAGS)).list();
     }

@@ -131,7 +131,7 @@ public class GroupBrowseRepository extends PipelineRepository {
 
     /** Each group on each queue, sorted by group and queue. */
     List<Group> list(UUID tenant) {
-        return search(LIST, GroupBrowseRepository::group, tenant, MAX_ROWS).list();
+        return searchQueues(LIST, GroupBrowseRepository::group, tenant, MAX_ROWS).list();
     }
 
     private static Group group(ResultSet row) throws SQLException {
@@ -148,7 +148,7 @@ public class GroupBrowseRepository extends PipelineRepository {
     /** The group's partitions by queue, sorted by name; empty if the group has no cursor. */
     Map<String, Detail> detail(UUID tenant, String group) {
         Map<String, Detail> byQueue = new LinkedHashMap<>();
-        for (DetailRow row : search(DETAIL, GroupBrowseRepository::detailRow, tenant, group, group, MAX_ROWS).list()) {
+        for (DetailRow row : searchQueues(DETAIL, GroupBrowseRepository::detailRow, tenant, group, group, MAX_ROWS).list()) {
             byQueue.computeIfAbsent(row.queue(), queue ->
                 new Detail(row.conflation(), KIND, new ArrayList<>(), row.filtered())).partitions()
                 .add(row.partition());
@@ -166,7 +166,7 @@ public class GroupBrowseRepository extends PipelineRepository {
 
     /** The partitions on which groups have left a message unsettled for longer than this, the oldest message first. */
     List<Lagging> lagging(UUID tenant, long minLagSeconds) {
-        return search(LAGGING, row -> new Lagging(row.getString("consumer_group"), row.getString("queue"), row.getString("partition"),
+        return searchQueues(LAGGING, row -> new Lagging(row.getString("consumer_group"), row.getString("queue"), row.getString("partition"),
             row.getString("partition_id"), row.getString("lease_id"), KIND, row.getLong("unsettled"), row.getLong("time_lag"),
             WireTime.millis(Columns.instant(row, "oldest")), WireTime.millis(Columns.instant(row, "last_consumed_at"))),
             tenant, minLagSeconds, MAX_ROWS).list();

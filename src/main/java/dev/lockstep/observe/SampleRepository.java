@@ -6,6 +6,7 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.QueueJoins;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.rest.Window;
@@ -175,8 +176,9 @@ public class SampleRepository extends PipelineRepository {
     /** Takes a sample of each queue whose counters have changed since the last one. Returns the time until the next full minute. */
     Duration sample(List<QueueTotals> totals) {
         Pipeline pipeline = Pipeline.ofIndexedSearches();
-        pipeline.update(SAMPLE, SqlArray.bigints(totals, QueueTotals::queueId), SqlArray.bigints(totals, QueueTotals::settled),
-            SqlArray.bigints(totals, QueueTotals::removed), SqlArray.bigints(totals, QueueTotals::worthCounting));
+        QueueJoins.add(pipeline, planner, () -> pipeline.update(SAMPLE,
+            SqlArray.bigints(totals, QueueTotals::queueId), SqlArray.bigints(totals, QueueTotals::settled),
+            SqlArray.bigints(totals, QueueTotals::removed), SqlArray.bigints(totals, QueueTotals::worthCounting)));
         Rows<Long> millis = pipeline.query("select ceil(60000 - extract(milliseconds from clock_timestamp()))::bigint as millis",
             row -> row.getLong("millis"));
         run(pipeline);

@@ -4,7 +4,6 @@ import dev.lockstep.browse.DelayedBrowseRepository;
 import dev.lockstep.group.Backlog;
 import dev.lockstep.platform.database.Citus;
 import dev.lockstep.platform.database.Columns;
-import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -311,17 +310,15 @@ public class StatisticsRepository extends PipelineRepository {
     }
 
     Backlogs backlogs() {
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<QueueRow> queues = pipeline.query(QUEUES, row -> new QueueRow(row.getLong("id"), Columns.uuid(row, "tenant"),
+        Rows<QueueRow> queues = searchQueues(QUEUES, row -> new QueueRow(row.getLong("id"), Columns.uuid(row, "tenant"),
             row.getString("name"), row.getString("namespace"), row.getString("task"), row.getLong("lease_time"), row.getLong("delay"),
             row.getLong("pushed"), row.getBoolean("ordered"), row.getLong("delayed"), row.getBoolean("keep_without_readers"),
             row.getBoolean("encryption_enabled")));
         Map<Long, Long> removed = new HashMap<>();
-        Rows<GroupRow> groups = pipeline.query(GROUPS, row -> {
+        Rows<GroupRow> groups = searchQueues(GROUPS, row -> {
             removed.put(row.getLong("queue_id"), row.getLong("removed"));
             return GroupRow.of(row);
         }, MAX_ERROR, MAX_ERROR);
-        run(pipeline);
         return new Backlogs(queues.list(), groups.list(), removed);
     }
 

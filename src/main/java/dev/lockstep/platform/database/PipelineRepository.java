@@ -90,6 +90,14 @@ public abstract class PipelineRepository {
         return rows;
     }
 
+    /** The same for a query that joins many queues with their partitions and groups. */
+    protected <T> Rows<T> searchQueues(String sql, RowReader<T> reader, Object... values) {
+        Pipeline pipeline = Pipeline.ofSearches();
+        Rows<T> rows = QueueJoins.add(pipeline, planner, () -> pipeline.query(sql, reader, values));
+        run(pipeline);
+        return rows;
+    }
+
     /** The database's clock. */
     public Instant now() {
         return select("select clock_timestamp() as now", row -> Columns.instant(row, "now")).list().get(0);

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -45,9 +46,7 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany {
     @BeforeAll
     static void start() throws SQLException {
         database = TestDatabase.create("rows-read");
-        // what the statistics read would count too
-        server = ServerProcess.named("rows-read").on(database).with("LOCKSTEP_METRICS_INTERVAL_S", "3600").start();
-        broker = new Broker(server.http());
+        startServer();
         database.execute("""
             do $$ declare name regclass; begin
                 for name in select oid from pg_class where relnamespace = 'lockstep'::regnamespace and relkind = 'r' loop
@@ -61,6 +60,12 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany {
         try (Statement statement = withoutSamples.createStatement()) {
             statement.execute("lock table lockstep.queue_sample in share mode");
         }
+    }
+
+    private static void startServer() {
+        // what the statistics read would count too
+        server = ServerProcess.named("rows-read").on(database).with("LOCKSTEP_METRICS_INTERVAL_S", "3600").start();
+        broker = new Broker(server.http());
     }
 
     @AfterAll
@@ -211,6 +216,36 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany {
             "select sum(log_start) from lockstep.partition where queue_id = (select id from lockstep.queue where name = 'brief')") == 2);
         endSessions();
         assertFew(2, 500, "message", before);
+    }
+
+    /** A node reads the lag and samples all queues when it starts. A join that trusted the statistics would read a table for each queue. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void theStatisticsReadEachQueueAFewTimes() throws SQLException {
+        List.of("insert into lockstep.queue (tenant, name, namespace, task) "
+                + "select '00000000-0000-0000-0000-000000000001', 'counted' || i, '', '' from generate_series(1, 1000) i",
+            "insert into lockstep.partition (queue_id, name) select id, 'p' from lockstep.queue where name like 'counted%'",
+            "insert into lockstep.cursor (partition_id, consumer_group, committed) select p.id, 'g', -1 "
+                + "from lockstep.partition p join lockstep.queue q on q.id = p.queue_id and q.name like 'counted%'",
+            "insert into lockstep.consumer_group (queue_id, name, mode, start_at) select id, 'g', 'all', now() "
+                + "from lockstep.queue where name like 'counted%'").forEach(RowsReadIT::prepare);
+        List<String> tables = List.of("queue", "partition", "consumer_group", "cursor");
+        Function<String, Long> rows = table -> database.number("select " + ROWS + " from pg_stat_user_tables t where relname = ?", table);
+        endSessions();
+        List<Long> before = tables.stream().map(rows).toList();
+
+        withoutSamples.rollback();
+        server.close();
+        startServer();
+        SOON.until(() -> database.number("select count(*) from lockstep.queue_sample") >= 1000);
+        assertEquals(200, broker.http().get("/api/v1/consumer-groups").status());
+        endSessions();
+
+        long partitions = database.number("select count(*) from lockstep.partition_key");
+        assertAll(IntStream.range(0, tables.size()).mapToObj(i -> () -> {
+            long read = rows.apply(tables.get(i)) - before.get(i);
+            assertTrue(read >= 1000 && read < 100 * partitions, "rows of " + tables.get(i) + ": " + read);
+        }));
     }
 
     /** Fills a new queue whose partition has all messages of the table. A join by the partition alone then seems cheap. */
