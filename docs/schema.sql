@@ -84,7 +84,8 @@ create table lockstep.cursor (
     next_due timestamp with time zone,
     lease_matches bigint[],
     start_offset bigint,
-    seek_offset bigint
+    seek_offset bigint,
+    delayed_offset bigint
 ) with (fillfactor=50, autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
 alter table lockstep.cursor replica identity full;
 CREATE INDEX cursor_of_group ON lockstep.cursor USING btree (partition_id, consumer_group, era);
@@ -130,7 +131,15 @@ CREATE INDEX dead_letter_failed ON lockstep.dead_letter USING btree (failed_at D
 CREATE UNIQUE INDEX dead_letter_message ON lockstep.dead_letter USING btree (partition_id, message_offset, consumer_group) WHERE (message_offset >= 0);
 CREATE INDEX dead_letter_newest ON lockstep.dead_letter USING btree (queue_id, failed_at DESC, id DESC);
 CREATE INDEX dead_letter_of_timer ON lockstep.dead_letter USING btree (partition_id) WHERE (message_offset < 0);
+CREATE INDEX dead_letter_replay ON lockstep.dead_letter USING btree (((partition_id + 0)), hashtext(replay_of)) WHERE (replay_of IS NOT NULL);
 CREATE INDEX dead_letter_transaction ON lockstep.dead_letter USING btree (((partition_id + 0)), hashtextextended(transaction_id, (0)::bigint));
+
+create table lockstep.dead_mark (
+    partition_id bigint not null,
+    message_offset bigint not null,
+    consumer_group text collate "C" not null,
+    PRIMARY KEY (partition_id, message_offset, consumer_group)
+);
 
 create table lockstep.delayed_message (
     partition_id bigint not null,
@@ -334,6 +343,7 @@ create table lockstep.message (
 ) with (autovacuum_vacuum_insert_scale_factor=0.1);
 CREATE INDEX message_bundle ON lockstep.message USING btree (lockstep.bundle_of(headers) COLLATE "C", ((- partition_id)), ((- message_offset))) WHERE (strpos(headers, '"lockstep-bundle"'::text) > 0);
 CREATE INDEX message_not_for_all ON lockstep.message USING btree (partition_id, message_offset) WHERE (only_group IS NOT NULL);
+CREATE INDEX message_replay ON lockstep.message USING btree (((partition_id + 0)), hashtext(replay_of)) WHERE (replay_of IS NOT NULL);
 CREATE INDEX message_transaction_id ON lockstep.message USING btree (((partition_id + 0)), "left"(transaction_id, 11) COLLATE "C", hashtext(transaction_id));
 
 create table lockstep.message_archive (
@@ -1324,6 +1334,20 @@ exception when invalid_parameter_value then
     return false;
 end $function$;
 
+CREATE OR REPLACE FUNCTION lockstep.is_held_by_another(holder xid)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+begin
+    if not "lockstep".is_held_by(holder) then
+        return false;
+    elsif pg_current_xact_id_if_assigned() is null then
+        return true;
+    end if;
+    return not exists (select from pg_catalog.pg_locks l where l.transactionid = holder and l.pid = pg_backend_pid());
+end $function$;
+
 CREATE OR REPLACE FUNCTION lockstep.is_plain_push(queue text, body text, partition text, transaction_id text)
  RETURNS boolean
  LANGUAGE sql
@@ -1402,7 +1426,10 @@ AS $function$
             '((coalesce(left(options #>> ''{headers,lockstep-bundle}'', 129), "lockstep".bundle_of(headers)) collate "C"),'
             ' (-queue_id), (-id)) where options #>> ''{headers,lockstep-bundle}'' is not null'
             ' or strpos(headers, ''"lockstep-bundle"'') > 0'),
-        ('message_not_for_all', 'message', '(partition_id, message_offset) where only_group is not null')) as w (name, of_table, definition)
+        ('message_not_for_all', 'message', '(partition_id, message_offset) where only_group is not null'),
+        ('message_replay', 'message', '((partition_id + 0), hashtext(replay_of)) where replay_of is not null'),
+        ('dead_letter_replay', 'dead_letter', '((partition_id + 0), hashtext(replay_of)) where replay_of is not null')
+        ) as w (name, of_table, definition)
     where not exists (select from pg_index i where i.indexrelid = to_regclass('"lockstep".' || w.name) and i.indisvalid)
 $function$;
 

@@ -898,7 +898,7 @@ paths:
       tags: [Messages]
       summary: Shows the state of a job, by its transactionId
       description: >-
-        Of several messages with this name, the one that was pushed last. The call first waits for the queue's earlier pushes in SQL.
+        Of several messages with this name, the one that was pushed last, with its replays. The call first waits for the queue's earlier pushes in SQL.
         After 5 seconds, or while the partition has buffered messages, it returns 503 `retry`.
       parameters:
         - {name: transactionId, in: path, required: true, description: As it was pushed, schema: {type: string}, example: export-7}

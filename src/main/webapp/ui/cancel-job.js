@@ -6,7 +6,7 @@ import { html, named, tell } from './ui.js'
 const OUTCOMES = {
   cancelled: 'Cancelled.',
   running: 'Nothing changed: a consumer is processing the message.',
-  finished: 'Nothing changed: a group has settled the message, or has it as a dead letter.',
+  finished: 'Nothing changed: a group has settled the message, or has given it up.',
   absent: 'Nothing changed: the message is gone.'
 }
 
@@ -18,8 +18,8 @@ export async function cancelJob(queue, { partition, transactionId, offset }) {
   } catch (e) {
     return tell(`The message cannot be cancelled now: ${e.message}`, true)
   }
-  // the route means the newest message with this transactionId
-  if (job.state === 'delayed' || job.standings.some(one => one.offset !== offset)) {
+  // the route means the newest message with this transactionId, which after a replay differs by group
+  if (job.state === 'delayed' || (job.standings.length > 0 && job.standings.every(one => one.offset !== offset))) {
     return tell('Nothing changed: this transactionId now names another message. Only the newest one can be cancelled.', true)
   }
   ask({

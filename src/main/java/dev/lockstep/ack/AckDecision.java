@@ -13,6 +13,7 @@ import dev.lockstep.cursor.CursorState;
 import dev.lockstep.cursor.CursorState.Lease;
 import dev.lockstep.cursor.CursorState.Released;
 import dev.lockstep.cursor.LeaseId;
+import dev.lockstep.message.DeadMark;
 import dev.lockstep.step.Ack;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides acks (contract sections A.4, B.4). Acks of one group, partition and lease are decided as a set. Each set sees the changes of the
@@ -55,6 +57,7 @@ public final class AckDecision {
     private final CursorChanges changes;
     private final Result[] results;
     private final List<DeadLettered> deadLetters = new ArrayList<>();
+    private final List<DeadMark.Key> dropped = new ArrayList<>();
     private final List<Retried> retried = new ArrayList<>();
     private final OpenAcks open;
     private String detail;
@@ -65,7 +68,7 @@ public final class AckDecision {
         this.state = state;
         this.changes = changes;
         this.results = new Result[acks.size()];
-        this.open = new OpenAcks(state, deadLetters::add);
+        this.open = new OpenAcks(state, deadLetters::add, dropped::add);
     }
 
     /** Decides the acks of a tenant, and adds their effect to the changes. */
@@ -132,6 +135,11 @@ public final class AckDecision {
 
     List<DeadLettered> deadLetters() {
         return deadLetters;
+    }
+
+    /** The messages that are given up, with or without a dead letter. */
+    Stream<DeadMark.Key> givenUp() {
+        return Stream.concat(deadLetters.stream().map(dead -> dead.cursor().at(dead.offset())), dropped.stream());
     }
 
     List<Retried> retried() {
@@ -207,10 +215,11 @@ public final class AckDecision {
                 statuses.merge(offset, acks.get(index).status(), (a, b) -> a.compareTo(b) >= 0 ? a : b);
             }
         }
-        Settlement settlement = statuses.isEmpty() ? new Settlement(cursor, List.of())
+        Settlement settlement = statuses.isEmpty() ? new Settlement(cursor, List.of(), List.of())
             : Settlement.of(cursor, statuses, partition.retryPolicy());
         boolean released = cursor.lease() != null && settlement.cursor().lease() == null;
         changes.put(key, settlement.cursor());
+        settlement.dropped().forEach(offset -> dropped.add(key.at(offset)));
         Set<Long> failed = settlement.failed().isEmpty() ? Set.of() : addDeadLetters(key, settlement.failed(), offsets);
         if (released) {
             statuses.tailMap(settlement.cursor().committed(), false).entrySet().stream()
@@ -230,7 +239,7 @@ public final class AckDecision {
         String error = errors(offsets, any -> any != Ack.Status.COMPLETED).apply(offset);
         offsets.entrySet().stream().filter(entry -> entry.getValue() == offset).map(entry -> acks.get(entry.getKey()))
             .filter(ack -> ack.status() == status).findFirst()
-            .ifPresent(ack -> changes.delay(key, state.delay(ack, offset, cursor.retriesUsed())));
+            .ifPresent(ack -> changes.delay(key, offset, state.delay(ack, offset, cursor.retriesUsed())));
         if (status.isFailure() || error != null) {
             retried.add(new Retried(key, offset, cursor.retriesUsed() + 1, error));
         }

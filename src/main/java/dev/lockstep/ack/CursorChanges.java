@@ -2,19 +2,25 @@ package dev.lockstep.ack;
 
 import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.CursorState;
+import dev.lockstep.cursor.CursorWrites.Delay;
+import dev.lockstep.message.DeadMark;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The cursors that a call has locked, and its changes to them. Acks and positions of one call see each other's changes. */
 public final class CursorChanges {
     private final Map<CursorKey, CursorState> before;
     private final Map<CursorKey, CursorState> now;
-    private final Map<CursorKey, Duration> delays = new HashMap<>();
+    private final Map<CursorKey, Delay> delays = new HashMap<>();
+    private final Set<CursorKey> rewound = new HashSet<>();
 
     public CursorChanges(Map<CursorKey, CursorState> locked) {
         before = locked;
@@ -27,7 +33,11 @@ public final class CursorChanges {
     }
 
     public void put(CursorKey key, CursorState state) {
-        now.put(key, state);
+        CursorState was = now.put(key, state);
+        // a shared cursor may have settled messages with a priority ahead of its position
+        if (was != null && (state.committed() < was.committed() || was.isShared() && !state.isShared())) {
+            rewound.add(key);
+        }
         if (state.attemptOffset() == null) {
             // a new position ends the delay
             delays.remove(key);
@@ -36,16 +46,22 @@ public final class CursorChanges {
 
     public void remove(CursorKey key) {
         now.remove(key);
+        rewound.add(key);
+    }
+
+    /** The last settled offsets of the groups that may get settled messages again. */
+    Stream<DeadMark.Key> rewound() {
+        return rewound.stream().map(key -> key.at(now.containsKey(key) ? now.get(key).committed() : -1));
     }
 
     /** Delays the next delivery of a cursor that has released its lease. */
-    void delay(CursorKey key, Duration delay) {
+    void delay(CursorKey key, long offset, Duration delay) {
         if (!delay.isZero()) {
-            delays.put(key, delay);
+            delays.put(key, new Delay(offset, delay));
         }
     }
 
-    Map<CursorKey, Duration> delays() {
+    Map<CursorKey, Delay> delays() {
         return delays;
     }
 

@@ -10,10 +10,12 @@ import dev.lockstep.cursor.CursorLockRepository.CursorRow;
 import dev.lockstep.cursor.CursorLockRepository.NamedCursor;
 import dev.lockstep.cursor.CursorState;
 import dev.lockstep.cursor.CursorWriteRepository;
+import dev.lockstep.cursor.CursorWrites.Delay;
 import dev.lockstep.cursor.CursorWrites.NewCursor;
 import dev.lockstep.cursor.LeaseId;
 import dev.lockstep.cursor.LongLockRepository;
 import dev.lockstep.cursor.OpenMessageWriteRepository;
+import dev.lockstep.message.DeadMarkRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.PayloadRows;
@@ -223,6 +225,7 @@ public class CursorRepository extends PipelineRepository {
     /** Adds the statements that write changed cursors, and the failures and dead letters of acks. No two changes are of the same cursor. */
     public void write(Pipeline pipeline, List<CursorChanges> changes, List<AckDecision> acks) {
         FailureRepository.write(pipeline, acks);
+        DeadMarkRepository.deleteAfter(pipeline, changes.stream().flatMap(CursorChanges::rewound).toList());
         OpenMessageWriteRepository.close(pipeline, acks.stream().flatMap(decision -> decision.open().closed().stream())
             .map(open -> new OpenMessageWriteRepository.Closed(open.cursor(), open.offset(), open.lease())).toList());
         acks.forEach(decision -> OpenMessageWriteRepository.giveBack(pipeline, decision.open().givenBack(), decision.detail()));
@@ -235,7 +238,7 @@ public class CursorRepository extends PipelineRepository {
         created.forEach(one -> changed.remove(one.cursor()));
         CursorWriteRepository.settle(pipeline, changed);
         CursorWriteRepository.createAll(pipeline, created);
-        Map<CursorKey, Duration> delays = new HashMap<>();
+        Map<CursorKey, Delay> delays = new HashMap<>();
         changes.forEach(one -> delays.putAll(one.delays()));
         CursorWriteRepository.delay(pipeline, delays);
     }

@@ -3,6 +3,7 @@ package dev.lockstep.ack;
 import dev.lockstep.ack.AckOutcomes.Retried;
 import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.internal.WireText;
+import dev.lockstep.message.DeadMarkRepository;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -57,6 +58,7 @@ public class FailureRepository extends PipelineRepository {
             DeadLetterWriteRepository.add(pipeline, decision.deadLetters(), decision.detail(), false);
             decision.retried().forEach(message -> failed.put(message.cursor(), new Detailed<>(message, decision.detail())));
         }
+        DeadMarkRepository.add(pipeline, acks.stream().flatMap(AckDecision::givenUp).toList());
         if (!failed.isEmpty()) {
             Collection<Detailed<Retried>> rows = failed.values();
             pipeline.update(ADD_FAILED_ATTEMPTS, SqlArray.bigints(rows, row -> row.failure().cursor().partitionId()),

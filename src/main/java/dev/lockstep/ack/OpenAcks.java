@@ -9,6 +9,7 @@ import dev.lockstep.ack.AckState.Open;
 import dev.lockstep.ack.AckState.RetryPolicy;
 import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.OpenMessageWriteRepository.GivenBack;
+import dev.lockstep.message.DeadMark;
 import dev.lockstep.step.Ack;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,10 +36,12 @@ public final class OpenAcks {
     private final List<Open> closed = new ArrayList<>();
     private final List<GivenBack> givenBack = new ArrayList<>();
     private final Consumer<DeadLettered> deadLetters;
+    private final Consumer<DeadMark.Key> dropped;
 
-    OpenAcks(AckState state, Consumer<DeadLettered> deadLetters) {
+    OpenAcks(AckState state, Consumer<DeadLettered> deadLetters, Consumer<DeadMark.Key> dropped) {
         this.state = state;
         this.deadLetters = deadLetters;
+        this.dropped = dropped;
     }
 
     /** What no other call of the same batch may change. */
@@ -114,6 +117,8 @@ public final class OpenAcks {
             String payload = state.found(ack).stream().filter(message -> message.offset() == open.offset()).findFirst()
                 .map(FoundMessage::decryptedPayload).orElse(null);
             deadLetters.accept(new DeadLettered(open.cursor(), open.offset(), open.failures(), ack.error(), payload, null));
+        } else if (status == Ack.Status.FAILED) {
+            dropped.accept(open.cursor().at(open.offset()));
         }
     }
 

@@ -20,7 +20,6 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
@@ -156,7 +155,7 @@ public class PartitionControlService {
     }
 
     private boolean endDelay(CursorKey cursor) {
-        return cursors.runAlone(write -> CursorWriteRepository.delay(write, Map.of(cursor, Duration.ZERO))).count() > 0;
+        return cursors.runAlone(write -> CursorWriteRepository.endDelay(write, cursor, null)).count() > 0;
     }
 
     /** Ends all leases of a shared cursor, or all delays, and returns how many messages had one. */

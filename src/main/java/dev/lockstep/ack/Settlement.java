@@ -12,8 +12,9 @@ import java.util.NavigableMap;
  *
  * @param cursor the cursor after the acks
  * @param failed the messages that become dead letters
+ * @param dropped the offsets of the messages that are given up without a dead letter
  */
-public record Settlement(CursorState cursor, List<Failed> failed) {
+public record Settlement(CursorState cursor, List<Failed> failed, List<Long> dropped) {
     /** @param retryCount the retries that were used when the message failed for good */
     public record Failed(long offset, long retryCount) {
     }
@@ -32,7 +33,7 @@ public record Settlement(CursorState cursor, List<Failed> failed) {
     private static Settlement withoutLease(CursorState cursor, NavigableMap<Long, Ack.Status> acks) {
         Long head = firstNotCompleted(acks);
         Long completed = lastCompleted(head == null ? acks : acks.headMap(head, false));
-        return new Settlement(completed == null ? cursor : cursor.advancedTo(completed), List.of());
+        return new Settlement(completed == null ? cursor : cursor.advancedTo(completed), List.of(), List.of());
     }
 
     private static Long firstNotCompleted(NavigableMap<Long, Ack.Status> acks) {
@@ -51,6 +52,7 @@ public record Settlement(CursorState cursor, List<Failed> failed) {
         private final RetryPolicy policy;
         private final boolean retriesUsedUp;
         private final List<Failed> failed = new ArrayList<>();
+        private final List<Long> dropped = new ArrayList<>();
 
         LeasedBatchAcks(CursorState cursor, NavigableMap<Long, Ack.Status> acks, RetryPolicy policy) {
             this.cursor = cursor;
@@ -70,7 +72,7 @@ public record Settlement(CursorState cursor, List<Failed> failed) {
             return switch (acks.get(head)) {
                 case COMPLETED -> throw new IllegalStateException("the head is not completed");
                 case RETRY -> result(cursor.released(reached, cursor.retriesUsed()));
-                case FAILED -> retriesUsedUp ? settleFrom(head) : result(cursor.released(reached, cursor.retriesUsed() + 1));
+                case FAILED -> retriesUsedUp ? settleFrom(head) : result(cursor.failedAfter(reached, cursor.retriesUsed() + 1));
                 case DEAD_LETTER -> settleFrom(head);
             };
         }
@@ -87,7 +89,7 @@ public record Settlement(CursorState cursor, List<Failed> failed) {
                 return result(cursor.settled(offset));
             }
             boolean nextMayRetry = acks.get(offset + 1) == Ack.Status.FAILED;
-            return result(cursor.released(offset, nextMayRetry ? cursor.retriesUsed() : 0));
+            return result(nextMayRetry ? cursor.failedAfter(offset, cursor.retriesUsed()) : cursor.released(offset, 0));
         }
 
         private boolean settles(long offset, Long lastCompleted) {
@@ -110,11 +112,13 @@ public record Settlement(CursorState cursor, List<Failed> failed) {
         private void giveUp(long offset) {
             if (acks.get(offset) == Ack.Status.DEAD_LETTER || policy.deadLetters()) {
                 failed.add(new Failed(offset, cursor.retriesUsed()));
+            } else {
+                dropped.add(offset);
             }
         }
 
         private Settlement result(CursorState after) {
-            return new Settlement(after, failed);
+            return new Settlement(after, failed, dropped);
         }
     }
 }

@@ -41,6 +41,12 @@ public record DeliveryStatus(String consumerGroup, DeliveryStatus.State state, S
         @JsonProperty("excluded") EXCLUDED
     }
 
+    /** The same for a group that has given the message up. */
+    public DeliveryStatus dead(@Nullable LastError error) {
+        return new DeliveryStatus(consumerGroup, State.DEAD, partitionId, partition, offset, transactionId, createdAt, priority, 0,
+            null, null, error, expired, inOrder, false, conflation, where);
+    }
+
     DeliveryStatus excluded() {
         return new DeliveryStatus(consumerGroup, State.EXCLUDED, partitionId, partition, offset, transactionId, createdAt, priority, 0,
             null, null, null, expired, inOrder, false, conflation, where);

@@ -121,17 +121,17 @@ public class DeliveryStatusRepository extends PipelineRepository {
 
     /** For each group that reads the partition or is registered on its queue. */
     List<DeliveryStatus> ofMessage(long partitionId, long offset) {
-        return ofMessage(partitionId, offset, MAX_GROUPS);
+        return ofMessages(partitionId, List.of(offset), MAX_GROUPS);
     }
 
-    private List<DeliveryStatus> ofMessage(long partitionId, long offset, long maxGroups) {
+    private List<DeliveryStatus> ofMessages(long partitionId, List<Long> offsets, long maxGroups) {
         return of(groups(Set.of(partitionId), maxGroups).getOrDefault(partitionId, List.of()).stream()
-            .map(group -> new Pair(partitionId, group, offset)).toList());
+            .flatMap(group -> offsets.stream().map(offset -> new Pair(partitionId, group, offset))).toList());
     }
 
-    /** Like {@link #ofMessage}, however many groups there are. The caller has checked the tenant. */
-    public List<DeliveryStatus> ofMessageInAllGroups(long partitionId, long offset) {
-        return ofMessage(partitionId, offset, Long.MAX_VALUE);
+    /** Like {@link #ofMessage}, for several messages and however many groups there are. The caller has checked the tenant. */
+    public List<DeliveryStatus> ofMessagesInAllGroups(long partitionId, List<Long> offsets) {
+        return offsets.isEmpty() ? List.of() : ofMessages(partitionId, offsets, Long.MAX_VALUE);
     }
 
     /** The state of each message over all groups. Null if there are too many groups. */

@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A member of a bundle that was replayed, or a copy that a replay has made of one. */
+/** A message that was replayed, or a copy that a replay has made of one. */
 @NullMarked
 @Entity
 @SuppressWarnings("UnusedVariable") // SQL reads the columns

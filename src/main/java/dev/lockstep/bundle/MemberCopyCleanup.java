@@ -10,16 +10,19 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
-/** Forgets the replays of members that are no longer stored. */
+/** Forgets the replays of messages that are no longer stored. After a large replay, a round takes several runs. */
 @NullMarked
 @ApplicationScoped
 public class MemberCopyCleanup implements PeriodicJob {
     private static final int PAGE = 1000;
+    private static final int PAGES_PER_RUN = 50;
+    private static final UUID START = new UUID(0, 0);
 
     @Inject
     private MemberCopyRepository copies;
     @Inject
     private Transactions transactions;
+    private UUID reached = START;
 
     @Override
     public String name() {
@@ -33,9 +36,13 @@ public class MemberCopyCleanup implements PeriodicJob {
 
     @Override
     public void run(Run run) {
-        List<UUID> jobs = forgetAfter(new UUID(0, 0));
-        while (jobs.size() == PAGE && run.continues()) {
-            jobs = forgetAfter(jobs.get(PAGE - 1));
+        for (int page = 0; page < PAGES_PER_RUN && run.continues(); page++) {
+            List<UUID> jobs = forgetAfter(reached);
+            if (jobs.size() < PAGE) {
+                reached = START;
+                return;
+            }
+            reached = jobs.get(PAGE - 1);
         }
     }
 

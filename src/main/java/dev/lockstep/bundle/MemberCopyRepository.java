@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Records which members of bundles are copies of one job. Only replays of members write here. */
+/** Records which messages are copies of one job, for bundles and for the status of jobs. Only replays write here. */
 @NullMarked
 @ApplicationScoped
 public class MemberCopyRepository extends PipelineRepository {
@@ -51,7 +51,8 @@ public class MemberCopyRepository extends PipelineRepository {
     public record Copy(UUID deadLetter, long queueId, long partitionId, long offset) {
     }
 
-    private static String rowOf(String message) {
+    /** A subquery for the row of a message or dead letter. Nodes before format 8 wrote one only for members of bundles. */
+    public static String rowOf(String message) {
         return "(select * from lockstep.member_copy where partition_id = %1$s.partition_id and message_offset = %1$s.message_offset"
             .formatted(message) + " offset 0)";
     }

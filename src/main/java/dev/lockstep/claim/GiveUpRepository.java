@@ -5,6 +5,7 @@ import dev.lockstep.ack.AckOutcomes.DeadLettered;
 import dev.lockstep.ack.DeadLetterWriteRepository;
 import dev.lockstep.claim.Claims.MessageRow;
 import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.message.DeadMarkRepository;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Makes dead letters of the messages that pops give up, and counts them. The caller settles them afterwards. */
+/** Marks and counts the messages that pops give up, and makes their dead letters. The caller settles them afterwards. */
 @NullMarked
 @ApplicationScoped
 public class GiveUpRepository extends PipelineRepository {
@@ -36,14 +37,19 @@ public class GiveUpRepository extends PipelineRepository {
     /** The group's cursor is locked. Dead letters are stored decrypted, so encrypted messages pass through memory, one by one. */
     public void giveUp(Candidate partition, String group, List<GivenUp> all) {
         notifier.countExpiredAfterCommit(all.stream().filter(one -> one.why() == DeliveryRule.Verdict.EXPIRED).count());
-        if (all.isEmpty() || !partition.rule().keepsDeadLetters()) {
+        if (all.isEmpty()) {
+            return;
+        }
+        CursorKey cursor = new CursorKey(partition.partitionId(), group);
+        Pipeline pipeline = new Pipeline();
+        DeadMarkRepository.add(pipeline, all.stream().map(one -> cursor.at(one.offset())).toList());
+        if (!partition.rule().keepsDeadLetters()) {
+            run(pipeline);
             return;
         }
         notifier.countDeadLettersAfterCommit(all.size());
-        CursorKey cursor = new CursorKey(partition.partitionId(), group);
         Set<Long> encrypted = Set.copyOf(select(ENCRYPTED, row -> row.getLong("message_offset"), SqlArray.bigints(all, GivenUp::offset),
             partition.partitionId()).list());
-        Pipeline pipeline = new Pipeline();
         add(pipeline, all.stream().filter(one -> !encrypted.contains(one.offset())).map(one -> deadLetter(cursor, one, null)));
         for (GivenUp one : all.stream().filter(any -> encrypted.contains(any.offset())).toList()) {
             Rows<MessageRow> message = messages.read(pipeline, partition, List.of(one.offset()));

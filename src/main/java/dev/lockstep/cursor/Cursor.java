@@ -23,6 +23,8 @@ public class Cursor {
     /** Where the subscription began, and how far back seeks have gone; see {@code SubscriptionStart}. */
     private Long startOffset;
     private Long seekOffset;
+    /** The message whose ack has delayed the next delivery. */
+    private Long delayedOffset;
     private UUID leaseId;
     private Long leaseStart;
     private Long leaseEnd;

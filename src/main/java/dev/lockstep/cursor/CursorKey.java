@@ -1,5 +1,6 @@
 package dev.lockstep.cursor;
 
+import dev.lockstep.message.DeadMark;
 import dev.lockstep.step.Ack;
 import java.util.Comparator;
 
@@ -15,5 +16,10 @@ public record CursorKey(long partitionId, String group) implements Comparable<Cu
     @Override
     public int compareTo(CursorKey other) {
         return ORDER.compare(this, other);
+    }
+
+    /** A message of this partition, for this group. */
+    public DeadMark.Key at(long offset) {
+        return new DeadMark.Key(partitionId, offset, group);
     }
 }

@@ -80,6 +80,11 @@ public record CursorState(long committed, Lease lease, Released released, long r
         return new CursorState(withGap(offset), null, released, retries, attemptOffset, attemptCount, metadata, consumed(offset));
     }
 
+    /** Releases the lease because a message behind this offset has failed. The rest of the batch keeps its attempts. */
+    public CursorState failedAfter(long offset, long retries) {
+        return (offset > committed ? partlySettled(offset) : this).released(offset, retries);
+    }
+
     /** Sets the position, which also ends the lease and the count of retries. */
     public CursorState positioned(long offset, String newMetadata) {
         return new CursorState(offset, null, null, 0, null, 0, newMetadata, totalConsumed);

@@ -4,6 +4,7 @@ import static dev.lockstep.cursor.Cursors.groups;
 import static dev.lockstep.cursor.Cursors.partitions;
 
 import dev.lockstep.cursor.CursorState.Released;
+import dev.lockstep.cursor.CursorWrites.Delay;
 import dev.lockstep.cursor.CursorWrites.HandedOut;
 import dev.lockstep.cursor.CursorWrites.Move;
 import dev.lockstep.cursor.CursorWrites.NewCursor;
@@ -15,7 +16,6 @@ import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.RowReader;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -95,7 +95,7 @@ public final class CursorWriteRepository {
 
     private static final String RELEASE = """
         update lockstep.cursor c
-        set %s, attempt_count = greatest(0, c.attempt_count - 1), not_before = w.due_at
+        set %s, attempt_count = greatest(0, c.attempt_count - 1), not_before = w.due_at, delayed_offset = null
         from (select statement_timestamp() + nullif(?::bigint, 0) * interval '1 millisecond' as due_at offset 0) w
         cross join unnest(?, ?) as a (partition_id, consumer_group)
         %s and c.lease_id = ?""".formatted(END_LEASE, NEWEST);
@@ -126,10 +126,17 @@ public final class CursorWriteRepository {
     /** Up to 2^53 microseconds the multiplication is exact. */
     private static final String DELAY = """
         update lockstep.cursor c
-        set not_before = a.due_at
-        from (select *, statement_timestamp() + nullif(millis, 0)::float8 * interval '1 millisecond' as due_at
-              from unnest(?, ?, ?) as i (partition_id, consumer_group, millis) offset 0) a
-        %s and c.lease_id is null and c.scanned is null and (a.millis > 0 or c.not_before > statement_timestamp())""".formatted(NEWEST);
+        set not_before = a.due_at, delayed_offset = a.message_offset
+        from (select *, statement_timestamp() + millis::float8 * interval '1 millisecond' as due_at
+              from unnest(?, ?, ?, ?) as i (partition_id, consumer_group, message_offset, millis) offset 0) a
+        %s and c.lease_id is null and c.scanned is null and a.millis > 0""".formatted(NEWEST);
+
+    private static final String END_DELAY = """
+        update lockstep.cursor c
+        set not_before = null
+        from (select ?::bigint as partition_id, ?::text as consumer_group, ?::bigint as message_offset) a
+        %s and c.lease_id is null and c.scanned is null and c.not_before > statement_timestamp()
+            and (a.message_offset is null or c.delayed_offset = a.message_offset)""".formatted(NEWEST);
 
     private static final String RESET = """
         update lockstep.cursor c
@@ -271,10 +278,21 @@ public final class CursorWriteRepository {
         return state -> state.released() == null ? null : field.apply(state.released());
     }
 
-    /** Delays the next deliveries of cursors without a lease. Zero ends a delay, and counts only if there was one. */
-    public static Rows<Void> delay(Pipeline pipeline, Map<CursorKey, Duration> delays) {
-        return delays.isEmpty() ? Rows.none() : pipeline.update(DELAY, partitions(delays.keySet()), groups(delays.keySet()),
-            SqlArray.bigints(delays.values(), Duration::toMillis));
+    /** Delays the next deliveries of cursors without a lease. */
+    public static void delay(Pipeline pipeline, Map<CursorKey, Delay> delays) {
+        if (!delays.isEmpty()) {
+            pipeline.update(DELAY, partitions(delays.keySet()), groups(delays.keySet()), SqlArray.bigints(delays.values(), Delay::offset),
+                SqlArray.bigints(delays.values(), delay -> delay.duration().toMillis()));
+        }
+    }
+
+    /**
+     * Ends the delay of a cursor, and counts if there was one.
+     *
+     * @param offset of the message whose ack must have asked for it; null for any
+     */
+    public static Rows<Void> endDelay(Pipeline pipeline, CursorKey cursor, @Nullable Long offset) {
+        return pipeline.update(END_DELAY, cursor.partitionId(), cursor.group(), offset);
     }
 
     /** Sets {@code committed}, and makes the cursors ordinary ones without leases and retries. Their open messages are gone. */

@@ -1,5 +1,6 @@
 package dev.lockstep.cursor;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -64,5 +65,9 @@ public final class CursorWrites {
      * @param messages how many have left the log for the group
      */
     public record HandedOut(long committed, long scanned, long ahead, @Nullable Instant firstDue, long messages) {
+    }
+
+    /** How long a partition waits, and the message whose ack has asked for that. */
+    public record Delay(long offset, Duration duration) {
     }
 }

@@ -4,6 +4,7 @@ import dev.lockstep.cursor.CursorWrites.NewCursor;
 import dev.lockstep.group.GroupCursors;
 import dev.lockstep.group.GroupCursors.QueuePartition;
 import dev.lockstep.group.GroupCursors.SeekCursors;
+import dev.lockstep.message.DeadMarkRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
@@ -73,6 +74,7 @@ public class SeekRepository extends PipelineRepository implements GroupCursors {
         targets.list().forEach(target -> existing.replace(target.cursor(), target.committed()));
         Pipeline writing = new Pipeline();
         OpenMessageWriteRepository.reset(writing, existing, false);
+        DeadMarkRepository.deleteAfter(writing, targets.list().stream().map(target -> target.cursor().at(target.committed())).toList());
         CursorWriteRepository.createAll(writing, targets.list().stream().filter(target -> !existing.containsKey(target.cursor())).toList());
         run(writing);
         return new SeekCursors(queueId.first().orElse(0L), targets.list().stream().map(target -> target.cursor().partitionId()).toList());
@@ -84,8 +86,11 @@ public class SeekRepository extends PipelineRepository implements GroupCursors {
         AckGateRepository.close(locking, tenant, queue, group);
         Rows<QueuePartition> locked = locking.query(LOCK_TO_DELETE, SeekRepository::queuePartition, group, tenant, queue, queue);
         run(locking);
-        run(writing -> CursorWriteRepository.delete(writing, locked.list().stream().map(one -> new CursorKey(one.partitionId(), group))
-            .toList()));
+        List<CursorKey> cursors = locked.list().stream().map(one -> new CursorKey(one.partitionId(), group)).toList();
+        Pipeline writing = new Pipeline();
+        CursorWriteRepository.delete(writing, cursors);
+        DeadMarkRepository.deleteAfter(writing, cursors.stream().map(cursor -> cursor.at(-1)).toList());
+        run(writing);
         return locked.list();
     }
 

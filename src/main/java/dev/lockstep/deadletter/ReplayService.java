@@ -8,7 +8,6 @@ import dev.lockstep.bundle.MemberCopyRepository;
 import dev.lockstep.bundle.MemberCopyRepository.Copy;
 import dev.lockstep.cursor.PassRepository;
 import dev.lockstep.deadletter.DeadLetterRepository.Stored;
-import dev.lockstep.message.MemberHeader;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.message.NewMessage.Encryption;
 import dev.lockstep.message.PushDecision;
@@ -119,8 +118,7 @@ public class ReplayService {
         Pipeline writing = new Pipeline();
         List<PushDecision.Result> pushed = appends.write(writing, origin, caller.tenant(), List.of(again), locked);
         List<Replay> replays = IntStream.range(0, found.size()).mapToObj(i -> Replay.of(found.get(i), pushed.get(i))).toList();
-        copies.add(IntStream.range(0, found.size())
-            .filter(i -> replays.get(i).dlqRowRemoved() && MemberHeader.isIn(found.get(i).headers()))
+        copies.add(IntStream.range(0, found.size()).filter(i -> replays.get(i).dlqRowRemoved())
             .mapToObj(i -> copy(found.get(i), pushed.get(i), locked)).toList(), onlyGroup);
         // a concurrent replay may have been faster: then this one rolls back, or found the other's message and must not call it a duplicate
         if (!deletions.delete(replays.stream().filter(Replay::dlqRowRemoved).map(Replay::dlqId).toList())

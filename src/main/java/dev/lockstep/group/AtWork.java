@@ -22,6 +22,6 @@ public final class AtWork {
     }
 
     private static String isHeld(String row) {
-        return "%1$s.xmax <> '0' and lockstep.is_held_by(%1$s.xmax)".formatted(row);
+        return "%1$s.xmax <> '0' and lockstep.is_held_by_another(%1$s.xmax)".formatted(row);
     }
 }

@@ -1,10 +1,11 @@
 package dev.lockstep.jobs;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
-/** Where the newest message with a name is. */
+/** Where the newest pushed message with a name is, and its replays. */
 @NullMarked
 sealed interface Job {
 
@@ -20,11 +21,23 @@ sealed interface Job {
     record Delayed(UUID messageId, Instant dueAt, boolean isDue) implements Job {
     }
 
-    /** It is in its partition, and may also be a dead letter of some group. */
-    record Stored(long queueId, long partitionId, long offset, boolean isDead) implements Job {
+    /**
+     * It has reached its partition.
+     *
+     * @param messages those that are stored or have a dead letter, oldest first
+     */
+    record Appended(long queueId, long partitionId, List<JobMessage> messages) implements Job {
+
+        List<Long> storedOffsets() {
+            return messages.stream().filter(JobMessage::isStored).map(JobMessage::offset).toList();
+        }
+
+        boolean hasOriginal() {
+            return messages.stream().anyMatch(JobMessage::isStoredOriginal);
+        }
     }
 
-    /** Only its dead letter is left. */
+    /** It became a dead letter before it reached its partition. */
     record DeadLetter() implements Job {
     }
 }

@@ -8,26 +8,36 @@ import dev.lockstep.step.JobStatus;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** Decides the state of a job from the standings of its groups, whether it can be cancelled, and what that does to their cursors. */
+/**
+ * Decides the state of a job from the standings of its groups, whether it can be cancelled, and what that does to their cursors.
+ *
+ * @param deliveries of each of its stored messages in each group
+ */
 @NullMarked
-record JobDecision(Job job, List<DeliveryStatus> standings) {
+record JobDecision(Job job, List<DeliveryStatus> deliveries, List<GroupStanding> groups) {
 
-    /** What a cancellation does to the cursor of a group that has not settled the job. */
+    /** What a cancellation does to the cursor of a group that has not settled a message of the job. Each includes the later ones. */
     enum CursorChange {
-        NONE,
         /** The job is the group's next message. The cursor moves over it, and forgets its lease, failures and back-off. */
         PASS,
         /** The job has failed behind other messages of a batch, which inherit neither its failures nor its back-off. */
         FORGIVE,
         /** An expired lease includes the job. A handler could still resume that lease. */
-        END_LEASE
+        END_LEASE,
+        /** If the job was given back behind other messages of a batch, its delay ends. */
+        END_OWN_DELAY,
+        NONE
+    }
+
+    static JobDecision of(Job job, List<DeliveryStatus> deliveries) {
+        return new JobDecision(job, deliveries, job instanceof Job.Appended found ? GroupStanding.ofAll(found, deliveries) : List.of());
     }
 
     JobView view() {
         if (job instanceof Job.Delayed delayed && !delayed.isDue()) {
-            return new JobView(JobStatus.State.DELAYED, delayed.dueAt(), standings);
+            return new JobView(JobStatus.State.DELAYED, delayed.dueAt(), List.of());
         }
-        return new JobView(state(), null, standings);
+        return new JobView(state(), null, groups.stream().map(GroupStanding::status).toList());
     }
 
     private JobStatus.State state() {
@@ -50,7 +60,7 @@ record JobDecision(Job job, List<DeliveryStatus> standings) {
         if (job instanceof Job.Absent) {
             return Cancellation.ABSENT;
         }
-        if (has(State.RUNNING)) {
+        if (deliveries.stream().anyMatch(one -> one.state() == State.RUNNING)) {
             return Cancellation.RUNNING;
         }
         return isDead() || has(State.SETTLED) ? Cancellation.FINISHED : Cancellation.CANCELLED;
@@ -58,7 +68,7 @@ record JobDecision(Job job, List<DeliveryStatus> standings) {
 
     /** Whether the job is finished and no group will get it, so that no transaction can change the outcome. */
     boolean isOver() {
-        return outcome() == Cancellation.FINISHED && standings.stream().noneMatch(JobDecision::isAwaited);
+        return outcome() == Cancellation.FINISHED && deliveries.stream().noneMatch(JobDecision::isAwaited);
     }
 
     static CursorChange change(DeliveryStatus standing, CursorState cursor) {
@@ -72,7 +82,7 @@ record JobDecision(Job job, List<DeliveryStatus> standings) {
         if (standing.lastError() != null) {
             return CursorChange.FORGIVE;
         }
-        return lease == null ? CursorChange.NONE : CursorChange.END_LEASE;
+        return lease == null ? CursorChange.END_OWN_DELAY : CursorChange.END_LEASE;
     }
 
     private static boolean isAwaited(DeliveryStatus standing) {
@@ -80,10 +90,10 @@ record JobDecision(Job job, List<DeliveryStatus> standings) {
     }
 
     private boolean isDead() {
-        return job instanceof Job.DeadLetter || (job instanceof Job.Stored stored && stored.isDead());
+        return job instanceof Job.DeadLetter || groups.stream().anyMatch(GroupStanding::isDead);
     }
 
     private boolean has(State state) {
-        return standings.stream().anyMatch(standing -> standing.state() == state);
+        return groups.stream().anyMatch(group -> group.status().state() == state);
     }
 }

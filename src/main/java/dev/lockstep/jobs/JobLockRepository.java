@@ -10,17 +10,19 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** Keeps all consumers from a stored job until the transaction ends. */
+/** Keeps all consumers from the stored messages of a job until the transaction ends. */
 @NullMarked
 @ApplicationScoped
 public class JobLockRepository extends PipelineRepository {
     private static final String GROUPS = "select consumer_group from lockstep.cursor_key where partition_id = ?";
     private static final String OF_GROUPS = """
-        (select partition_id, consumer_group, ?::bigint as message_offset from lockstep.cursor_key where partition_id = ? offset 0) a""";
+        (select k.partition_id, k.consumer_group, i.message_offset
+         from unnest(?) as i (message_offset) cross join lockstep.cursor_key k where k.partition_id = ? offset 0) a""";
 
     /** Waits for the transactions that have acked the job on a work queue. */
     private static final String AWAIT_ACKS = """
@@ -29,7 +31,7 @@ public class JobLockRepository extends PipelineRepository {
 
     /** Leaves a live lease to its consumer, who may be renewing it. */
     private static final String LOCK_OPEN = """
-        select a.consumer_group, seen.lease_id, free.is_locked
+        select a.consumer_group, a.message_offset, seen.lease_id, free.is_locked
         from %1$s
         cross join lateral (select o.lease_id from lockstep.open_message o where %2$s offset 0) seen
         left join lateral (
@@ -51,12 +53,13 @@ public class JobLockRepository extends PipelineRepository {
     private record Open(Closed message, boolean isLocked) {
     }
 
-    Locks lock(Job.Stored job) {
+    Locks lock(Job.Appended job) {
         long partition = job.partitionId();
+        SqlArray offsets = SqlArray.bigints(job.storedOffsets());
         // an application may keep its ack open for long, and the group's other jobs must not wait behind a locked cursor meanwhile
         Pipeline waiting = new Pipeline();
         waiting.command("savepoint lockstep_probe");
-        waiting.query(AWAIT_ACKS, row -> true, job.offset(), partition);
+        waiting.query(AWAIT_ACKS, row -> true, offsets, partition);
         waiting.command("rollback to savepoint lockstep_probe");
         waiting.command("release savepoint lockstep_probe");
         Rows<CursorKey> before = cursors(waiting, partition);
@@ -65,7 +68,7 @@ public class JobLockRepository extends PipelineRepository {
         Pipeline locking = new Pipeline();
         Rows<CursorRow> cursors = CursorLockRepository.lock(locking, before.list());
         Rows<Open> open = locking.query(LOCK_OPEN, row -> new Open(new Closed(new CursorKey(partition, row.getString("consumer_group")),
-            job.offset(), Columns.uuid(row, "lease_id")), row.getBoolean("is_locked")), job.offset(), partition);
+            row.getLong("message_offset"), Columns.uuid(row, "lease_id")), row.getBoolean("is_locked")), offsets, partition);
         CancellationRepository.lock(locking, partition);
         Rows<CursorKey> after = cursors(locking, partition);
         Rows<Boolean> reserved = locking.query(RESERVED, row -> true, partition);

@@ -1,13 +1,22 @@
 package dev.lockstep.jobs;
 
+import dev.lockstep.browse.DeliveryStatus;
+import dev.lockstep.browse.PartitionViews.LastError;
+import dev.lockstep.bundle.MemberCopyRepository;
 import dev.lockstep.message.CancellationRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.TransactionIds;
+import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.step.Push;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -16,35 +25,65 @@ import org.jspecify.annotations.NullMarked;
 @ApplicationScoped
 public class JobRepository extends PipelineRepository {
 
+    private static final String IS_REPLAY =
+        "s.partition_id + 0 = p.id and hashtext(s.replay_of) = hashtext(p.sought) and s.replay_of = p.sought";
+
     /**
-     * One snapshot has all tables, so a job that moves between them is found. The newest is the one that was pushed last, which does not
-     * change when a delayed message is appended.
+     * The messages and dead letters that have the name, or had it before a replay. The prefix of a copy's own name keeps the search out of
+     * the backlog until the index of replays is built.
+     */
+    private static final String NAMED = """
+        select 'stored' as kind, m.partition_id, m.message_offset, m.message_id, null::timestamptz as due_at,
+            coalesce(m.pushed_at, m.created_at) as pushed_at, m.replay_of is not null or m.only_group is not null as is_replay
+        from ((select * from lockstep.message s where %1$s offset 0)
+              union all
+              (select * from lockstep.message s
+               where %2$s and left(s.transaction_id, 11) collate "C" between 'dlq:' and 'dlq:g' offset 0)) m
+        where m.message_offset >= p.log_start and %3$s
+        union all
+        select 'delayed', d.partition_id, null, d.message_id, d.due_at, coalesce(d.pushed_at, d.due_at), false
+        from (select * from lockstep.delayed_message s where %1$s offset 0) d
+        union all
+        select distinct 'dead', d.partition_id, d.message_offset, d.message_id, null::timestamptz, d.message_created_at,
+            d.replay_of is not null
+        from ((select * from lockstep.dead_letter s
+               where s.partition_id + 0 = p.id and hashtextextended(s.transaction_id, 0) = hashtextextended(p.sought, 0)
+                 and s.transaction_id = p.sought offset 0)
+              union all
+              (select * from lockstep.dead_letter s where %2$s offset 0)) d
+        where d.message_offset < p.log_start or not exists (
+            select from lockstep.message m where m.partition_id = p.id and m.message_offset = d.message_offset offset 0)"""
+        .formatted(TransactionIds.same("s", "p.id", "p.sought"), IS_REPLAY, CancellationRepository.isNotCancelled("m"));
+
+    /**
+     * The newest pushed message and the copies behind it, with a row for each of their dead letters. One snapshot has all tables, so a job
+     * that moves between them is found. The newest is the one that was pushed last, which does not change when a delayed one is appended.
      */
     private static final String FIND = """
-        select q.id as queue_id, p.id as partition_id, j.*, j.due_at <= statement_timestamp() as is_due,
-            exists (select from lockstep.dead_letter d
-                    where d.partition_id = p.id and d.message_offset = j.message_offset and d.message_offset >= 0 offset 0) as is_dead
-        from (select ?::uuid as tenant, ?::text as queue, ?::text as partition, ?::text as transaction_id) a
-        cross join lateral (select id from lockstep.queue where tenant = a.tenant and name = a.queue offset 0) q
-        cross join lateral %s p
-        cross join lateral (
-            select 'stored' as kind, m.message_id, m.message_offset, null::timestamptz as due_at,
-                coalesce(m.pushed_at, m.created_at) as pushed_at
-            from (select * from lockstep.message s where %s offset 0) m
-            where m.message_offset >= p.log_start and %s
-            union all
-            select 'delayed', d.message_id, null, d.due_at, coalesce(d.pushed_at, d.due_at)
-            from (select * from lockstep.delayed_message s where %2$s offset 0) d
-            union all
-            select 'dead', d.message_id, d.message_offset, null, d.message_created_at
-            from (select * from lockstep.dead_letter s
-                  where s.partition_id + 0 = p.id and hashtextextended(s.transaction_id, 0) = hashtextextended(a.transaction_id, 0)
-                    and s.transaction_id = a.transaction_id offset 0) d
-            where d.message_offset < p.log_start or not exists (
-                select from lockstep.message m where m.partition_id = p.id and m.message_offset = d.message_offset offset 0)
-            order by pushed_at desc, message_offset desc, message_id desc
-            limit 1) j""".formatted(Newest.narrow("lockstep.partition", "queue_id, name", "q.id, a.partition", "id", "log_start"),
-            TransactionIds.same("s", "p.id", "a.transaction_id"), CancellationRepository.isNotCancelled("m"));
+        with named as materialized (
+            select p.queue_id, p.partition, p.is_in_order, n.*, c.job_id, n.is_replay or coalesce(c.generation, 0) > 0 as is_copy
+            from (select q.id as queue_id, v.id, v.log_start, a.partition, a.sought, q.ordered or a.partition <> 'Default' as is_in_order
+                  from (select ?::uuid as tenant, ?::text as queue, ?::text as partition, ?::text as sought) a
+                  cross join lateral (select id, ordered from lockstep.queue where tenant = a.tenant and name = a.queue offset 0) q
+                  cross join lateral %s v) p
+            cross join lateral (%s) n
+            left join lateral %s c on true),
+        pushed as materialized (
+            select * from named where not is_copy order by pushed_at desc, message_offset desc, message_id desc limit 1)
+        select j.*, j.due_at <= statement_timestamp() as is_due, case when j.is_copy then j.job_id else j.message_id end as origin,
+            array(select k.consumer_group from lockstep.dead_mark k
+                  where k.partition_id = j.partition_id and k.message_offset = j.message_offset order by 1) as given_up_by,
+            d.consumer_group, d.transaction_id, d.message_created_at, coalesce(d.priority, %d) as priority, d.error, d.retry_count,
+            d.failed_at
+        from (select * from pushed
+              union all
+              select * from named where is_copy and message_offset > all (select message_offset from pushed)) j
+        left join lateral (select * from lockstep.dead_letter
+                           where partition_id = j.partition_id and message_offset = j.message_offset and message_offset >= 0
+                           offset 0) d on true
+        order by j.message_offset, d.consumer_group"""
+        .formatted(Newest.narrow("lockstep.partition", "queue_id, name", "q.id, a.partition", "id", "log_start"), NAMED,
+            MemberCopyRepository.rowOf("n"), Push.DEFAULT_PRIORITY);
 
     private static final String LAST_IN_INTAKE = """
         select i.queue_id, i.id
@@ -64,17 +103,41 @@ public class JobRepository extends PipelineRepository {
     }
 
     Job find(JobName name) {
-        return select(FIND, JobRepository::job, name.tenant(), name.queue(), name.partition(), name.transactionId()).first()
-            .orElseGet(Job.Absent::new);
+        Map<Long, JobMessage> messages = new LinkedHashMap<>();
+        Job job = select(FIND, row -> {
+            collect(row, messages);
+            return place(row);
+        }, name.tenant(), name.queue(), name.partition(), name.transactionId()).first().orElseGet(Job.Absent::new);
+        return job instanceof Job.Appended at
+            ? new Job.Appended(at.queueId(), at.partitionId(), JobMessage.ofNewestJob(List.copyOf(messages.values()))) : job;
     }
 
-    private static Job job(ResultSet row) throws SQLException {
-        return switch (row.getString("kind")) {
-            case "stored" -> new Job.Stored(row.getLong("queue_id"), row.getLong("partition_id"), row.getLong("message_offset"),
-                row.getBoolean("is_dead"));
-            case "delayed" -> new Job.Delayed(Columns.uuid(row, "message_id"), Columns.instant(row, "due_at"), row.getBoolean("is_due"));
-            default -> new Job.DeadLetter();
-        };
+    /** Where the job is, without its messages. */
+    private static Job place(ResultSet row) throws SQLException {
+        if (row.getString("kind").equals("delayed")) {
+            return new Job.Delayed(Columns.uuid(row, "message_id"), Columns.instant(row, "due_at"), row.getBoolean("is_due"));
+        }
+        return row.getLong("message_offset") < 0 ? new Job.DeadLetter()
+            : new Job.Appended(row.getLong("queue_id"), row.getLong("partition_id"), List.of());
+    }
+
+    private static void collect(ResultSet row, Map<Long, JobMessage> messages) throws SQLException {
+        JobMessage read = new JobMessage(row.getLong("message_offset"), Columns.uuid(row, "message_id"), Columns.uuid(row, "origin"),
+            row.getBoolean("is_copy"), row.getString("kind").equals("stored"), Columns.texts(row, "given_up_by"), new ArrayList<>());
+        JobMessage message = messages.computeIfAbsent(read.offset(), any -> read);
+        if (row.getString("consumer_group") != null) {
+            message.letters().add(letter(row));
+        }
+    }
+
+    private static DeliveryStatus letter(ResultSet row) throws SQLException {
+        long offset = row.getLong("message_offset");
+        LastError error = new LastError(row.getString("error"), offset, row.getLong("retry_count") + 1,
+            WireTime.micros(Columns.instant(row, "failed_at")), null);
+        return new DeliveryStatus(row.getString("consumer_group"), DeliveryStatus.State.DEAD, row.getString("partition_id"),
+            row.getString("partition"), offset, row.getString("transaction_id"),
+            WireTime.micros(Columns.instant(row, "message_created_at")), row.getInt("priority"), 0, null, null, error, false,
+            row.getBoolean("is_in_order"), false, false, null);
     }
 
     /** Empty if the intake has no push to the job's queue. */

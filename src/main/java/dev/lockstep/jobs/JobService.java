@@ -8,6 +8,7 @@ import dev.lockstep.cursor.CursorState;
 import dev.lockstep.cursor.CursorWriteRepository;
 import dev.lockstep.cursor.CursorWrites.Move;
 import dev.lockstep.cursor.OpenMessageWriteRepository;
+import dev.lockstep.jobs.JobDecision.CursorChange;
 import dev.lockstep.jobs.JobLockRepository.Locks;
 import dev.lockstep.message.CancellationRepository;
 import dev.lockstep.platform.database.ConcurrentChangeException;
@@ -16,11 +17,13 @@ import dev.lockstep.platform.upgrade.OlderFormat;
 import dev.lockstep.platform.upgrade.OlderNodes;
 import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.platform.wake.PartitionsReady;
+import dev.lockstep.retention.RemovedMessageRepository;
 import dev.lockstep.step.Cancellation;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -54,8 +57,8 @@ public class JobService {
      */
     public Cancellation cancel(JobName name) {
         JobDecision seen = read(name);
-        if (seen.job() instanceof Job.Stored stored && !seen.isOver()) {
-            return cancel(name, stored);
+        if (seen.job() instanceof Job.Appended appended && !seen.isOver()) {
+            return cancel(name, appended);
         }
         if (seen.job() instanceof Job.Delayed delayed && !delays.cancel(name.tenant(), name.queue(), delayed.messageId())) {
             throw changed();
@@ -63,7 +66,7 @@ public class JobService {
         return seen.outcome();
     }
 
-    private Cancellation cancel(JobName name, Job.Stored job) {
+    private Cancellation cancel(JobName name, Job.Appended job) {
         Locks locks = locking.lock(job);
         JobDecision decision = read(name);
         if (decision.outcome() != Cancellation.CANCELLED) {
@@ -75,23 +78,30 @@ public class JobService {
         olderNodes.requireNone(OlderFormat.SIX, "the cancellation of a job that is not delayed");
         Pipeline writing = new Pipeline();
         for (CursorRow cursor : locks.cursors()) {
-            decision.standings().stream().filter(standing -> standing.consumerGroup().equals(cursor.key().group()))
-                .forEach(standing -> free(writing, cursor, standing));
+            free(writing, cursor, decision.deliveries().stream().filter(one -> one.consumerGroup().equals(cursor.key().group())).toList());
         }
         OpenMessageWriteRepository.close(writing, locks.open());
-        CancellationRepository.cancel(writing, job.partitionId(), job.offset());
+        job.storedOffsets().forEach(offset -> CancellationRepository.cancel(writing, job.partitionId(), offset));
+        if (!job.hasOriginal()) {
+            RemovedMessageRepository.free(writing, job.partitionId(), name.transactionId());
+        }
         jobs.run(writing);
         afterCommit.fire(List.of(new PartitionsReady(name.tenant(), name.queue(), job.queueId(), null, List.of(job.partitionId()))));
         return Cancellation.CANCELLED;
     }
 
-    private static void free(Pipeline writing, CursorRow cursor, DeliveryStatus standing) {
+    private static void free(Pipeline writing, CursorRow cursor, List<DeliveryStatus> deliveries) {
         CursorState state = cursor.state();
-        switch (JobDecision.change(standing, state)) {
-            case PASS -> CursorWriteRepository.move(writing, List.of(Move.to(cursor.key(), standing.offset(), 0)));
+        CursorChange change = deliveries.stream().map(one -> JobDecision.change(one, state)).min(Comparator.naturalOrder())
+            .orElse(CursorChange.NONE);
+        List<Long> causes = deliveries.stream().filter(one -> JobDecision.change(one, state) == change).map(DeliveryStatus::offset)
+            .toList();
+        switch (change) {
+            case PASS -> CursorWriteRepository.move(writing, List.of(Move.to(cursor.key(), causes.get(0), 0)));
             case FORGIVE -> CursorWriteRepository.move(writing, List.of(Move.to(cursor.key(), state.committed(), 0)));
             case END_LEASE ->
                 CursorWriteRepository.settle(writing, Map.of(cursor.key(), state.released(state.committed(), state.retriesUsed())));
+            case END_OWN_DELAY -> causes.forEach(offset -> CursorWriteRepository.endDelay(writing, cursor.key(), offset));
             case NONE -> { }
         }
     }
@@ -99,14 +109,14 @@ public class JobService {
     /** The standings have a snapshot of their own, so they count only if the job is the same before and after it. */
     private JobDecision read(JobName name) {
         Job job = jobs.find(name);
-        while (job instanceof Job.Stored stored) {
-            List<DeliveryStatus> ofGroups = standings.ofMessageInAllGroups(stored.partitionId(), stored.offset());
+        while (job instanceof Job.Appended appended) {
+            List<DeliveryStatus> ofGroups = standings.ofMessagesInAllGroups(appended.partitionId(), appended.storedOffsets());
             job = jobs.find(name);
-            if (job.equals(stored)) {
-                return new JobDecision(job, ofGroups);
+            if (job.equals(appended)) {
+                return JobDecision.of(job, ofGroups);
             }
         }
-        return new JobDecision(job, List.of());
+        return JobDecision.of(job, List.of());
     }
 
     private static ConcurrentChangeException changed() {

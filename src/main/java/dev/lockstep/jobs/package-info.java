@@ -1,5 +1,6 @@
 /**
- * The status of a job, and its cancellation. A job is a message, named by its queue, its partition and its transactionId. Owns no table.
+ * The status of a job, and its cancellation. A job is a message, named by its queue, its partition and its transactionId, with its
+ * replays in that partition. Owns no table.
  *
  * <p>A cancellation and a delivery never both succeed. A delivery locks its cursor, and the first delivery of a group locks the partition
  * against removal while it creates the cursor. A cancellation takes all these locks, and only then reads what the groups have done.

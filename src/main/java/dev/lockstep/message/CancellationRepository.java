@@ -2,6 +2,7 @@ package dev.lockstep.message;
 
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.TransactionIds;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -22,6 +23,15 @@ public final class CancellationRepository {
         set only_group = '', expires_at = null
         from (select ctid as place from lockstep.message where partition_id = ? and message_offset = ? offset 0) found
         where m.ctid = found.place""";
+
+    private static final String CANCEL_PURGED = """
+        update lockstep.message m
+        set only_group = ''
+        from (select ?::bigint as id, ?::text as transaction_id) a
+        cross join lateral %s p
+        cross join lateral (select s.ctid as place, s.message_offset from lockstep.message s where %s offset 0) found
+        where m.ctid = found.place and found.message_offset < p.log_start"""
+        .formatted(Newest.narrow("lockstep.partition", "id", "a.id", "log_start"), TransactionIds.same("s", "a.id", "a.transaction_id"));
 
     private static final String MARK = """
         update lockstep.partition p
@@ -46,5 +56,10 @@ public final class CancellationRepository {
     public static void cancel(Pipeline pipeline, long partitionId, long offset) {
         pipeline.update(CANCEL, partitionId, offset);
         pipeline.update(MARK, partitionId, offset + 1);
+    }
+
+    /** Adds the statement that hides purged messages from deduplication, which sees them until their rows are deleted. */
+    public static void cancelPurged(Pipeline pipeline, long partitionId, String transactionId) {
+        pipeline.update(CANCEL_PURGED, partitionId, transactionId);
     }
 }

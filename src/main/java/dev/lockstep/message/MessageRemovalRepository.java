@@ -40,8 +40,9 @@ public class MessageRemovalRepository extends PipelineRepository {
         where %s and m.message_offset = gone.message_offset"""
         .formatted(Planner.lookUp("m.partition_id", "gone.partition_id"));
 
-    /** Adds the statement that deletes a range of messages of each partition. */
+    /** Adds the statements that delete a range of messages of each partition, with their marks. */
     public static Rows<Void> delete(Pipeline pipeline, SqlArray partitionIds, SqlArray from, SqlArray until) {
+        DeadMarkRepository.delete(pipeline, partitionIds, from, until);
         return pipeline.update(DELETE, partitionIds, from, until);
     }
 

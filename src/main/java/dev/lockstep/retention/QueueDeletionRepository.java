@@ -7,6 +7,7 @@ import dev.lockstep.cursor.CursorWriteRepository;
 import dev.lockstep.group.GrouplessRepository;
 import dev.lockstep.intake.IntakeRepository;
 import dev.lockstep.message.BufferedMessageRepository;
+import dev.lockstep.message.DeadMarkRepository;
 import dev.lockstep.message.DelayedMessageRepository;
 import dev.lockstep.message.MessageRemovalRepository;
 import dev.lockstep.platform.database.ConcurrentChangeException;
@@ -189,8 +190,9 @@ public class QueueDeletionRepository extends PipelineRepository {
         Pipeline pipeline = new Pipeline();
         Rows<Void> deleted = MessageRemovalRepository.deleteSome(pipeline, ids, most);
         Rows<Void> removed = pipeline.update(DELETE_REMOVED_MESSAGES, ids, most);
+        Rows<Void> marks = DeadMarkRepository.deleteSome(pipeline, ids, most);
         run(pipeline);
-        if (deleted.count() < most && removed.count() < most) {
+        if (deleted.count() < most && removed.count() < most && marks.count() < most) {
             Pipeline rest = new Pipeline();
             CursorWriteRepository.deleteOfPartitions(rest, ids);
             StreamRepository.deleteOfPartitions(rest, ids);

@@ -1,5 +1,6 @@
 package dev.lockstep.retention;
 
+import dev.lockstep.message.CancellationRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
@@ -7,6 +8,7 @@ import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Planner;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.platform.database.TransactionIds;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.DELETE;
 import java.time.Instant;
@@ -82,6 +84,14 @@ public class RemovedMessageRepository extends PipelineRepository {
         where %s and r.message_offset = a.message_offset"""
         .formatted(Planner.lookUp("r.partition_id", "a.partition_id"));
 
+    /** Waits for the job that moves the ids of purged messages here. */
+    private static final String LOCK_PURGED = "select from lockstep.purged_range where partition_id = ? for update";
+
+    private static final String FREE = """
+        delete from lockstep.removed_message r
+        using (select ?::bigint as partition_id, ?::text as transaction_id) a
+        where %s""".formatted(TransactionIds.same("r", "a.partition_id", "a.transaction_id"));
+
     private record Due(long partitionId, long offset, Instant endsAt, boolean hasEnded) {
     }
 
@@ -94,6 +104,13 @@ public class RemovedMessageRepository extends PipelineRepository {
     /** The same for a range of each partition. */
     void keep(Pipeline pipeline, SqlArray partitionIds, SqlArray from, SqlArray until) {
         pipeline.update(KEEP, partitionIds, from, until);
+    }
+
+    /** Adds the statements after which no removed or purged message of a locked partition makes a push of this id a duplicate. */
+    public static void free(Pipeline pipeline, long partitionId, String transactionId) {
+        pipeline.query(LOCK_PURGED, row -> true, partitionId);
+        CancellationRepository.cancelPurged(pipeline, partitionId, transactionId);
+        pipeline.update(FREE, partitionId, transactionId);
     }
 
     /** Deletes some ids whose window has ended, and returns whether there may be more. */

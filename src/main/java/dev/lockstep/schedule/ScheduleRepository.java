@@ -37,7 +37,7 @@ public class ScheduleRepository extends PipelineRepository {
 
     /**
      * Whether the group of {@code a} has not settled its message. Those that are older than the start of a new group are not for it. A partition or a
-     * message that is gone holds up nothing.
+     * message that is gone holds up nothing, nor does one that was cancelled or is for another group.
      */
     private static final String IS_UNSETTLED = """
         exists (select from lockstep.buffered_message b
@@ -46,7 +46,8 @@ public class ScheduleRepository extends PipelineRepository {
                 cross join lateral %s p
                 join lockstep.message m on %s
                 left join lateral %s c on true
-                where q.tenant = a.tenant and q.name = a.queue and case when c.committed is null
+                where q.tenant = a.tenant and q.name = a.queue and m.message_offset >= p.log_start
+                  and coalesce(m.only_group, a.consumer_group) = a.consumer_group and case when c.committed is null
                     then not exists (select from lockstep.consumer_group g
                         where g.queue_id = q.id and g.name = a.consumer_group and g.start_at > m.created_at)
                     else not %s end)""".formatted(Newest.of("lockstep.partition", "queue_id, name", "q.id, a.partition"),

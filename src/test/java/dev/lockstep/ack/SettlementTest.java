@@ -36,7 +36,8 @@ class SettlementTest {
 
     /**
      * @param lease what happens to the lease: {@code kept} (the attempt continues at the first remaining message), {@code whole}
-     *     (released because the batch is settled, and remembered) or {@code back} (released before the end of the batch)
+     *     (released because the batch is settled, and remembered), {@code back} (released before the end of the batch) or {@code failed}
+     *     (the same, and the attempt continues)
      */
     private static void row(String acks, RetryPolicy policy, long used, long committed, String lease, long usedAfter, String deadLettered) {
         CursorState before = leased(LEASE, -1, 4);
@@ -46,6 +47,7 @@ class SettlementTest {
             case "kept" -> new CursorState(committed, before.lease(), EARLIER, usedAfter, committed + 1, 2, "kept", 101 + committed);
             case "whole" -> new CursorState(committed, null, new Released(LEASE.token(), 0, 4), usedAfter, 0L, 2, "kept", 101 + committed);
             case "back" -> new CursorState(committed, null, EARLIER, usedAfter, 0L, 2, "kept", 101 + committed);
+            case "failed" -> new CursorState(committed, null, EARLIER, usedAfter, committed + 1, 2, "kept", 101 + committed);
             default -> throw new IllegalArgumentException(lease);
         };
         assertEquals(expected, after.cursor());
@@ -74,8 +76,8 @@ class SettlementTest {
     @ParameterizedTest
     @CsvSource({"0f,-1", "1f,-1", "4f,-1", "0c 1f,0", "0c 1f 2c,0", "1c 3f 4c,1", "0c 1c 2c 3c 4f,3", "2f 4c,-1"})
     void aFailureReleasesTheMessagesFromItsOffset(String acks, long committed) {
-        row(acks, new RetryPolicy(3, true, null), 0, committed, "back", 1, null);
-        row(acks, DROPPING, 2, committed, "back", 3, null);
+        row(acks, new RetryPolicy(3, true, null), 0, committed, "failed", 1, null);
+        row(acks, DROPPING, 2, committed, "failed", 3, null);
     }
 
     @ParameterizedTest
@@ -128,8 +130,8 @@ class SettlementTest {
     @ParameterizedTest
     @CsvSource({"0d,0,back,0,0", "2d,2,back,0,2", "0c 2d,2,back,0,2", "4d,4,whole,0,4", "0d 1c,1,back,0,0", "0d 2c,2,back,0,0",
         "0d 4c,4,whole,0,0",
-        "0d 1d 2d 3d 4d,4,whole,0,0 1 2 3 4", "0d 2d,0,back,0,0", "0d 1f,0,back,2,0", "0d 1c 2f 3c,1,back,2,0", "0d 2f 3c,1,back,2,0",
-        "0d 1f 2d,0,back,2,0", "0d 1r,0,back,0,0", "0d 3r 4c,2,back,0,0", "1d 3f,1,back,0,1"})
+        "0d 1d 2d 3d 4d,4,whole,0,0 1 2 3 4", "0d 2d,0,back,0,0", "0d 1f,0,failed,2,0", "0d 1c 2f 3c,1,failed,2,0", "0d 2f 3c,1,failed,2,0",
+        "0d 1f 2d,0,failed,2,0", "0d 1r,0,back,0,0", "0d 3r 4c,2,back,0,0", "1d 3f,1,back,0,1"})
     void aDlqIsDeadLetteredAndSettlesTheNamedMessagesAbove(String acks, long committed, String lease, long usedAfter, String deadLettered) {
         row(acks, new RetryPolicy(3, true, null), 2, committed, lease, usedAfter, deadLettered);
         row(acks, DROPPING, 2, committed, lease, usedAfter, deadLettered);
@@ -159,6 +161,11 @@ class SettlementTest {
     }
 
     @Test
+    void namesTheMessagesThatItDrops() {
+        assertEquals(List.of(0L, 3L), settle(leased(LEASE, -1, 4), "0f 1d 2c 3f", new RetryPolicy(0, false, null)).dropped());
+    }
+
+    @Test
     void aSettledMessageIsNotCountedTwice() {
         CursorState part = settle(leased(LEASE, -1, 4), "1c", DeliverySamples.POLICY).cursor();
         Settlement failed = settle(part, "3f", new RetryPolicy(0, true, null));
@@ -172,6 +179,14 @@ class SettlementTest {
         assertEquals(2, twice.attemptCount());
         CursorState given = settle(settle(twice, "0c", DeliverySamples.POLICY).cursor(), "1r", DeliverySamples.POLICY).cursor();
         assertEquals(3, claimed(given, LEASE, 4, NOW).attemptCount());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0c 1f", "0c 2f", "0d 1f", "1f"})
+    void aMessageThatFailsBehindSettledOnesKeepsItsAttempts(String acks) {
+        CursorState given = settle(leased(LEASE, -1, 4), acks, DeliverySamples.POLICY).cursor();
+
+        assertEquals(2, claimed(given, LEASE, 4, NOW).attemptCount());
     }
 
     @Test

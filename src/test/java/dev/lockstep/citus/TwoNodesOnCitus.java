@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.citus.MoveRaces.Pair;
 import dev.lockstep.documents.ExampleCalls;
 import dev.lockstep.http.HttpCases;
+import dev.lockstep.jobs.TestJobs;
 import dev.lockstep.platform.database.OldCell;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.CitusCluster;
@@ -44,6 +45,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two nodes with default settings, whose cell is distributed while they run. Only the profile {@code citus} runs this. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -176,6 +179,18 @@ class TwoNodesOnCitus {
 
         configure(queue, Map.of("ordered", false, "delayedProcessing", 0));
         assertEquals(1, Broker.messages(first.pop(queue, "batch=1&wait=true")).size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aJobWhoseLeaseHasExpiredIsCancelled(boolean ordered) {
+        TestJobs jobs = TestJobs.create(first, ordered).push("a", "b");
+        jobs.pop();
+        assertEquals("running", jobs.cancel("a"));
+        jobs.expireLeases(cluster.database());
+
+        assertEquals("cancelled", jobs.cancel("a"));
+        assertEquals("b", jobs.pop().get("data").asText());
     }
 
     private void configure(String queue, Map<String, Object> options) {

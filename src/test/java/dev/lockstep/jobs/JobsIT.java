@@ -1,5 +1,6 @@
 package dev.lockstep.jobs;
 
+import static dev.lockstep.jobs.TestJobs.PARTITION;
 import static dev.lockstep.jobs.TestJobs.names;
 import static dev.lockstep.jobs.TestJobs.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -7,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.group.AtWork;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Http.Response;
@@ -36,8 +38,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JobsIT {
     private static final ConditionFactory SOON = Awaitility.await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(20));
     private static final Map<String, Object> FOR_AN_HOUR = Map.of("delayMs", 3_600_000);
-    private static final String PARTITION = "(select p.id from lockstep.partition p join lockstep.queue q on q.id = p.queue_id "
-        + "where q.name = ?)";
 
     private final Broker broker = Broker.ofTestServer();
     private final Http http = broker.http();
@@ -46,12 +46,6 @@ class JobsIT {
     @Deployment
     static WebArchive war() {
         return LockstepArchive.with();
-    }
-
-    private void expireLeases(TestJobs jobs) {
-        database.execute("update lockstep.cursor set lease_until = case when lease_id is not null then now() end, "
-            + "next_due = least(next_due, now()) where partition_id = " + PARTITION, jobs.queue());
-        database.execute("update lockstep.open_message set due_at = now() where partition_id = " + PARTITION, jobs.queue());
     }
 
     private void awaitWaitingForLocks(int calls) {
@@ -88,7 +82,7 @@ class JobsIT {
     void anAckOfAnExpiredLeaseIsRefusedAfterTheCancellation(boolean ordered, String name) {
         TestJobs jobs = TestJobs.create(broker, ordered).push("a", "b");
         JsonNode message = jobs.pop("g", "batch=2").get(name.equals("a") ? 0 : 1);
-        expireLeases(jobs);
+        jobs.expireLeases(database);
 
         assertEquals("cancelled", jobs.cancel(name));
 
@@ -150,11 +144,48 @@ class JobsIT {
         assertEquals("retrying", jobs.state("b"));
     }
 
-    @Test
-    void theBackOffOfABatchEndsWithTheJobThatFailed() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCancelledRunHoldsNoScheduleUp(boolean ordered) {
+        TestJobs jobs = TestJobs.create(broker, ordered);
+        String schedule = "/api/v1/schedules/" + jobs.queue();
+        String runs = "select transaction_id from lockstep.message where partition_id = " + PARTITION;
+        ok(http.put(schedule, Map.of("queue", jobs.queue(), "everySeconds", 1, "overlap", false, "payload", 1)));
+        try {
+            String first = SOON.until(() -> database.texts(runs, jobs.queue()), all -> !all.isEmpty()).get(0);
+            assertEquals("cancelled", jobs.cancel(first));
+            SOON.until(() -> database.texts(runs, jobs.queue()).size() == 2);
+        } finally {
+            http.delete(schedule);
+        }
+    }
+
+    /** A worker of Citus stays in a subtransaction after a savepoint was rolled back and released. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyTheLockOfAnotherTransactionKeepsAnExpiredLeaseAtWork(boolean hasSavepoint) {
+        TestJobs jobs = TestJobs.create(broker, true).push("a");
+        jobs.pop();
+        jobs.expireLeases(database);
+        String cursor = "from lockstep.cursor c where partition_id = " + PARTITION;
+        try (SqlSession own = SqlSession.open()) {
+            if (hasSavepoint) {
+                own.run("savepoint probe");
+            }
+            own.run("select " + cursor + " for no key update", jobs.queue());
+
+            assertEquals("running", jobs.state("a"));
+            assertEquals(SqlSession.OK,
+                own.attempt("select 1 / count(*) " + cursor + " and not " + AtWork.cursor("c", "clock_timestamp()"), jobs.queue()));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"failed", "retry"})
+    void theBackOffOfABatchEndsWithTheJobThatAskedForIt(String status) {
         TestJobs jobs = TestJobs.create(broker, true).push("a", "b", "c");
         List<JsonNode> batch = jobs.pop("g", "batch=3");
-        assertTrue(jobs.ack(batch.get(1), "failed", FOR_AN_HOUR));
+        assertTrue(jobs.ack(batch.get(1), status, FOR_AN_HOUR));
 
         assertEquals("cancelled", jobs.cancel("c"));
         assertEquals(List.of(), jobs.pop("g", "batch=3"));

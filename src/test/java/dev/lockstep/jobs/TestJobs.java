@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http.Response;
+import dev.lockstep.testing.TestDatabase;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 
 /** A new queue whose jobs have their names as payloads. */
 public record TestJobs(Broker broker, String queue) {
+    static final String PARTITION = "(select p.id from lockstep.partition p join lockstep.queue q on q.id = p.queue_id where q.name = ?)";
 
     public static TestJobs create(Broker broker, boolean ordered) {
         return new TestJobs(broker, Broker.unique("jobs")).configure("ordered", ordered);
@@ -66,6 +68,13 @@ public record TestJobs(Broker broker, String queue) {
     /** Waits for the next message of the group {@code g}. */
     public JsonNode pop() {
         return pop("g", "batch=1&wait=true&timeout=30000").get(0);
+    }
+
+    public void expireLeases(TestDatabase database) {
+        database.execute("update lockstep.cursor set lease_until = '2000-01-01' where lease_id is not null and partition_id = " + PARTITION,
+            queue);
+        database.execute("update lockstep.cursor set next_due = '2000-01-01' where partition_id = " + PARTITION, queue);
+        database.execute("update lockstep.open_message set due_at = now() where partition_id = " + PARTITION, queue);
     }
 
     /** Returns whether the ack was accepted. */

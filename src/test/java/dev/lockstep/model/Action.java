@@ -46,7 +46,8 @@ enum Action {
     BESIDE(6, Action::beside),
     JOB_STATUS(5, JobSender::status),
     CANCEL(6, JobSender::cancel),
-    REPLAY(4, Action::replay),
+    REPLAY(6, Action::replay),
+    REMOVE_LETTER(3, Action::removeLetter),
     BACKOFF(2, Action::backoff),
     RETRY_LIMIT(1, Action::retryLimit),
     MAX_DELIVERIES(2, Action::maxDeliveries),
@@ -214,6 +215,21 @@ enum Action {
         history.log("replay %s%s -> %s@%s", letter.place(), onlyFailedGroup ? " for its group" : "", id, answer.at("/replayedAs/offset"));
         require(answer.path("result").asText().equals("moved"), "the replay answers %s", answer);
         history.tell(model -> model.replay(letter.place(), onlyFailedGroup, id));
+        JobSender.statusOfFailed(history);
+    }
+
+    /** Deletes a dead letter, or moves it to another queue. */
+    private static void removeLetter(History history) {
+        if (history.letters.isEmpty()) {
+            return;
+        }
+        Letters.Seen letter = history.dice.among(history.letters);
+        boolean moves = history.dice.percent(30);
+        history.log("%s the dead letter %s", moves ? "move" : "delete", letter.place());
+        ok(moves ? history.queue.post("dlq/" + letter.id() + "/replay", Map.of("queue", history.queue.parked))
+            : history.queue.post("dlq/delete", Map.of("queue", history.queue.name, "ids", List.of(letter.id()))));
+        history.tell(model -> model.letters.remove(letter.place()));
+        JobSender.statusOfFailed(history);
     }
 
     private static void backoff(History history) {

@@ -178,9 +178,11 @@ final class History {
             model.readers().forEach(reader -> require(reader.open.isEmpty(), "messages are lost: %s", reader));
             model.letters.requireAllFiled();
         });
+        JobSender.statusOfFailed(this);
         waiter.drain();
         pass(1);
         retain(30, true);
+        JobSender.statusOfFailed(this);
     }
 
     void pass(int hours) {

@@ -14,30 +14,19 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The status of a job, and what its cancellation does. */
+/** The status of a job, and what its cancellation does. A job is all messages with one number: a push and its replays. */
 final class JobRules {
     /** The first state that a group has is that of the job. A group that does not count has none. */
-    private static final List<String> STATES = List.of("running", "retrying", "waiting", "settled", "none");
+    private static final List<String> STATES = List.of("dead", "running", "retrying", "waiting", "settled", "none");
 
     private final Model queue;
     /** Partition and offset of the stored messages that were cancelled. */
     private final Set<String> cancelled = new TreeSet<>();
-    /** For a replay, the number of the last push before it. */
-    private final Map<String, Integer> replayedAfter = new HashMap<>();
     /** By partition, the id that the last cancellation has freed. */
     private final Map<String, String> freed = new HashMap<>();
-    private int lastPush;
 
     JobRules(Model queue) {
         this.queue = queue;
-    }
-
-    void pushed(Message message) {
-        lastPush = message.number();
-    }
-
-    void replayed(Message stored) {
-        replayedAfter.put(place(stored), lastPush);
     }
 
     boolean isCancelled(Message message) {
@@ -56,44 +45,65 @@ final class JobRules {
         return message.partition() + "/" + message.offset();
     }
 
-    /** A dead letter does not keep the instant of its push, so nothing says whether it is newer than another message with its id. */
+    /** Only a stored push keeps its instant. Without that, nothing says which of several jobs with one name is the newest. */
     boolean isUnambiguous(String partition, String id) {
         List<Message> named = named(partition, id).toList();
-        return named.size() < 2 || named.stream().allMatch(message -> queue.delayed.contains(message) || isStored(message));
+        List<Message> job = newest(partition, id);
+        return job.size() == named.size() || !job.get(0).isReplay()
+            && named.stream().allMatch(message -> message.isReplay() || queue.delayed.contains(message) || isStored(message));
     }
 
     private Stream<Message> named(String partition, String id) {
         Stream<Message> removed = queue.groups.stream().flatMap(queue.letters::filed).filter(message -> !isStored(message)).distinct();
-        return Stream.of(queue.partitions.get(partition).stored.values().stream(), queue.delayed.stream(), removed).flatMap(some -> some)
-            .filter(message -> message.partition().equals(partition) && message.id().equals(id) && !isCancelled(message));
+        Stream<Message> stored = queue.partitions.get(partition).stored.values().stream().filter(message -> !isCancelled(message));
+        return Stream.of(stored, queue.delayed.stream(), removed).flatMap(some -> some)
+            .filter(message -> message.partition().equals(partition) && (message.id().equals(id) || message.firstId().equals(id)));
     }
 
-    private Optional<Message> newest(String partition, String id) {
-        return named(partition, id).max(Comparator.<Message>comparingInt(one -> replayedAfter.getOrDefault(place(one), one.number()))
-            .thenComparing(Message::isReplay).thenComparingLong(Message::offset));
+    /** The messages of the newest job, oldest first. */
+    private List<Message> newest(String partition, String id) {
+        int number = named(partition, id).mapToInt(Message::number).max().orElse(0);
+        return named(partition, id).filter(one -> one.number() == number).sorted(Comparator.comparingLong(Message::offset)).toList();
     }
 
     private boolean isStored(Message message) {
         return queue.partitions.get(message.partition()).stored.containsKey(message.offset());
     }
 
-    private boolean isDead(Message message) {
-        return queue.groups.stream().anyMatch(group -> queue.letters.isFiled(Place.of(group, message)));
+    private Stream<Reader> readers(String partition) {
+        return queue.partitions.get(partition).readers.values().stream();
     }
 
-    private List<Reader> readers(Message message) {
-        return isStored(message) ? List.copyOf(queue.partitions.get(message.partition()).readers.values()) : List.of();
+    /** The states that a job may have in one group: those of the newest message that the group gets. */
+    private Set<String> states(Reader reader, List<Message> job) {
+        Set<String> states = Set.of("none");
+        for (Message message : job) {
+            Set<String> newer = new HashSet<>(states(reader, message));
+            if (newer.remove("none")) {
+                newer.addAll(states);
+            }
+            states = newer;
+        }
+        return states;
     }
 
     /** The states that a message may have in one group. */
     private Set<String> states(Reader reader, Message message) {
+        Place place = Place.of(reader.group, message);
+        if (queue.letters.isFiled(place) || isStored(message) && queue.letters.isGivenUp(place)) {
+            return Set.of("dead");
+        }
         Task task = reader.open.get(message.offset());
         if (task == null) {
-            if (!message.groups().contains(reader.group) || reader.missed.contains(message.offset())) {
+            if (!isStored(message) || !message.groups().contains(reader.group) || reader.missed.contains(message.offset())) {
                 return Set.of("none");
             }
             // an expired message waits until a pop comes to it
-            return reader.unfiled().anyMatch(message::equals) ? Set.of("retrying", "waiting", "settled", "none") : Set.of("settled");
+            if (queue.letters.isOwed(place)) {
+                return Set.of("dead", "retrying", "waiting", "none");
+            }
+            return reader.unfiled().anyMatch(message::equals) ? Set.of("dead", "retrying", "waiting", "settled", "none")
+                : Set.of("settled");
         }
         if (reader.isLeased(task)) {
             return Set.of("running");
@@ -109,22 +119,22 @@ final class JobRules {
     }
 
     void status(String partition, String id, String state) {
-        Set<String> allowed = newest(partition, id).map(this::states).orElse(Set.of("absent"));
+        Set<String> allowed = states(newest(partition, id));
         require(allowed.contains(state), "%s is %s, and not one of %s", id, state, allowed);
     }
 
-    private Set<String> states(Message message) {
-        if (queue.delayed.contains(message)) {
+    private Set<String> states(List<Message> job) {
+        if (job.isEmpty()) {
+            return Set.of("absent");
+        }
+        if (queue.delayed.containsAll(job)) {
             return Set.of("delayed");
         }
-        if (isDead(message)) {
-            return Set.of("dead");
-        }
         Set<String> firsts = Set.of("none");
-        for (Reader reader : readers(message)) {
+        for (Reader reader : readers(job.get(0).partition()).toList()) {
             Set<String> next = new HashSet<>();
             for (String first : firsts) {
-                states(reader, message).forEach(own -> next.add(STATES.get(Math.min(STATES.indexOf(first), STATES.indexOf(own)))));
+                states(reader, job).forEach(own -> next.add(STATES.get(Math.min(STATES.indexOf(first), STATES.indexOf(own)))));
             }
             firsts = next;
         }
@@ -133,29 +143,33 @@ final class JobRules {
 
     /** @param consumerRuns whether a consumer may have prefetched any message, or still be settling it */
     void cancel(String partition, String id, String outcome, boolean consumerRuns) {
-        Optional<Message> found = newest(partition, id);
-        require(found.isEmpty() == outcome.equals("absent"), "the cancellation of %s is %s", found, outcome);
-        if (found.isEmpty()) {
+        List<Message> job = newest(partition, id);
+        require(job.isEmpty() == outcome.equals("absent"), "the cancellation of %s is %s", job, outcome);
+        if (job.isEmpty()) {
             return;
         }
-        Message message = found.get();
-        List<Set<String>> states = readers(message).stream().map(reader -> states(reader, message)).toList();
-        boolean runs = states.contains(Set.of("running"));
+        List<Set<String>> states = readers(partition).map(reader -> states(reader, job)).toList();
+        boolean runs = readers(partition).anyMatch(reader -> job.stream().anyMatch(message -> reader.isLeased(message.offset())));
+        Set<String> finished = Set.of("dead", "settled");
         boolean isAllowed = switch (outcome) {
-            case "running" -> runs || consumerRuns && isStored(message);
-            case "finished" -> !runs && (isDead(message) || states.stream().anyMatch(some -> some.contains("settled")));
-            default -> outcome.equals("cancelled") && !runs && !isDead(message) && !states.contains(Set.of("settled"));
+            case "running" -> runs || consumerRuns && job.stream().anyMatch(this::isStored);
+            case "finished" -> !runs && states.stream().flatMap(Set::stream).anyMatch(finished::contains);
+            default -> outcome.equals("cancelled") && !runs && states.stream().noneMatch(finished::containsAll);
         };
-        require(isAllowed, "the cancellation of %s is %s, but its groups have %s", message, outcome, states);
+        require(isAllowed, "the cancellation of %s is %s, but its groups have %s", job, outcome, states);
         if (outcome.equals("cancelled")) {
-            remove(message);
+            List<Message> left = job.stream().filter(message -> isStored(message) || queue.delayed.contains(message)).toList();
+            if (left.stream().allMatch(Message::isReplay)) {
+                queue.partitions.get(partition).originals.remove(id);
+            }
+            left.forEach(this::remove);
+            freed.put(partition, id);
         }
     }
 
     private void remove(Message message) {
         Model.Partition partition = queue.partitions.get(message.partition());
         partition.ids.remove(message.id());
-        freed.put(message.partition(), message.id());
         if (queue.delayed.remove(message)) {
             return;
         }

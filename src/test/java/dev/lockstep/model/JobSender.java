@@ -4,6 +4,7 @@ import static dev.lockstep.model.ServedQueue.fields;
 import static dev.lockstep.model.ServedQueue.ok;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,18 +17,27 @@ record JobSender(History history, String partition, String id) {
         Model model = history.model();
         List<String> ids = new ArrayList<>();
         model.partitions.get(partition).readers.values().forEach(reader -> reader.open.values().stream().limit(3)
-            .forEach(task -> ids.add(task.message.id())));
+            .forEach(task -> Collections.addAll(ids, task.message.id(), task.message.firstId())));
         if (ids.isEmpty() || history.dice.percent(30)) {
             ids.addAll(model.partitions.get(partition).ids);
             ids.add(model.jobs.freedId(partition).orElse("unknown"));
         }
-        String id = history.dice.among(ids);
+        return of(history, partition, history.dice.among(ids));
+    }
+
+    private static Optional<JobSender> of(History history, String partition, String id) {
         return Optional.of(new JobSender(history, partition, id))
             .filter(any -> history.judge.isSure(state -> state.jobs.isUnambiguous(partition, id)));
     }
 
     static void status(History history) {
         ofAnyJob(history).ifPresent(JobSender::status);
+    }
+
+    /** Asks for each job that has ever had a dead letter. */
+    static void statusOfFailed(History history) {
+        history.model().letters.everFiled().map(message -> of(history, message.partition(), message.firstId())).flatMap(Optional::stream)
+            .distinct().toList().forEach(sender -> sender.status());
     }
 
     static void cancel(History history) {

@@ -2,6 +2,7 @@ package dev.lockstep.model;
 
 import static dev.lockstep.model.Judge.require;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,9 @@ final class Letters {
     /** Expired messages that a pop may have filed since the last look, and those of them that a seek has then reopened. */
     private final Set<Place> reached = new TreeSet<>(ORDER);
     private final Set<Place> reopened = new TreeSet<>(ORDER);
+    /** What groups have given up and not gone back to, whether or not the dead letter is left. */
+    private final Set<Place> givenUp = new TreeSet<>(ORDER);
+    private final List<Message> removed = new ArrayList<>();
 
     /** A group has at most one dead letter of a message. */
     record Place(String group, String partition, long offset) {
@@ -52,6 +56,15 @@ final class Letters {
     void file(String group, Message message, String error) {
         Place place = Place.of(group, message);
         filed.put(place, new Letter(message, filed.containsKey(place) ? "" : error, true));
+        givenUp.add(place);
+    }
+
+    boolean isGivenUp(Place place) {
+        return givenUp.contains(place);
+    }
+
+    void goBackTo(Place place) {
+        givenUp.remove(place);
     }
 
     void expire(String group, Message message, String error) {
@@ -97,7 +110,13 @@ final class Letters {
     }
 
     Message remove(Place place) {
-        return filed.remove(place).message();
+        Message message = filed.remove(place).message();
+        removed.add(message);
+        return message;
+    }
+
+    Stream<Message> everFiled() {
+        return Stream.concat(removed.stream(), filed.values().stream().map(Letter::message));
     }
 
     /** Each of these must be a dead letter. Others may be missing, because a regular handler goes on while its last result is settled. */
@@ -105,6 +124,9 @@ final class Letters {
         for (Seen seen : all) {
             Place place = seen.place();
             require(filed.containsKey(place) || expired.containsKey(place), "%s is a dead letter: %s", place, seen.error());
+            if (!filed.containsKey(place) && !reopened.contains(place)) {
+                givenUp.add(place);
+            }
             Letter letter = filed.computeIfAbsent(place, reopened.contains(place) ? expired::get : expired::remove);
             require(seen.error().contains(letter.error()), "the dead letter %s says '%s', not '%s'", place, seen.error(), letter.error());
             filed.put(place, new Letter(letter.message(), "", true));
@@ -125,6 +147,6 @@ final class Letters {
 
     @Override
     public String toString() {
-        return filed + ", expired " + expired + (reopened.isEmpty() ? "" : ", reopened " + reopened);
+        return filed + ", given up " + givenUp + ", expired " + expired + (reopened.isEmpty() ? "" : ", reopened " + reopened);
     }
 }

@@ -106,7 +106,6 @@ final class Model {
         boolean isDuplicate = isDuplicate(message, partition);
         require(status == null || status.equals(isDuplicate ? "duplicate" : "queued"), "the push of %s is %s", message.id(), status);
         if (!isDuplicate) {
-            jobs.pushed(message);
             partition.ids.add(message.id());
             if (message.createdAt() > now) {
                 delayed.add(message.sentTo(receivers(message)));
@@ -172,7 +171,6 @@ final class Model {
         }
         Message stored = partitions.get(again.partition()).stored.lastEntry().getValue();
         bundles.replay(stored, onlyFailedGroup);
-        jobs.replayed(stored);
     }
 
     /** Going back to order is refused while a message is leased or waits for a retry, and may be while any is unsettled. */

@@ -114,6 +114,7 @@ final class Reader {
 
     void add(Message message) {
         missed.remove(message.offset());
+        queue.letters.goBackTo(Letters.Place.of(group, message));
         if (message.groups().contains(group)) {
             open.put(message.offset(), new Task(message));
         }

@@ -52,6 +52,8 @@ final class ServedQueue implements AutoCloseable {
     final String ledger = name + "-ledger";
     /** Gets the messages of timers that wait for bundles. */
     final String reports = name + "-reports";
+    /** Gets the dead letters that are moved. */
+    final String parked = name + "-parked";
     /** A change of a group's start concerns all its queues, so no other history has this name. */
     final String lateGroup = name + "-late";
     private final boolean withRights;
@@ -264,5 +266,6 @@ final class ServedQueue implements AutoCloseable {
         delete("resources/queues/" + name);
         delete("resources/queues/" + ledger);
         delete("resources/queues/" + reports);
+        delete("resources/queues/" + parked);
     }
 }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.lockstep.jobs.TestJobs;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.TestDatabase;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +49,28 @@ interface JobsAmongMany {
         assertTrue(without >= ROUNDS && before < without + ROUNDS, without + " rows without cancelled jobs, and " + before);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    default void theStatusOfAJobReadsNoReplayOfAnother(boolean isAnalyzed) {
+        TestJobs jobs = backlog(1001, true).configure("retryLimit", 0);
+        failAll(jobs);
+        assertEquals(1000, broker().http().post("/api/v1/dlq/replay", Map.of("queue", jobs.queue())).json().get("done").asInt());
+        failAll(jobs);
+        if (isAnalyzed) {
+            database().execute("analyze lockstep.message, lockstep.dead_letter, lockstep.dead_mark, lockstep.member_copy");
+        }
+
+        long read = rows("{message,dead_letter,dead_mark}", () -> assertEquals("dead", jobs.state("j500")));
+
+        assertTrue(read >= 2 && read < 100, read + " rows");
+    }
+
+    private void failAll(TestJobs jobs) {
+        List<Map<String, Object>> acks = jobs.pop("g", "batch=1000").stream().map(message -> Map.<String, Object>of("status", "failed",
+            "transactionId", message.get("transactionId"), "partitionId", message.get("partitionId"))).toList();
+        assertEquals(200, broker().http().post("/api/v1/ack/batch", Map.of("consumerGroup", "g", "acknowledgments", acks)).status());
+    }
+
     /** The group {@code g} has settled the first job. */
     private TestJobs backlog(int size, boolean ordered) {
         TestJobs jobs = TestJobs.create(broker(), ordered);
@@ -73,15 +97,19 @@ interface JobsAmongMany {
     }
 
     private long rows(Runnable work) {
-        long before = rowsSoFar();
-        work.run();
-        return rowsSoFar() - before;
+        return rows("{message,delayed_message}", work);
     }
 
-    private long rowsSoFar() {
+    private long rows(String tables, Runnable work) {
+        long before = rowsSoFar(tables);
+        work.run();
+        return rowsSoFar(tables) - before;
+    }
+
+    private long rowsSoFar(String tables) {
         flushCounts();
         return database().number("""
             select sum(seq_tup_read + (select sum(idx_tup_read) from pg_stat_user_indexes i where i.relid = t.relid))
-            from pg_stat_user_tables t where relname in ('message', 'delayed_message')""");
+            from pg_stat_user_tables t where relname = any (?::name[])""", tables);
     }
 }

@@ -1,0 +1,66 @@
+package dev.lockstep.jobs;
+
+import dev.lockstep.browse.DeliveryStatus;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A pushed message, or a copy that a replay has made.
+ *
+ * @param origin the id of the earliest message that it is known to continue, or its own; null for a copy of which nothing was recorded
+ * @param isStored false if only dead letters are left
+ * @param givenUpBy the groups that have marked it
+ * @param letters its dead letters, each as the standing of its group
+ */
+@NullMarked
+record JobMessage(long offset, UUID id, @Nullable UUID origin, boolean isCopy, boolean isStored, List<String> givenUpBy,
+                  List<DeliveryStatus> letters) {
+
+    /**
+     * Leaves out the copies of other jobs with the same name: of an earlier push, or of another partition.
+     *
+     * @param named the newest pushed message if there is one, and then all later copies with its name
+     */
+    static List<JobMessage> ofNewestJob(List<JobMessage> named) {
+        Set<UUID> known = new HashSet<>();
+        newestOrigin(named).ifPresent(known::add);
+        List<JobMessage> own = new ArrayList<>();
+        for (JobMessage message : named) {
+            if (message.hasUnknownOrigin() || known.contains(message.origin)) {
+                own.add(message);
+                known.add(message.id);
+            }
+        }
+        return own;
+    }
+
+    /** Once the pushed message is gone, so may be a newer one. Ids begin with their instant. */
+    private static Optional<UUID> newestOrigin(List<JobMessage> named) {
+        if (named.get(0).isStoredOriginal()) {
+            return Optional.of(named.get(0).id);
+        }
+        List<UUID> copies = named.stream().filter(JobMessage::isCopy).map(JobMessage::id).toList();
+        return named.stream().map(JobMessage::origin).filter(Objects::nonNull).filter(origin -> !copies.contains(origin))
+            .max(Comparator.comparing(UUID::toString));
+    }
+
+    private boolean hasUnknownOrigin() {
+        return isCopy && (origin == null || origin.equals(id));
+    }
+
+    boolean isStoredOriginal() {
+        return isStored && !isCopy;
+    }
+
+    Optional<DeliveryStatus> letterOf(String group) {
+        return letters.stream().filter(letter -> letter.consumerGroup().equals(group)).findFirst();
+    }
+}
