@@ -2,8 +2,10 @@ package dev.lockstep.platform.database;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.lockstep.jobs.TestJobs;
 import dev.lockstep.testing.Broker;
 import java.util.List;
+import java.util.Map;
 
 /** What clients find of the calls of {@code data-formats/write-format-7.sh}. */
 record Format7Clients(Broker broker) {
@@ -12,9 +14,27 @@ record Format7Clients(Broker broker) {
             assertEquals("dead", state(queue, "kept"));
             assertEquals("absent", state(queue, "cancelled"));
             assertEquals("waiting", state(queue, "behind"));
-            assertEquals(List.of("replayed", "before", "behind"), List.of(next(queue), next(queue), next(queue)));
+            // that release kept no trace of a failure beside its dead letter
+            assertEquals("settled", state(queue, "deleted"));
+            assertEquals("waiting", state(queue, "replayed"));
+            failAndReplayTheCopy(queue);
+            assertEquals(List.of("before", "behind", "replayed"), List.of(next(queue), next(queue), next(queue)));
             assertEquals("settled", state(queue, "behind"));
+            assertEquals("settled", state(queue, "replayed"));
+
+            assertEquals(200, broker.http().post("/api/v1/dlq/replay", Map.of("queue", queue)).status());
+            assertEquals("cancelled", new TestJobs(broker, queue).cancel("kept"));
+            assertEquals("absent", state(queue, "kept"));
         }
+    }
+
+    /** The job then has a copy of each release. */
+    private void failAndReplayTheCopy(String queue) {
+        broker.ack(Broker.messages(broker.pop(queue, "batch=1")).get(0), "failed");
+        assertEquals("dead", state(queue, "replayed"));
+        String letter = broker.http().get("/api/v1/dlq?queue=" + queue).json().at("/messages/0/id").asText();
+        assertEquals(200, broker.http().post("/api/v1/dlq/" + letter + "/replay", Map.of()).status());
+        assertEquals("waiting", state(queue, "replayed"));
     }
 
     private String next(String queue) {
