@@ -111,7 +111,7 @@ public class StorageRepository extends PipelineRepository {
         if (messages.heap() == 0) {
             return Map.of();
         }
-        return search(QUEUES.formatted(messages.sample()), row -> Map.entry(Columns.uuid(row, "tenant"),
+        return searchQueues(QUEUES.formatted(messages.sample()), row -> Map.entry(Columns.uuid(row, "tenant"),
                 new QueueUsage(row.getString("name"), messages.scaled(row.getLong("bytes")), row.getBoolean("keeps_settled"))),
             100 * messages.share()).list().stream()
             .collect(Collectors.groupingBy(Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));

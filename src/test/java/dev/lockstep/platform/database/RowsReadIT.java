@@ -218,7 +218,7 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany {
         assertFew(2, 500, "message", before);
     }
 
-    /** A node reads the lag and samples all queues when it starts. A join that trusted the statistics would read a table for each queue. */
+    /** A node reads the lag, the counters and the sizes of all queues when it starts. A bad join would read a table for each queue. */
     @Test
     @Order(Integer.MAX_VALUE)
     void theStatisticsReadEachQueueAFewTimes() throws SQLException {
@@ -231,20 +231,23 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany {
                 + "from lockstep.queue where name like 'counted%'").forEach(RowsReadIT::prepare);
         List<String> tables = List.of("queue", "partition", "consumer_group", "cursor");
         Function<String, Long> rows = table -> database.number("select " + ROWS + " from pg_stat_user_tables t where relname = ?", table);
-        endSessions();
-        List<Long> before = tables.stream().map(rows).toList();
-
         withoutSamples.rollback();
         server.close();
+        database.execute("truncate lockstep.queue_sample");
+        List<Long> before = tables.stream().map(rows).toList();
+
         startServer();
+        long started = System.nanoTime();
         SOON.until(() -> database.number("select count(*) from lockstep.queue_sample") >= 1000);
         assertEquals(200, broker.http().get("/api/v1/consumer-groups").status());
         endSessions();
 
-        long partitions = database.number("select count(*) from lockstep.partition_key");
+        // another job reads the bounds of all queues twice a second
+        long readings = 100 + Duration.ofNanos(System.nanoTime() - started).toMillis() / 500;
+        long most = readings * database.number("select count(*) from lockstep.partition_key");
         assertAll(IntStream.range(0, tables.size()).mapToObj(i -> () -> {
             long read = rows.apply(tables.get(i)) - before.get(i);
-            assertTrue(read >= 1000 && read < 100 * partitions, "rows of " + tables.get(i) + ": " + read);
+            assertTrue(read >= 1000 && read < most, "rows of " + tables.get(i) + ": " + read);
         }));
     }
 
