@@ -9,7 +9,7 @@ public enum Cancellation {
     ABSENT,
     /** A group has leased or prefetched the job. */
     RUNNING,
-    /** A group has settled the job, or has it as a dead letter. */
+    /** A group has settled the job, or has given it up. */
     FINISHED,
     /** The job is never delivered again, and its transactionId is free. */
     CANCELLED

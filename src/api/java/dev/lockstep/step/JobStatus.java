@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The result of {@link Jobs#status}.
  *
  * @param dueAt when the delay ends; null unless the state is {@link State#DELAYED}
- * @param standings one for each consumer group; empty unless the message is stored in its partition
+ * @param standings one for each consumer group; empty unless the message is stored in its partition or a group has its dead letter
  */
 @NullMarked
 public record JobStatus(JobStatus.State state, @Nullable Instant dueAt, List<JobStatus.Standing> standings) {
@@ -24,7 +24,7 @@ public record JobStatus(JobStatus.State state, @Nullable Instant dueAt, List<Job
         ABSENT,
         /** Its delay has not passed. */
         DELAYED,
-        /** It is a dead letter of a group. */
+        /** A group has given it up, whether or not a dead letter is left. A replay into its partition continues it. */
         DEAD,
         /** A group has leased or prefetched it. On an ordered partition, a job in a handler's transaction may show as waiting. */
         RUNNING,
@@ -56,7 +56,7 @@ public record JobStatus(JobStatus.State state, @Nullable Instant dueAt, List<Job
      * @param deliveries how often the group has received the job; 0 once it is done with it
      * @param leaseExpiresAt null unless the job is running
      * @param nextAttemptAt before which the job is not delivered; null if no time holds it back
-     * @param lastError of the last failed attempt; null without one, and once the group is done with the job
+     * @param lastError of the last failed attempt; null without one, and once the group is done with the job and has no dead letter of it
      */
     public record Standing(String consumerGroup, GroupState state, long deliveries, @Nullable Instant leaseExpiresAt,
                            @Nullable Instant nextAttemptAt, @Nullable String lastError) {
