@@ -1,6 +1,5 @@
 package dev.lockstep.message;
 
-import dev.lockstep.message.DeadMark.Key;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
@@ -45,19 +44,19 @@ public final class DeadMarkRepository {
     }
 
     /** Marks messages. The cursors of their groups are locked. */
-    public static void add(Pipeline pipeline, List<Key> givenUp) {
+    public static void add(Pipeline pipeline, List<DeadMark.Key> givenUp) {
         write(pipeline, ADD, givenUp);
     }
 
     /** For groups that go back: deletes their marks behind these offsets. Their cursors are locked. */
-    public static void deleteAfter(Pipeline pipeline, List<Key> positions) {
+    public static void deleteAfter(Pipeline pipeline, List<DeadMark.Key> positions) {
         write(pipeline, DELETE_AFTER, positions);
     }
 
-    private static void write(Pipeline pipeline, String statement, List<Key> keys) {
+    private static void write(Pipeline pipeline, String statement, List<DeadMark.Key> keys) {
         if (!keys.isEmpty()) {
-            pipeline.update(statement, SqlArray.bigints(keys, Key::partitionId), SqlArray.bigints(keys, Key::messageOffset),
-                SqlArray.texts(keys, Key::consumerGroup));
+            pipeline.update(statement, SqlArray.bigints(keys, DeadMark.Key::partitionId),
+                SqlArray.bigints(keys, DeadMark.Key::messageOffset), SqlArray.texts(keys, DeadMark.Key::consumerGroup));
         }
     }
 

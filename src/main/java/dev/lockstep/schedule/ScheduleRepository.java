@@ -46,7 +46,7 @@ public class ScheduleRepository extends PipelineRepository {
                 cross join lateral %s p
                 join lockstep.message m on %s
                 left join lateral %s c on true
-                where q.tenant = a.tenant and q.name = a.queue and m.message_offset >= p.log_start
+                where q.tenant = a.tenant and q.name = a.queue and m.message_offset + 0 >= p.log_start
                   and coalesce(m.only_group, a.consumer_group) = a.consumer_group and case when c.committed is null
                     then not exists (select from lockstep.consumer_group g
                         where g.queue_id = q.id and g.name = a.consumer_group and g.start_at > m.created_at)
