@@ -10,6 +10,7 @@ import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.QueueJoins;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.retention.RetentionDecision.Next;
@@ -210,7 +211,7 @@ public class RetentionRepository extends PipelineRepository {
     int addMissing() {
         Pipeline pipeline = new Pipeline();
         GrouplessRepository.registerByCursors(pipeline);
-        Rows<Void> added = RetentionDueRepository.addMissing(pipeline);
+        Rows<Void> added = QueueJoins.add(pipeline, planner, () -> RetentionDueRepository.addMissing(pipeline));
         run(pipeline);
         return added.count();
     }
