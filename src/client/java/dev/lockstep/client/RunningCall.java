@@ -154,6 +154,18 @@ final class RunningCall {
         return true;
     }
 
+    /** For a stop that cannot wait for a finished call any longer. A callback after its commit may have begun a transaction. */
+    void interruptCallback(Runnable interruptThread) {
+        Exception stack = state.withStack(new Exception("the stack of the call's thread"));
+        state.unlessAbandoned(() -> {
+            ownTransactions.endAll();
+            interruptThread.run();
+            return true;
+        });
+        ConsumerContext.LOG.log(Level.WARNING,
+            "The stop has interrupted the commit of " + messages.get(0).subject() + ", or a callback after it", stack);
+    }
+
     /** A stop and a timeout both end the call's own transactions before its thread is interrupted. */
     private boolean abandon(Runnable action) {
         return state.abandon(() -> {

@@ -72,6 +72,7 @@ final class Slot {
     }
 
     void interruptThread() {
-        Optional.ofNullable(thread).ifPresent(Thread::interrupt);
+        Runnable interrupt = () -> Optional.ofNullable(thread).ifPresent(Thread::interrupt);
+        call().filter(RunningCall::isFinished).ifPresentOrElse(finished -> finished.interruptCallback(interrupt), interrupt);
     }
 }

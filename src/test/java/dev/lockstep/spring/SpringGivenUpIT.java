@@ -28,6 +28,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** The transactions that a listener begins itself, when a timeout or a shutdown gives its call up. */
 class SpringGivenUpIT extends OnSharedServer {
@@ -52,7 +54,7 @@ class SpringGivenUpIT extends OnSharedServer {
         @Autowired
         private JdbcTemplate jdbc;
 
-        @Transactional
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
         public void transact(Executable work) throws Throwable {
             work.execute();
         }
@@ -65,6 +67,27 @@ class SpringGivenUpIT extends OnSharedServer {
         @Transactional
         public void write(String name) {
             jdbc.update("insert into spring_row (name) values (?)", name);
+        }
+    }
+
+    static class Receipts {
+        final CompletableFuture<Void> began = new CompletableFuture<>();
+        @Autowired
+        private Ledger ledger;
+
+        @LockstepListener(queue = "${queue}", group = "g")
+        void handle() {
+            ledger.write("job");
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCommit() {
+                    assertThrows(Exception.class, () -> ledger.transact(() -> {
+                        ledger.write("half a receipt");
+                        began.complete(null);
+                        new CountDownLatch(1).await();
+                    }));
+                }
+            });
         }
     }
 
@@ -177,6 +200,17 @@ class SpringGivenUpIT extends OnSharedServer {
         assertEquals(1, queue.depth("g"));
         assertReleased();
         await().until(running, count -> count == 0);
+    }
+
+    @SpringTest
+    void aShutdownRollsBackTheTransactionOfACallbackAfterTheCommit() {
+        Row.createTable();
+        queue.push(1);
+        try (ConfigurableApplicationContext context = application.start(Receipts.class, Ledger.class)) {
+            await().until(context.getBean(Receipts.class).began::isDone);
+        }
+        assertEquals(List.of("job"), Row.names());
+        assertEquals(0, queue.depth("g"));
     }
 
     @SpringTest

@@ -15,6 +15,7 @@ public final class OwnTransactions {
     private final CallState call;
     /** The innermost comes first. The lock of the call guards it. */
     private final Deque<Runnable> endings = new ArrayDeque<>(2);
+    private volatile boolean isGivenUp;
 
     public OwnTransactions(CallState call) {
         this.call = call;
@@ -40,7 +41,7 @@ public final class OwnTransactions {
      * @return false, with nothing done, if the call has been given up and interrupted already
      */
     public boolean add(Runnable ending) {
-        return call.unlessAbandoned(() -> endings.offerFirst(ending));
+        return call.unlessAbandoned(() -> !isGivenUp && endings.offerFirst(ending));
     }
 
     /** Must precede the return of the connection to its pool. It waits for a thread that is ending the transaction. */
@@ -49,11 +50,12 @@ public final class OwnTransactions {
     }
 
     public boolean isGivenUp() {
-        return call.isAbandoned();
+        return isGivenUp || call.isAbandoned();
     }
 
-    /** For the action of {@link CallState#abandon}. */
+    /** The caller holds the lock of the call until it has interrupted the thread. */
     public void endAll() {
+        isGivenUp = true;
         endings.forEach(Runnable::run);
     }
 }
