@@ -125,8 +125,9 @@ final class HandlerThreads {
         boolean isInterrupted = false;
         while (true) {
             try {
-                ended.await();
-                return isInterrupted;
+                if (awaitEnd(Long.MAX_VALUE)) {
+                    return isInterrupted;
+                }
             } catch (InterruptedException e) {
                 if (!isInterrupted) {
                     // side by side, because cancelling a statement may take long. The application's factory may have stopped
