@@ -2,6 +2,7 @@ package dev.lockstep.platform.contention;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class JoinedCalls {
-    /** Calls that have run for so long are stuck. It is less than others wait for a connection. */
+    /** Calls whose rows have not changed hands for so long are stuck. It is less than others wait for a connection. */
     static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private final int limit;
@@ -39,7 +40,8 @@ final class JoinedCalls {
     private static final class Call {
         final Set<Object> rows;
         final CompletableFuture<Boolean> admitted = new CompletableFuture<>();
-        long startedAt;
+        /** When it started, or another call got one of its rows. */
+        long movedAt;
 
         Call(Set<Object> rows) {
             this.rows = rows;
@@ -65,14 +67,25 @@ final class JoinedCalls {
     <T> T run(Set<Object> rows, boolean mayHoldRows, Function<Optional<Duration>, T> work) {
         Call call = new Call(rows);
         try {
-            return work.apply(mayHoldRows ? enterAtOnce(call) : enterInTurn(call));
+            T result = work.apply(mayHoldRows ? enterAtOnce(call) : enterInTurn(call));
+            noteProgress(call);
+            return result;
         } finally {
             leave(call);
         }
     }
 
+    /** A call beyond the limit does not count, because it may be a further step of the transaction that holds the row. */
+    private synchronized void noteProgress(Call served) {
+        if (running.contains(served)) {
+            long now = clock.getAsLong();
+            running.stream().filter(other -> !Collections.disjoint(other.rows, served.rows)).forEach(other -> other.movedAt = now);
+        }
+    }
+
     private synchronized Optional<Duration> enterAtOnce(Call call) {
-        Optional<Duration> timeout = ageOfRivals(call).map(age -> age.compareTo(PATIENCE) < 0 ? PATIENCE : LockWaitQueue.USUAL_TIMEOUT);
+        Optional<Duration> timeout = ageOfRivals(call).filter(any -> !poolHasRoom.test(running.size() + waiting.size() + 1))
+            .map(age -> age.compareTo(PATIENCE) < 0 ? PATIENCE : LockWaitQueue.USUAL_TIMEOUT);
         if (timeout.isEmpty()) {
             start(call);
         }
@@ -106,7 +119,7 @@ final class JoinedCalls {
         return waiting.remove(call);
     }
 
-    /** The age of the oldest running call whose contended rows this one needs too. Empty if there is none, or below the limit. */
+    /** How long the oldest running call whose contended rows this one needs has stood still. Empty without one, or below the limit. */
     private Optional<Duration> ageOfRivals(Call call) {
         if (running.size() < limit) {
             return Optional.empty();
@@ -114,13 +127,13 @@ final class JoinedCalls {
         return running.stream().filter(other -> {
             List<Object> contended = other.rows.stream().filter(row -> runningByRow.getOrDefault(row, 0) > 1).toList();
             return !contended.isEmpty() && call.rows.containsAll(contended);
-        }).findFirst().map(rival -> Duration.ofNanos(clock.getAsLong() - rival.startedAt));
+        }).findFirst().map(rival -> Duration.ofNanos(clock.getAsLong() - rival.movedAt));
     }
 
     private void start(Call call) {
         waiting.remove(call);
         if (running.add(call)) {
-            call.startedAt = clock.getAsLong();
+            call.movedAt = clock.getAsLong();
             call.rows.forEach(row -> runningByRow.merge(row, 1, Integer::sum));
         }
     }

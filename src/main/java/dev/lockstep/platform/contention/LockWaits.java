@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -34,6 +35,7 @@ public class LockWaits {
     private static final int MAX_CALLS = 1000;
     private static final int SHARE_OF_POOLS = 4;
     private static final int SHARE_FOR_JOINED_CALLS = 2;
+    private static final double SHARE_FOR_CALLERS = 7.0 / 8;
     private static final int SHARE_OF_HEAP = 8;
     private static final long TICK_MILLIS = 20;
 
@@ -116,14 +118,14 @@ public class LockWaits {
                 MAX_CALLS, threads / SHARE_OF_POOLS, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP, time),
                 System::nanoTime, CompletableFuture.delayedExecutor(TICK_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
             known = new Waits(queue, new JoinedCalls(Math.max(1, connections / SHARE_FOR_JOINED_CALLS), time,
-                callers -> hasRoom(connections, callers), System::nanoTime));
+                callers -> hasRoom(connections, callers, () -> pool.use().map(ConnectionPool.Use::available).orElse(0)), System::nanoTime));
             waits = known;
         }
         return known;
     }
 
-    /** If the server does not report the use of its pool, each caller is taken to have a connection. */
-    private boolean hasRoom(int connections, int callers) {
-        return pool.use().map(ConnectionPool.Use::available).orElse(connections - callers) >= Math.max(1, connections / SHARE_OF_POOLS);
+    /** @param reportedFree how many connections are free; 0 if the server does not report it */
+    static boolean hasRoom(int connections, int callers, IntSupplier reportedFree) {
+        return callers <= connections * SHARE_FOR_CALLERS || reportedFree.getAsInt() >= Math.max(1, connections / SHARE_OF_POOLS);
     }
 }

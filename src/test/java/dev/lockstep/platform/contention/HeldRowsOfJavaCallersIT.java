@@ -18,7 +18,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +37,6 @@ import org.junit.jupiter.api.Test;
 class HeldRowsOfJavaCallersIT {
     private static final int CALLERS = 40;
     private static final int HALF_OF_POOL = 16;
-    private static final int MOST_OF_POOL = 26;
 
     @Inject
     private Lockstep lockstep;
@@ -117,14 +115,11 @@ class HeldRowsOfJavaCallersIT {
             arrived.incrementAndGet();
             apply.accept(new Step().push(queue, 1));
         }), task -> threads.newThread(task).start());
-        List<CompletableFuture<Boolean>> calls = new ArrayList<>();
+        List<CompletableFuture<Boolean>> calls;
         transaction.begin();
         try {
             lockstep.apply(new Step().push(queue, 1));
-            Stream.generate(caller).limit(MOST_OF_POOL).forEach(calls::add);
-            // the others would wait for a connection, which the pool allows for only five seconds
-            Awaitility.await().until(() -> !connect || calls.stream().anyMatch(CompletableFuture::isDone));
-            Stream.generate(caller).limit(CALLERS - MOST_OF_POOL).forEach(calls::add);
+            calls = Stream.generate(caller).limit(CALLERS).toList();
             Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> arrived.get() == CALLERS && HALF_OF_POOL
                 <= database.number("select count(*) from pg_locks where waitstart < clock_timestamp() - interval '2.5 s'"));
 

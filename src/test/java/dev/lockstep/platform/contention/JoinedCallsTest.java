@@ -2,6 +2,7 @@ package dev.lockstep.platform.contention;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -45,9 +46,44 @@ class JoinedCallsTest {
 
     @Test
     void aTransactionThatMayHoldTheRowDoesNotWaitForTheOthers() {
+        assertEquals(Optional.of(LockWaitQueue.USUAL_TIMEOUT), besideStuckCalls(3, () -> calls.run(Set.of("p"), true, timeout -> timeout)));
+    }
+
+    @Test
+    void whileThePoolHasRoomItKeepsItsOwnTimeout() {
         poolHasRoom = true;
 
-        assertEquals(Optional.of(LockWaitQueue.USUAL_TIMEOUT), besideStuckCalls(3, () -> calls.run(Set.of("p"), true, timeout -> timeout)));
+        assertEquals(Optional.empty(), besideStuckCalls(3, () -> secondStep("p")));
+    }
+
+    @Test
+    void oldCallsAreStuckOnlyIfTheirRowHasNotChangedHands() {
+        assertEquals(Optional.of(JoinedCalls.PATIENCE), inAFullPoolAfter(() -> secondStep("p")));
+        assertEquals(Optional.of(LockWaitQueue.USUAL_TIMEOUT), inAFullPoolAfter(() -> secondStep("q")));
+        assertEquals(Optional.of(LockWaitQueue.USUAL_TIMEOUT), inAFullPoolAfter(() -> {
+            secondStep("p");
+            now.addAndGet(JoinedCalls.PATIENCE.toNanos());
+        }));
+    }
+
+    @Test
+    void poolHasRoomUpToSevenEighthsOfCallersOrWithAQuarterFree() {
+        assertTrue(LockWaits.hasRoom(32, 28, () -> 0));
+        assertFalse(LockWaits.hasRoom(32, 29, () -> 7));
+        assertTrue(LockWaits.hasRoom(32, 100, () -> 8));
+    }
+
+    private Optional<Duration> inAFullPoolAfter(Runnable event) {
+        return besideStuckCalls(3, () -> {
+            poolHasRoom = true;
+            event.run();
+            poolHasRoom = false;
+            return secondStep("p");
+        });
+    }
+
+    private Optional<Duration> secondStep(String row) {
+        return calls.run(Set.of(row), true, timeout -> timeout);
     }
 
     private Optional<Duration> timeoutOf(Object... rows) {
