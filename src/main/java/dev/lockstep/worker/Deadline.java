@@ -149,6 +149,11 @@ final class Deadline implements Synchronization {
         return call.isAbandoned() && !hasReturned;
     }
 
+    /** Whether the call still has its transaction a second after its timeout, and the server waits for its thread. */
+    boolean blocksItsSlot() {
+        return rollbackDelay.isEmpty() && call.isAbandoned() && !ended.isDone() && call.age().minus(timeout).toSeconds() >= 1;
+    }
+
     @Override
     public void beforeCompletion() {
         // the clock runs on during the flush

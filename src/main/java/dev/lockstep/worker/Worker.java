@@ -45,6 +45,7 @@ final class Worker implements RunningHandler {
     private final HandlerActivity activity = new HandlerActivity();
     private final HotPartitionDetector hotPartition = new HotPartitionDetector();
     private final OverdueThreads overdue = new OverdueThreads();
+    private final BlockedSlots blocked = new BlockedSlots();
     private final UndeploymentDetector undeployment;
     private volatile HandlerPlan plan;
     private volatile boolean started;
@@ -142,6 +143,7 @@ final class Worker implements RunningHandler {
      */
     void resume() {
         slots.forEach(Slot::checkDeadline);
+        blocked.note(slots.stream().filter(Slot::isBlocked).count(), plan);
         activity.warnOfLongCalls(System.nanoTime(),
             (text, stack) -> LOG.log(System.Logger.Level.WARNING, LogText.of("Handler " + plan.name() + ", " + text), stack));
         undeployment.refresh();
@@ -194,7 +196,8 @@ final class Worker implements RunningHandler {
     }
 
     HandlerActivity.Report report() {
-        return activity.report(plan, started, overdue.advice().or(() -> hotPartition.advice().filter(any -> !isIdle())).orElse(null));
+        return activity.report(plan, started,
+            overdue.advice().or(() -> blocked.advice(plan)).or(() -> hotPartition.advice().filter(any -> !isIdle())).orElse(null));
     }
 
     private enum State { IDLE, WAITING, RUNNING }
@@ -255,6 +258,11 @@ final class Worker implements RunningHandler {
                     latest.cutOff(this::giveUpThread);
                 }
             }
+        }
+
+        boolean isBlocked() {
+            Deadline latest = deadline;
+            return started && latest != null && latest.blocksItsSlot();
         }
 
         void checkDeadline() {
