@@ -110,6 +110,12 @@ public class QueuesService implements Queues {
         }));
     }
 
+    /** An inherited method would not have the transaction attribute of this class, and would join the caller's transaction. */
+    @Override
+    public Optional<Instant> join(String queue, String group, @Nullable String expiryHeader) {
+        return join(queue, group, expiryHeader, null);
+    }
+
     @Override
     public Optional<Instant> join(String queue, String group, @Nullable String expiryHeader, @Nullable String description) {
         return call(queue, group, () -> transactions.retry(() -> opening.join(new Owned(Caller.DEFAULT_TENANT, queue, group),
