@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * Opens queues and pulls their messages. In the server, look it up by {@link #JNDI_NAME}; it works for the default tenant. Outside the
  * server, call {@code LockstepClient.queues()}. No method joins the caller's transaction. An empty group stands for the consumers without
  * one.
+ *
+ * <p>In the server, a call inside a transaction that has used the database needs a second connection of the pool. A burst of such calls
+ * can exhaust the pool: call outside the transaction, or allow two connections for each request.
  */
 @NullMarked
 public interface Queues {

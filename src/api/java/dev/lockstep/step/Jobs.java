@@ -8,6 +8,9 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>Each call commits by itself. It does not join the caller's transaction, and does not see what that transaction has pushed.
  *
+ * <p>In the server, a call inside a transaction that has used the database needs a second connection of the pool. A burst of such calls
+ * can exhaust the pool: call outside the transaction, or allow two connections for each request.
+ *
  * <p>In the server, the calls work for the default tenant. They throw a {@link StepRefusedException} for a malformed name, and a
  * {@link StepFailedException} if the job cannot be reached now. Those of the client throw its {@code CallFailedException}, or an
  * {@link IllegalArgumentException} for a name that cannot be sent.

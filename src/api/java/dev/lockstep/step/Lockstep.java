@@ -17,6 +17,9 @@ public interface Lockstep {
      * undone. Several steps may join one transaction; each sees what the earlier ones wrote, and they can run into a deadlock, because each
      * keeps its locks. Without a transaction the step is committed when the call returns, and is repeated after a deadlock.
      *
+     * <p>On Payara this needs a second connection of the pool after a flush of EclipseLink, or while the caller has a connection open. A
+     * burst of such calls can exhaust the pool: use {@link #applyAtCommit}, or allow two connections for each request.
+     *
      * <p>Whatever this method throws, the caller's transaction is marked for rollback. To decide on a failed precondition yourself, do not
      * make the {@link KeyOperation} required; its result then says whether it was applied.
      *

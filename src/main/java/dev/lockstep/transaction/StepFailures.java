@@ -1,6 +1,7 @@
 package dev.lockstep.transaction;
 
 import dev.lockstep.platform.database.DatabaseFailure;
+import dev.lockstep.platform.database.SecondConnection;
 import dev.lockstep.platform.database.SecondDataSource;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
@@ -18,11 +19,16 @@ public final class StepFailures {
     /** The exception for a caller whose transaction the step has joined. */
     static RuntimeException ofJoined(RuntimeException thrown) {
         return SecondDataSource.caused(thrown)
-            ? new StepFailedException(ErrorCode.INTERNAL.wireName(), SecondDataSource.MESSAGE, false, false, thrown) : failure(thrown);
+            ? new StepFailedException(ErrorCode.INTERNAL.wireName(), SecondDataSource.MESSAGE, false, false, thrown)
+            : failure(thrown, SecondConnection.OF_JOINED_STEP);
     }
 
     /** The exception for the caller. */
     public static RuntimeException failure(RuntimeException thrown) {
+        return failure(thrown, SecondConnection.OF_OWN_COMMIT);
+    }
+
+    private static RuntimeException failure(RuntimeException thrown, String ofEmptyPool) {
         if (thrown instanceof StepRefusedException refused) {
             refused.setStackTrace(Arrays.stream(new Throwable().getStackTrace())
                 .dropWhile(frame -> frame.getClassName().equals(StepFailures.class.getName())).toArray(StackTraceElement[]::new));
@@ -39,7 +45,7 @@ public final class StepFailures {
             return thrown;
         }
         ErrorCode code = failure == DatabaseFailure.LOCKED ? ErrorCode.RESERVED : failure.code();
-        return new StepFailedException(code.wireName(), failure.message(), code.retryable(), failure == DatabaseFailure.OUTCOME_UNKNOWN,
-                thrown);
+        String message = failure == DatabaseFailure.POOL_EXHAUSTED ? ofEmptyPool : failure.message();
+        return new StepFailedException(code.wireName(), message, code.retryable(), failure == DatabaseFailure.OUTCOME_UNKNOWN, thrown);
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.worker;
 
+import dev.lockstep.platform.database.SecondConnection;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.step.Expiry;
 import dev.lockstep.step.Json;
@@ -134,7 +135,7 @@ final class CallContext implements HandlerContext {
         requireTransaction();
         Step step = new Step().key(operation);
         try {
-            KeyResult result = steps.applyNow(caller, step).keys().get(0);
+            KeyResult result = SecondConnection.explainToHandler(() -> steps.applyNow(caller, step)).keys().get(0);
             if (operation instanceof KeyOperation.Write write && ((KeyResult.Written) result).applied()) {
                 output.note(write);
             }
@@ -149,13 +150,13 @@ final class CallContext implements HandlerContext {
     @Override
     public int execute(String sql, @Nullable Object... parameters) {
         requireTransaction();
-        return statements.execute(sql, parameters);
+        return SecondConnection.explainToHandler(() -> statements.execute(sql, parameters));
     }
 
     @Override
     public List<Map<String, Object>> query(String sql, @Nullable Object... parameters) {
         requireTransaction();
-        return statements.query(sql, parameters);
+        return SecondConnection.explainToHandler(() -> statements.query(sql, parameters));
     }
 
     private void requireTransaction() {

@@ -19,6 +19,9 @@ import java.util.UUID;
  * thread, or inside a second transaction, that does not have it. In regular mode messages and timers are stored in the transaction that
  * settles the message, and so is what {@link #add} gets; the other methods for keys, and SQL, need a transaction at once and
  * throw {@link IllegalStateException}.
+ *
+ * <p>On Payara, those methods need a second connection of the pool after a flush of EclipseLink, or while the handler has a connection
+ * open. Call them earlier, use {@link #add}, or allow two connections for each slot.
  */
 public interface HandlerContext {
     /** The message with its ids, its partition and its payload as text. In a list, the first. */

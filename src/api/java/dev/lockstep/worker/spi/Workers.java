@@ -3,7 +3,8 @@ package dev.lockstep.worker.spi;
 /** Controls the handlers of this node at run time. {@link HandlerDeployment} implements it. */
 public interface Workers {
     /**
-     * Starts a handler. Does nothing if it runs already.
+     * Starts a handler. Does nothing if it runs already. Call it outside a transaction: it registers the handler's group on a connection
+     * of its own, and only later if the pool is empty.
      *
      * @throws IllegalArgumentException if no such handler is deployed
      * @throws IllegalStateException if the database pool is too small for it
