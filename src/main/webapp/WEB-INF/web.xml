@@ -10,6 +10,11 @@
   <resource-ref>
     <res-ref-name>jdbc/lockstep</res-ref-name><res-type>javax.sql.DataSource</res-type><res-auth>Container</res-auth>
   </resource-ref>
+  <!-- For applications: the servers have no spelling in common for the name above. -->
+  <resource-ref>
+    <res-ref-name>java:global/jdbc/lockstep</res-ref-name><res-type>javax.sql.DataSource</res-type><res-auth>Container</res-auth>
+    <lookup-name>jdbc/lockstep</lookup-name>
+  </resource-ref>
   <managed-executor>
     <name>java:module/concurrent/lockstep</name>
   </managed-executor>

@@ -56,7 +56,8 @@ final class DataSourceCheck {
     }
 
     private static boolean isLocksteps(String name) {
-        return name.equals(Jndi.DATA_SOURCE) || name.equals("java:jboss/datasources/LockstepDS");
+        return name.equals(Jndi.DATA_SOURCE) || name.equals("java:global/jdbc/lockstep")
+            || name.equals("java:jboss/datasources/LockstepDS");
     }
 
     private Finding ofUse(Application user, String name) {

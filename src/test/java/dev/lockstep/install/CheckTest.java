@@ -91,6 +91,13 @@ class CheckTest {
     }
 
     @Test
+    void knowsThePortableNameOfTheDataSource() {
+        server.withContent(using(Set.of("java:global/jdbc/lockstep"), Set.of()));
+
+        assertSays(check(), NOTE, "its rows and its messages will be one commit");
+    }
+
+    @Test
     void passesDataSourcesThatAreApart() {
         server.with(PLAIN, "{'jndi-name': 'java:/jdbc/shop', 'jta': false}").withContent(using(Set.of(SHOP, "java:app/own"), Set.of()))
             .withContent(new Content(false, false, Set.of(Jndi.DEFAULT_DATA_SOURCE), Set.of(), Map.of(), List.of(), Set.of(), Set.of()));
