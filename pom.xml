@@ -258,6 +258,10 @@
         <output.directory>${top.directory}/target/payara</output.directory>
         <distribution.phase>none</distribution.phase>
         <payara.libraries>${output.directory}/lib</payara.libraries>
+        <payara.major>6</payara.major>
+        <payara.micro.phase>integration-test</payara.micro.phase>
+        <payara.server.phase>integration-test</payara.server.phase>
+        <payara.unpack.phase>pre-integration-test</payara.unpack.phase>
       </properties>
       <build>
         <pluginManagement>
@@ -276,9 +280,12 @@
                 </systemPropertyVariables>
               </configuration>
               <executions>
+                <execution><id>default</id><phase>none</phase></execution>
+                <execution><id>payara-results</id><goals><goal>verify</goal></goals></execution>
                 <execution>
-                  <id>default</id>
+                  <id>payara-micro</id><phase>${payara.micro.phase}</phase><goals><goal>integration-test</goal></goals>
                   <configuration>
+                    <includes combine.children="append"><include>ScriptOnPayaraMicro</include></includes>
                     <classpathDependencyExcludes>
                       <classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude>
                       <classpathDependencyExclude>fish.payara.arquillian:arquillian-payara-server-remote</classpathDependencyExclude>
@@ -290,11 +297,12 @@
                   </configuration>
                 </execution>
                 <execution>
-                  <id>payara-server</id><goals><goal>integration-test</goal></goals>
+                  <id>payara-server</id><phase>${payara.server.phase}</phase><goals><goal>integration-test</goal></goals>
                   <configuration>
                     <reportNameSuffix>payara-server</reportNameSuffix>
                     <includes combine.children="append">
                       <include>CallerEntitiesIT, QuickstartIT, UndoneWorkIT, ApplicationSetupIT, HandlerConsumersIT, MessagingOnPayara</include>
+                      <include>PeakLoadIT, LargerPoolOnPayara</include>
                     </includes>
                     <classpathDependencyExcludes>
                       <classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude>
@@ -305,7 +313,7 @@
                     </environmentVariables>
                     <systemPropertyVariables>
                       <arquillian.xml>arquillian-payara-server.xml</arquillian.xml>
-                      <test.payara.home>${output.directory}/payara6</test.payara.home>
+                      <test.payara.home>${output.directory}/payara${payara.major}</test.payara.home>
                       <test.payara.libraries>${payara.libraries}</test.payara.libraries>
                       <test.quickstart.options>-Ppayara -Dpayara.port=${surefire.forkNumber}${test.ports}1 -Dpayara.admin.port=${surefire.forkNumber}${test.ports}2</test.quickstart.options>
                       <test.server.log>${output.directory}/it-${surefire.forkNumber}/domains/lockstep/logs/server.log</test.server.log>
@@ -335,6 +343,14 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- `-Ppayara,payara7`: Payara 7 instead of 6 -->
+    <profile><id>payara7</id><properties><version.payara>7.2026.11</version.payara><payara.major>7</payara.major></properties></profile>
+    <!-- `-Ppayara,only-server` and `-Ppayara,only-micro`: the tests on one of them -->
+    <profile><id>only-server</id><properties><payara.micro.phase>none</payara.micro.phase></properties></profile>
+    <profile>
+      <id>only-micro</id>
+      <properties><payara.server.phase>none</payara.server.phase><payara.unpack.phase>none</payara.unpack.phase></properties>
     </profile>
     <!-- PostgreSQL's binaries for other machines -->
     <profile>

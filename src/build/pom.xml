@@ -260,6 +260,8 @@
                 <id>payara-micro</id><phase>prepare-package</phase><goals><goal>copy</goal></goals>
                 <configuration>
                   <stripVersion>true</stripVersion>
+                  <!-- the last build may have been for another version -->
+                  <overWriteReleases>true</overWriteReleases>
                   <outputDirectory>${output.directory}/server</outputDirectory>
                   <artifactItems>
                     <artifactItem><groupId>fish.payara.extras</groupId><artifactId>payara-micro</artifactId><version>${version.payara}</version></artifactItem>

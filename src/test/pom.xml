@@ -16,6 +16,9 @@
     <test.wildfly.phase>none</test.wildfly.phase>
     <test.unit.phase>test</test.unit.phase>
     <test.includes>dev/lockstep/quick/*Suite.java</test.includes>
+    <!-- the tag of the tests that are left out, and a further pattern of classes -->
+    <test.excluded>release</test.excluded>
+    <test.includes.more>${test.includes}</test.includes.more>
     <test.directory>${output.directory}/it-${surefire.forkNumber}</test.directory>
     <!-- the optimising compiler costs a short test run more than it gains -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=50 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576</test.jvm>
@@ -180,7 +183,8 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         <configuration>
-          <includes><include>${test.includes}</include></includes>
+          <includes><include>${test.includes}</include><include>${test.includes.more}</include></includes>
+          <excludedGroups>${test.excluded}</excludedGroups>
           <!-- Most tests wait more than they compute. Each fork has a server and a PostgreSQL of its own. -->
           <forkCount>${test.forks}</forkCount>
           <!-- the long suites of the top package come first -->
@@ -248,13 +252,25 @@
   </build>
 
   <profiles>
-    <!-- `mvn verify -Pfull`: all integration tests -->
+    <!-- `mvn verify -Pfull`: the integration tests of CI -->
     <profile>
       <id>full</id>
+      <properties>
+        <test.tier>full</test.tier>
+        <test.includes>**/*IT.java</test.includes>
+        <test.wildfly.phase>pre-integration-test</test.wildfly.phase>
+        <failsafe.printSummary>true</failsafe.printSummary>
+      </properties>
+    </profile>
+    <!-- `mvn verify -Prelease`: those, the tests with @Tag("release"), and the classes named *BeforeRelease -->
+    <profile>
+      <id>release</id>
       <activation><property><name>it.test</name></property></activation>
       <properties>
         <test.tier>full</test.tier>
         <test.includes>**/*IT.java</test.includes>
+        <test.includes.more>**/*BeforeRelease.java</test.includes.more>
+        <test.excluded/>
         <test.wildfly.phase>pre-integration-test</test.wildfly.phase>
         <failsafe.printSummary>true</failsafe.printSummary>
       </properties>
@@ -322,7 +338,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-dependency-plugin</artifactId>
-            <executions><execution><id>payara-server</id><phase>pre-integration-test</phase></execution></executions>
+            <executions><execution><id>payara-server</id><phase>${payara.unpack.phase}</phase></execution></executions>
           </plugin>
         </plugins>
       </build>

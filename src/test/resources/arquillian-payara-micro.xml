@@ -6,7 +6,7 @@
     <configuration>
       <property name="microJar">${test.server.home}/payara-micro.jar</property>
       <property name="cmdOptions">-Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dlockstep.pool.max=32 -Djava.io.tmpdir=${test.server.home}</property>
-      <property name="extraMicroOptions">--contextroot / --port ${test.http.port} --addlibs ${test.payara.libraries} --prebootcommandfile ${test.project.directory}/server-config/payara/micro.asadmin --postbootcommandfile ${test.project.directory}/server-config/payara/database.asadmin --logproperties ${test.project.directory}/server-config/payara/logging.properties</property>
+      <property name="extraMicroOptions">--nohazelcast --disablephonehome --contextroot / --port ${test.http.port} --addlibs ${test.payara.libraries} --prebootcommandfile ${test.build.directory}/server-config/payara/micro.asadmin --postbootcommandfile ${test.build.directory}/server-config/payara/database.asadmin --logproperties ${test.build.directory}/server-config/payara/logging.properties</property>
       <property name="randomHttpPort">false</property>
       <property name="autoBindHttp">false</property>
       <property name="startupTimeoutInSeconds">600</property>

@@ -10,6 +10,7 @@ import dev.lockstep.testing.Distribution;
 import dev.lockstep.testing.FreePorts;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Json;
+import dev.lockstep.testing.OpenPorts;
 import dev.lockstep.testing.Programs;
 import dev.lockstep.testing.ShortRun;
 import dev.lockstep.testing.SqlSession;
@@ -24,12 +25,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +45,7 @@ class DistributionIT {
     private final Path home = Distribution.unpacked();
     private final int port = FreePorts.next();
     private final int managementPort = FreePorts.next();
+    private final int databasePort = FreePorts.next();
     private final Http http = Http.to(port);
     private final List<Process> launchers = new ArrayList<>();
 
@@ -61,7 +65,8 @@ class DistributionIT {
         await().until(() -> http.get("/health").status() == 200);
         assertTrue(Files.readString(home.resolve("served.log")).contains("Lockstep is starting"));
         assertTrue(Files.readString(home.resolve("README.md")).contains("bin/lockstep"));
-        assertEndsWith("Another server runs in", "second", Map.of());
+        assertOpensTheDocumentedPorts(launcher);
+        assertEndsWith("Another server runs in", "second", Map.of("LOCKSTEP_EMBEDDED_PORT", Integer.toString(FreePorts.next())));
 
         String output = PageCommands.run(PageCommands.of("tutorial.md").replace(":6632", ":" + port) + "step\n", home);
         // the repeated step gets the id of the first one
@@ -140,6 +145,15 @@ class DistributionIT {
         assertEquals(installed, changeTimes());
     }
 
+    private void assertOpensTheDocumentedPorts(Process launcher) throws IOException {
+        if (OpenPorts.areKnown()) {
+            long postgres = Long.parseLong(Files.readAllLines(home.resolve(".lockstep-data/pg/postmaster.pid")).get(0));
+            Stream<ProcessHandle> roots = Stream.of(launcher.toHandle(), ProcessHandle.of(postgres).orElseThrow());
+            assertEquals(Set.of("tcp loopback " + port, "tcp loopback " + managementPort, "tcp loopback " + databasePort),
+                OpenPorts.of(Stream.concat(roots, launcher.descendants())));
+        }
+    }
+
     /** The sessions are in use meanwhile, so the pool would keep them. */
     private void assertRetiresFirstUser(TestDatabase database) {
         await().atMost(Duration.ofSeconds(60)).until(() -> {
@@ -185,6 +199,7 @@ class DistributionIT {
     }
 
     @Test
+    @Tag("release")
     void endsWhenTheDatabaseDoesNotComeInTime() throws Exception {
         assertEndsWith("Lockstep does not start", "late",
             Map.of("LOCKSTEP_PG_PORT", Integer.toString(FreePorts.next()), "LOCKSTEP_DATABASE_WAIT_S", "1"));
@@ -204,7 +219,7 @@ class DistributionIT {
         command.environment().clear();
         command.environment().putAll(Map.of("PATH", System.getenv("PATH"), "JAVA_HOME", System.getProperty("java.home"),
             "JAVA_OPTS", "-Xms384m -Xmx512m " + ShortRun.LINE, "LOCKSTEP_PORT", Integer.toString(port),
-            "LOCKSTEP_MANAGEMENT_PORT", Integer.toString(managementPort), "LOCKSTEP_EMBEDDED_PORT", Integer.toString(FreePorts.next())));
+            "LOCKSTEP_MANAGEMENT_PORT", Integer.toString(managementPort), "LOCKSTEP_EMBEDDED_PORT", Integer.toString(databasePort)));
         command.environment().putAll(settings);
         Process launcher = command.start();
         launchers.add(launcher);

@@ -1,8 +1,9 @@
 package dev.lockstep.testing;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,9 +38,43 @@ public final class PayaraServer {
         asadmin("create-domain", "--nopassword", "--domaindir", domains.toString(), "--adminport", System.getProperty("test.management.port"),
             "--instanceport", System.getProperty("test.http.port"), "--domainproperties", ports, DOMAIN);
         Folders.copy(Path.of(System.getProperty("test.payara.libraries")), domains.resolve(DOMAIN).resolve("lib"));
+        keepToThisMachine();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> ofDomain("stop-domain", "--kill")));
-        ofDomain("start-domain", "--prebootcommandfile", scripts.resolve("server.asadmin").toString());
-        asadmin("multimode", "--file", scripts.resolve("database.asadmin").toString());
+        ofDomain("start-domain");
+        for (String script : List.of("server.asadmin", "database.asadmin")) {
+            // the status of multimode is that of its last command
+            String output = asadmin("multimode", "--file", scripts.resolve(script).toString());
+            assertFalse(output.contains(" failed."), output);
+        }
+    }
+
+    /** Changes the size of the pool, which takes a restart. */
+    public void resizePool(int connections) {
+        asadmin("create-system-properties", "lockstep.pool.max=" + connections);
+        ofDomain("restart-domain");
+    }
+
+    /** A new domain would listen on all addresses, look for a cluster, and report to its maker. */
+    private void keepToThisMachine() {
+        Path file = domains.resolve(DOMAIN).resolve("config").resolve("domain.xml");
+        String grid = "<hazelcast-config-specific-configuration";
+        // Payara would add its broker and the default factory at the start, with a host that stands for all addresses
+        String broker = "<jms-service type='EMBEDDED' default-jms-host='default_JMS_host'>"
+            + "<jms-host name='default_JMS_host' host='127.0.0.1' port='" + FreePorts.next() + "'/></jms-service>";
+        String factory = """
+            <connector-connection-pool name='OpenMQ' resource-adapter-name='jmsra'
+                connection-definition-name='jakarta.jms.ConnectionFactory'/>
+            <connector-resource jndi-name='jms/__defaultConnectionFactory' pool-name='OpenMQ' object-type='system-all-req'/>""";
+        try {
+            Files.writeString(file, Files.readString(file).replace("0.0.0.0", "127.0.0.1")
+                .replaceAll("<network-listener (?![^>]*address=)", "$0address=\"127.0.0.1\" ")
+                .replaceAll("(?s)<jms-service .*?</jms-service>", "")
+                .replace("</resources>", factory + "</resources>")
+                .replace("</server>", "<resource-ref ref='jms/__defaultConnectionFactory'/></server>")
+                .replace(grid, broker + "<phone-home-runtime-configuration enabled=\"false\"/>" + grid + " enabled=\"false\""));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Makes Lockstep the default provider of Jakarta Messaging. */
@@ -77,17 +112,18 @@ public final class PayaraServer {
         asadmin(words.toArray(String[]::new));
     }
 
-    private void asadmin(String... words) {
+    private String asadmin(String... words) {
         List<String> command = new ArrayList<>(List.of("sh", home.resolve("bin").resolve("asadmin").toString(), "--port",
             System.getProperty("test.management.port")));
         command.addAll(List.of(words));
         Path log = domains.resolveSibling("asadmin.log");
         try {
-            ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(Redirect.appendTo(log.toFile()));
+            ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
             builder.environment().put("JAVA_TOOL_OPTIONS", SHORT_RUN);
             if (builder.start().waitFor() != 0) {
                 throw new AssertionError(String.join(" ", words) + " failed:\n" + Files.readString(log));
             }
+            return Files.readString(log);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

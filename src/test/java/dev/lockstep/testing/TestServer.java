@@ -56,6 +56,9 @@ public final class TestServer implements LoadableExtension {
     void startDatabase(@Observes(precedence = BEFORE_ARQUILLIAN) BeforeSuite event) {
         SharedPostgres.ofTests();
         PayaraServer.startIfTested();
+        if ("arquillian-payara-micro.xml".equals(System.getProperty("arquillian.xml"))) {
+            PayaraMicro.scriptsForLoopback();
+        }
     }
 
     /** For the next run of a single test. */

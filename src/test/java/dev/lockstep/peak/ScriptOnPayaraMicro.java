@@ -1,0 +1,62 @@
+package dev.lockstep.peak;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.FreePorts;
+import dev.lockstep.testing.Http;
+import dev.lockstep.testing.OpenPorts;
+import dev.lockstep.testing.PayaraMicro;
+import dev.lockstep.testing.TestDatabase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jboss.shrinkwrap.api.exporter.ZipExporter;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** The script for Payara Micro, with an application, as docs/payara.md says. Only the profile {@code payara} runs this class. */
+class ScriptOnPayaraMicro implements BurstCases, SecondConnectionCases {
+    private static final int PORT = FreePorts.next();
+    private static Process server;
+    private static Shop shop;
+
+    @BeforeAll
+    static void start() throws IOException {
+        shop = new Shop(Http.to(PORT), new Broker(Http.to(PORT)), TestDatabase.create("micro"));
+        Path scripts = PayaraMicro.scriptsForLoopback();
+        Path war = scripts.resolve("peak.war");
+        Shop.archive().as(ZipExporter.class).exportTo(war.toFile(), true);
+        ProcessBuilder script = new ProcessBuilder("sh", scripts.resolve("lockstep").toString(), "--disablephonehome", "--deploy",
+            war.toString()).redirectErrorStream(true).redirectOutput(scripts.resolve("output.log").toFile());
+        script.environment().remove("LOCKSTEP_PG_URL");
+        script.environment().putAll(Map.of("LOCKSTEP_PORT", Integer.toString(PORT), "LOCKSTEP_PG_DATABASE", shop.database().name(),
+            "PAYARA_DIRECTORY", Path.of(System.getProperty("test.war")).getParent().toString(),
+            "PATH", System.getProperty("java.home") + "/bin:" + System.getenv("PATH"),
+            "JAVA_OPTS", "-Xmx768m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.io.tmpdir=" + scripts));
+        server = script.start();
+        await().atMost(Duration.ofMinutes(5)).failFast(() -> !server.isAlive())
+            .until(() -> Files.readString(scripts.resolve("output.log")).contains("ready in"));
+    }
+
+    @AfterAll
+    static void stop() {
+        server.destroyForcibly().onExit().join();
+    }
+
+    @Override
+    public Shop shop() {
+        return shop;
+    }
+
+    @Test
+    void opensOnlyThePortOfHttp() throws IOException {
+        assertEquals(Set.of("tcp loopback " + PORT), OpenPorts.of(Stream.of(server.toHandle())));
+    }
+}
