@@ -7,9 +7,11 @@ import dev.lockstep.testing.FreePorts;
 import dev.lockstep.testing.Installation;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A WildFly as it is distributed, of a version that Lockstep does not run on. */
+@Tag("release")
 class OldWildFlyIT {
     /** The server need not run: the installer does not get as far as connecting to it. */
     @Test

@@ -7,6 +7,7 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The server agrees with the model of a queue, whoever consumes. */
@@ -29,6 +30,7 @@ class ModelIT {
     }
 
     @Test
+    @Tag("release")
     void transactionalHandlersWithoutFunctions() throws Exception {
         compare(Consumers.TRANSACTIONAL, false);
     }
@@ -44,6 +46,7 @@ class ModelIT {
     }
 
     @Test
+    @Tag("release")
     void regularHandlersWithoutFunctions() throws Exception {
         compare(Consumers.REGULAR, false);
     }

@@ -22,6 +22,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -80,6 +81,7 @@ class RunCommandIT {
     }
 
     @Test
+    @Tag("release")
     void endsWithTheReasonWhenTheApplicationDoesNotStart() throws IOException, InterruptedException {
         start(Map.of("JWT_ENABLED", "true"));
 

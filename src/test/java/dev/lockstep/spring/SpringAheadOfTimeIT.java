@@ -17,6 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.springframework.aot.AotDetector;
 import org.springframework.boot.SpringApplicationAotProcessor;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -29,6 +30,7 @@ import org.springframework.core.SpringProperties;
  * An application that starts from the code of Spring's AOT processing. Each {@link BootVersion} can have only one, because the generated
  * classes of two applications have the same names.
  */
+@Tag("release")
 class SpringAheadOfTimeIT extends OnSharedServer {
     private static Application application;
 

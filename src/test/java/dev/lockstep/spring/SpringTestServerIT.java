@@ -25,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -213,6 +214,7 @@ class SpringTestServerIT extends OnSharedServer {
     }
 
     @SpringTest(BootVersion.FOUR)
+    @Tag("release")
     void theServerStartsOnTheDatabaseOfTheApplication() {
         TestDatabase shared = TestDatabase.ofTestServer();
         String name = Broker.unique("spring").replace('-', '_');

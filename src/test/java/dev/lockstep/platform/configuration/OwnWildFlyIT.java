@@ -34,12 +34,14 @@ import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The oldest supported WildFly as it is distributed, with an application at its root path. It gets Lockstep as install.md says, then becomes
  * Lockstep's own.
  */
+@Tag("release")
 class OwnWildFlyIT {
     private static final String DEFAULT_DATABASE = "jdbc:h2:mem:test";
     private static final String ADDITIVE = script("lockstep.cli");

@@ -18,6 +18,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The database fails over while clients work. The server keeps running and finds the new primary. */
@@ -88,6 +89,7 @@ class FailoverIT implements IntakeOutages {
 
     /** Open sessions become read-only and new ones do not. A former primary that continues as a replica looks the same. */
     @Test
+    @Tag("release")
     void writesAgainSoonAfterTheFormerPrimaryBecameReadOnly() {
         try (SqlSession open = SqlSession.open(cluster.primary())) {
             cluster.primary().execute("alter role postgres set default_transaction_read_only = off");

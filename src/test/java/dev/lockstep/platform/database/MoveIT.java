@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The command {@code move-database}. Skipped if no PostgreSQL is installed. */
@@ -101,6 +102,7 @@ class MoveIT implements MoveCheckCases, MoveCopyCases, MoveSwitchCases {
 
     /** An exception from the output leaves the command no chance to clean up. */
     @Test
+    @Tag("release")
     void goesOnAfterAnInterruptionAtEachStep() {
         Pair pair = servers.small("interrupted");
         Set<String> seen = new HashSet<>();
@@ -208,6 +210,7 @@ class MoveIT implements MoveCheckCases, MoveCopyCases, MoveSwitchCases {
     }
 
     @Test
+    @Tag("release")
     void refusesServersThatDoNotFit() {
         Pair pair = servers.create("unfit").reversed();
         String output = pair.move(1, "--check");
@@ -218,6 +221,7 @@ class MoveIT implements MoveCheckCases, MoveCopyCases, MoveSwitchCases {
     }
 
     @Test
+    @Tag("release")
     void refusesAnOldServerThatLosesUpdates() throws IOException, InterruptedException {
         try (EmbeddedPostgres faulty = EarlierPostgres.start("15.5.0")) {
             Pair pair = servers.create("faulty", faulty.getPort());

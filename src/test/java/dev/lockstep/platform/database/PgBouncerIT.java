@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ class PgBouncerIT {
     private static final int STEPS = 200;
 
     @Test
+    @Tag("release")
     void refusesToStartWithPreparedStatementsAndWorksWithoutThem(@TempDir Path work) throws Exception {
         TestDatabase database = TestDatabase.create("pooled");
         database.execute("alter database pooled set lock_timeout = '20s'");

@@ -21,6 +21,7 @@ import java.util.UUID;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A server starts on the data of each release, and clients go on where they were. */
@@ -51,6 +52,7 @@ class ReleasedDataIT {
     }
 
     @Test
+    @Tag("release")
     void opensFormat2WithANewKeyAndTellsOfFormat1BesideIt() throws IOException {
         ReleasedData.load(1, database);
         ReleasedData.load(2, database);
@@ -70,6 +72,7 @@ class ReleasedDataIT {
     }
 
     @Test
+    @Tag("release")
     void opensFormat3() throws JMSException {
         ReleasedData.load(3, database);
         server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();
@@ -89,6 +92,7 @@ class ReleasedDataIT {
     }
 
     @Test
+    @Tag("release")
     void opensFormat5() throws JMSException {
         ReleasedData.load(5, database);
         server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();

@@ -1,0 +1,25 @@
+package dev.lockstep;
+
+import org.junit.platform.suite.api.IncludeClassNamePatterns;
+import org.junit.platform.suite.api.Select;
+import org.junit.platform.suite.api.Suite;
+
+/** What CI runs on one Payara Server. All classes share one deployment of Lockstep. */
+@Suite
+@IncludeClassNamePatterns(".*")
+@Select({
+    // first, because its deployment also serves the tests that run outside the server
+    "class:dev.lockstep.step.JavaCallerIT",
+    "class:dev.lockstep.http.HttpCasesIT",
+    "class:dev.lockstep.peak.PeakLoadIT",
+    "method:dev.lockstep.step.CallerEntitiesIT#commitOrRollBackWithTheStep",
+    "method:dev.lockstep.consumer.HandlerConsumersIT#aFailureIsUndoneAndRetriedUpToTheLimit",
+    "method:dev.lockstep.consumer.HandlerConsumersIT#aFailedListCountsAgainstNoMessage",
+    "method:dev.lockstep.consumer.HandlerConsumersIT#aListThatFailsAtItsCommitCountsAgainstNoMessage",
+    "method:dev.lockstep.consumer.HandlerConsumersIT#aTimeoutCancelsAStatement",
+    "method:dev.lockstep.consumer.HandlerConsumersIT#aTimeoutRaisesTheStopSignalAndTheResultDoesNotCount",
+    "method:dev.lockstep.consumer.HandlerConsumersIT#saysWhyTimedOutCallsKeepTheirSlots",
+    "method:dev.lockstep.jms.MessagingOnPayara#runsMessageDrivenBeans",
+})
+public class ShortPayaraSuite {
+}
