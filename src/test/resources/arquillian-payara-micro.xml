@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <arquillian xmlns="http://jboss.org/schema/arquillian" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
             xsi:schemaLocation="http://jboss.org/schema/arquillian http://jboss.org/schema/arquillian/arquillian_1_0.xsd">
-  <defaultProtocol type="Servlet 5.0"/>
+  <!-- Payara reports the machine's network address, on which it does not listen -->
+  <defaultProtocol type="Servlet 5.0"><property name="host">localhost</property></defaultProtocol>
   <container qualifier="payara" default="true">
     <configuration>
       <property name="microJar">${test.server.home}/payara-micro.jar</property>
