@@ -16,7 +16,7 @@ import org.junit.platform.suite.api.Suite;
     "method:dev.lockstep.consumer.HandlerConsumersIT#aFailureIsUndoneAndRetriedUpToTheLimit",
     "method:dev.lockstep.consumer.HandlerConsumersIT#aFailedListCountsAgainstNoMessage",
     "method:dev.lockstep.consumer.HandlerConsumersIT#aListThatFailsAtItsCommitCountsAgainstNoMessage",
-    "method:dev.lockstep.consumer.HandlerConsumersIT#aTimeoutCancelsAStatement",
+    "method:dev.lockstep.consumer.HandlerConsumersIT#aTimeoutLeavesNothingBehind(dev.lockstep.consumer.Stuck)",
     "method:dev.lockstep.consumer.HandlerConsumersIT#aTimeoutRaisesTheStopSignalAndTheResultDoesNotCount",
     "method:dev.lockstep.consumer.HandlerConsumersIT#saysWhyTimedOutCallsKeepTheirSlots",
     "method:dev.lockstep.jms.MessagingOnPayara#runsMessageDrivenBeans",

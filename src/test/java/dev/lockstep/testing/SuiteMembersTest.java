@@ -3,6 +3,7 @@ package dev.lockstep.testing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.lockstep.ShortPayaraSuite;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestPlan;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.suite.api.Select;
 
 class SuiteMembersTest {
     private final List<String> suites = SuiteMembers.SUITES.stream().map(Class::getName).toList();
@@ -23,6 +25,15 @@ class SuiteMembersTest {
 
         assertFalse(chosen.isEmpty());
         assertEquals(chosen, tests(true, Stream.concat(suites.stream(), members.stream()).toList()));
+    }
+
+    /** Otherwise a renamed test would be noticed only at the end of CI. */
+    @Test
+    void theSuiteForPayaraFindsEachTestThatItNames() {
+        String found = tests(false, List.of(ShortPayaraSuite.class.getName())).toString();
+
+        assertEquals(List.of(), Stream.of(ShortPayaraSuite.class.getAnnotation(Select.class).value())
+            .filter(selector -> !found.contains("'" + selector.replaceAll("^.*[:#]|\\(.*", "") + "'")).toList());
     }
 
     private static List<String> tests(boolean suitesRun, List<String> classes) {
