@@ -45,7 +45,6 @@ final class Worker implements RunningHandler {
     private final HandlerActivity activity = new HandlerActivity();
     private final HotPartitionDetector hotPartition = new HotPartitionDetector();
     private final OverdueThreads overdue = new OverdueThreads();
-    private final BlockedSlots blocked = new BlockedSlots();
     private final UndeploymentDetector undeployment;
     private volatile HandlerPlan plan;
     private volatile boolean started;
@@ -143,7 +142,7 @@ final class Worker implements RunningHandler {
      */
     void resume() {
         slots.forEach(Slot::checkDeadline);
-        blocked.note(slots.stream().filter(Slot::isBlocked).count(), plan);
+        overdue.noteBlocked(slots.stream().filter(Slot::isBlocked).count(), plan);
         activity.warnOfLongCalls(System.nanoTime(),
             (text, stack) -> LOG.log(System.Logger.Level.WARNING, LogText.of("Handler " + plan.name() + ", " + text), stack));
         undeployment.refresh();
@@ -197,7 +196,8 @@ final class Worker implements RunningHandler {
 
     HandlerActivity.Report report() {
         return activity.report(plan, started,
-            overdue.advice().or(() -> blocked.advice(plan)).or(() -> hotPartition.advice().filter(any -> !isIdle())).orElse(null));
+            overdue.advice().or(() -> overdue.adviceOnSlots(plan))
+                .or(() -> hotPartition.advice().filter(any -> !isIdle())).orElse(null));
     }
 
     private enum State { IDLE, WAITING, RUNNING }
