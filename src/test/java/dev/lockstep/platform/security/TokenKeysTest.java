@@ -100,7 +100,7 @@ class TokenKeysTest {
     @ParameterizedTest
     @ValueSource(strings = {"ES256K", "none", "hs256", "AUTO"})
     void refusesUnknownAlgorithms(String algorithm) {
-        assertTrue(failure("JWT_ALGORITHM", algorithm, "JWT_SECRET", "secret").contains("LOCKSTEP_JWT_ALGORITHM"));
+        assertTrue(failure("JWT_ALGORITHM", algorithm, "JWT_SECRET", "secret").contains("JWT_ALGORITHM (lockstep.jwt.algorithm)"));
     }
 
     @Test
