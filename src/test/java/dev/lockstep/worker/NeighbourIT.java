@@ -95,8 +95,9 @@ class NeighbourIT {
         try (SqlSession holder = SqlSession.open().run("update public.neighbour_parcel set changes = 0 where id = ?", job)) {
             neighbour.start("plain", job, "change");
             database.awaitWaiting(holder.connection(), "");
+            // only one: the next delivery may be waiting before this statement has ended
             holder.run("select pg_terminate_backend(pid, 10000) from pg_stat_activity"
-                + " where pg_backend_pid() = any (pg_blocking_pids(pid))");
+                + " where pg_backend_pid() = any (pg_blocking_pids(pid)) limit 1");
         }
         neighbour.awaitEvents(job, "ABANDONED1", "SUCCEEDED1");
     }
