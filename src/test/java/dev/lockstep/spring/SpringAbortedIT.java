@@ -139,7 +139,8 @@ class SpringAbortedIT extends OnSharedServer {
             TransactionTemplate noBean = new TransactionTemplate(new JdbcTransactionManager(context.getBean(DataSource.class)));
             assertRolledBack(noBean, () -> orders.store("another manager", () -> { }), () -> swallowAPush(context));
 
-            assertTrue(context.getBean(JdbcTransactionManager.class).getTransactionExecutionListeners().isEmpty());
+            assertEquals(List.of(CallTransactions.LISTENER),
+                context.getBean(JdbcTransactionManager.class).getTransactionExecutionListeners());
             JdbcTransactionManager audited = new JdbcTransactionManager(context.getBean(DataSource.class));
             audited.addListener(new TransactionExecutionListener() {
                 @Override
