@@ -63,6 +63,12 @@ public final class BeanDriver extends DeployedDriver implements AutoCloseable {
         return () -> manage("stop-delivery", variant);
     }
 
+    /** WildFly runs one management operation at a time. */
+    @Override
+    public boolean stopsInTurn() {
+        return true;
+    }
+
     private void manage(String operation, Variant variant) {
         wildFly.execute(operation, request -> { }, "deployment", WAR, "subsystem", "ejb3", "message-driven-bean", name(variant));
     }

@@ -47,6 +47,11 @@ public interface Driver {
         consumer.close();
     }
 
+    /** Whether the stop of one consumer waits for that of another, with its whole grace period. */
+    default boolean stopsInTurn() {
+        return false;
+    }
+
     /** A consumer whose queue is fixed returns the same name for each case. */
     default String queue(Variant variant) {
         return Broker.unique("consumer");

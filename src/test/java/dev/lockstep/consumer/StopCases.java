@@ -36,7 +36,7 @@ public interface StopCases extends Cases {
 
     @Test
     default void anInterruptedCallIsNeverAcked() {
-        variants().together(run -> {
+        variants().stopping(run -> {
             run.retryLimit(0).start().push(run.has(Trait.ORDERED) ? "swallowInterrupt:keepFlag" : "swallowInterrupt").awaitGate();
         }, run -> {
             run.stopAndInterrupt();
@@ -51,7 +51,7 @@ public interface StopCases extends Cases {
     @ParameterizedTest
     @EnumSource(names = {"IN_A_SLEEP", "IN_A_SOCKET", "IN_SQL", "IN_ITS_OWN_TRANSACTION"})
     default void aShutdownLeavesNothingBehind(Stuck stuck) {
-        variants().where(stuck::appliesTo).together(run -> stuck.awaitCall(run.retryLimit(0).start().push(stuck.script)), run -> {
+        variants().where(stuck::appliesTo).stopping(run -> stuck.awaitCall(run.retryLimit(0).start().push(stuck.script)), run -> {
             run.stopAndInterrupt();
             assertAvailable(run, 1);
             stuck.assertNoConnectionIsLeft(run);
@@ -62,7 +62,7 @@ public interface StopCases extends Cases {
     @Test
     default void aShutdownDoesNotWaitForACallbackThatHangsAfterTheCommit() {
         variants().with(Trait.CALLBACKS, Trait.PREFETCH).where(variant -> !variant.has(Trait.LISTS))
-            .together(run -> run.startWarm().push("hangAfterCommit", "ok", "ok").awaitGate(), run -> {
+            .stopping(run -> run.startWarm().push("hangAfterCommit", "ok", "ok").awaitGate(), run -> {
                 run.stopAndInterrupt();
                 assertAvailable(run, 2);
                 assertEquals(List.of("0@1"), run.committed());

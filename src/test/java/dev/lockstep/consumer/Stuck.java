@@ -23,10 +23,6 @@ public enum Stuck {
 
     /** Only Spring shows Lockstep a call's own transactions. Lists are left out where their connections would exceed the pool. */
     boolean appliesTo(Variant variant) {
-        if (variant.has(Trait.FIFO)) {
-            // WildFly stops its beans in turn, each with a grace period, and the statement timeout would end a later one's SQL first
-            return variant.has(Trait.ORDERED) || !variant.has(Trait.TRANSACTIONAL) && this != IN_SQL;
-        }
         boolean needsSpring = this == IN_A_SOCKET_IN_TWO_OWN_TRANSACTIONS || this == IN_SQL_IN_ITS_OWN_TRANSACTION;
         return !needsSpring || variant.has(Trait.SPRING) && !variant.has(Trait.LISTS);
     }

@@ -88,6 +88,15 @@ public final class Variants {
         }
     }
 
+    /** Like {@code together}, for a case whose second part stops the consumer and waits for its grace period. */
+    void stopping(ThrowingConsumer<Run> prepare, ThrowingConsumer<Run> rest) {
+        if (choices.stream().anyMatch(choice -> choice.driver().stopsInTurn())) {
+            choices.forEach(choice -> new Variants(Stream.of(choice), withTimeouts).together(prepare, rest));
+        } else {
+            together(prepare, rest);
+        }
+    }
+
     private void inParallel(int atOnce, ThrowingConsumer<Choice> work) {
         assumeFalse(choices.isEmpty(), "the case applies to none of these consumers");
         ExecutorService threads = Executors.newFixedThreadPool(atOnce);
