@@ -56,7 +56,9 @@ final class RepeatableCalls {
                 return logWarnings(attempt(method, path, body, headers, wait));
             } catch (CallFailedException e) {
                 firstFailure = attempt == 1 ? System.nanoTime() : firstFailure;
-                if (!PASSING.contains(e.status()) || !calls.awaitRepetition(attempt, firstFailure)) {
+                // even a call without patience gets one attempt with an HTTP client that works
+                boolean isOwnFault = attempt == 1 && e.getCause() instanceof Transport.BrokenClientException;
+                if (!isOwnFault && (!PASSING.contains(e.status()) || !calls.awaitRepetition(attempt, firstFailure))) {
                     throw e;
                 }
             }

@@ -23,6 +23,16 @@ final class Transport {
     private static final long TICK = TimeUnit.MILLISECONDS.toNanos(500);
     /** Lets a working client report a timeout itself. */
     private static final long GRACE = TimeUnit.SECONDS.toNanos(2);
+    private static final String INCOMPLETE = "the HTTP client did not complete the call";
+
+    /** The HTTP client broke during a call, which says nothing about the server. */
+    static final class BrokenClientException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private BrokenClientException(Exception cause) {
+            super(INCOMPLETE, cause);
+        }
+    }
 
     /** @param selector null if this JDK gives the thread another name; then only an overdue call shows that the client is broken */
     private record Client(HttpClient http, @Nullable Thread selector) {
@@ -105,7 +115,7 @@ final class Transport {
                 throw e;
             }
             replace(call.client);
-            throw new IOException("the HTTP client did not complete the call", e);
+            throw wasAborted && !call.client.isDead() ? new IOException(INCOMPLETE, e) : new BrokenClientException(e);
         }
     }
 
