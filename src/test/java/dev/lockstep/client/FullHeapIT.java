@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ArquillianTest
 @RunAsClient
 class FullHeapIT {
-    /** A service whose heap is full for three seconds while it consumes. */
+    /** A service whose heap is full for three to ten seconds while it consumes. */
     public static final class Service {
         private static final int THREADS = 3;
         private static volatile Object[] ballast;
@@ -53,6 +53,7 @@ class FullHeapIT {
             });
             busy.await();
             fillHeap();
+            System.out.println("freed");
             System.out.println("healthy " + client.checkHealth());
             client.apply(new Step().push(queue, -1).push(queue, -1).push(queue, -1));
             allThreads.await();
@@ -64,12 +65,15 @@ class FullHeapIT {
             int size = 1 << 16;
             // links the method while there is memory for that
             LockSupport.parkNanos(1);
-            for (int errors = 0; errors < 30;) {
+            // on a busy machine, the collections before 30 errors can take a minute
+            long fullSince = System.nanoTime();
+            for (int errors = 0; errors < 30 && (size > 1 || System.nanoTime() - fullSince < 10_000_000_000L);) {
                 try {
                     Object[] more = new Object[size];
                     more[0] = ballast;
                     ballast = more;
                 } catch (OutOfMemoryError full) {
+                    fullSince = size > 1 ? System.nanoTime() : fullSince;
                     size = size > 16 ? size / 16 : 1;
                     errors++;
                     LockSupport.parkNanos(100_000_000);
@@ -93,6 +97,7 @@ class FullHeapIT {
             "-XX:TieredStopAtLevel=1", "-cp", ConsumerTest.classPathOfService(), Service.class.getName(), Gateway.SERVER.toString(),
             queue.name()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
         try {
+            await("the end of the full heap").until(() -> !service.isAlive() || Files.readString(log).contains("freed"));
             await().until(() -> !service.isAlive() || Files.readString(log).contains("healthy") && queue.depth("g") == 0);
             service.getOutputStream().close();
             await().until(() -> !service.isAlive());
