@@ -5,7 +5,6 @@ import dev.lockstep.platform.database.Pipeline;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,9 +21,9 @@ public interface Detours {
     /**
      * Allows them in a handler's transaction, whose commit does not wait.
      *
-     * @return after a commit, what completes when the messages are in their queues; empty if none has taken a detour
+     * @return after a commit, the arrival of its messages; empty if none has taken a detour
      */
-    Supplier<Optional<CompletableFuture<?>>> allowForWorker();
+    Supplier<Optional<Arrival>> allowForWorker();
 
     /**
      * Which messages of a step should take a detour. A transaction gets the same answer for a queue each time.

@@ -1,6 +1,8 @@
 package dev.lockstep.intake;
 
+import dev.lockstep.append.Arrival;
 import dev.lockstep.append.DueMessages.Scope;
+import dev.lockstep.intake.DetourLine.Parcel;
 import dev.lockstep.platform.OwnThreads;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.FailureLog;
@@ -9,13 +11,12 @@ import dev.lockstep.ready.ReadinessIndexes;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
@@ -41,8 +42,17 @@ public class DetourMover {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long IDLE_SECONDS = 5;
 
-    /** The messages of one transaction for one queue. */
-    private record Parcel(List<IntakeRow> rows, boolean isUrgent, CompletableFuture<Boolean> arrived) {
+    /** The parcels of one transaction, one for each queue. */
+    private record Shipment(List<Parcel> parcels, CompletableFuture<?> done) implements Arrival {
+        @Override
+        public void hurry() {
+            parcels.forEach(Parcel::hurry);
+        }
+
+        @Override
+        public boolean endsDetours() {
+            return parcels.stream().anyMatch(Parcel::endsDetours);
+        }
     }
 
     @Inject
@@ -56,7 +66,7 @@ public class DetourMover {
     private ReadinessIndexes consumers;
 
     /** What waits for the next transaction. A queue is in here as long as its thread runs. */
-    private final Map<String, Deque<Parcel>> waiting = new HashMap<>();
+    private final Map<String, DetourLine> waiting = new HashMap<>();
     private final ExecutorService threads =
         new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), this::thread);
 
@@ -80,50 +90,51 @@ public class DetourMover {
      * Takes committed rows. It throws nothing.
      *
      * @param isUrgent whether a thread waits for them
-     * @return completes when they are in their queues or left to the job, or after a long wait
+     * @param crowded the queues on which their sender has met too many others
      */
-    CompletableFuture<?> append(List<IntakeRow> rows, boolean isUrgent) {
-        return CompletableFuture.allOf(rows.stream().collect(Collectors.groupingBy(row -> Objects.requireNonNull(row.queue()))).entrySet()
-            .stream().map(ofQueue -> add(ofQueue.getKey(), ofQueue.getValue(), isUrgent)).toArray(CompletableFuture<?>[]::new));
+    Arrival append(List<IntakeRow> rows, boolean isUrgent, Set<String> crowded) {
+        List<Parcel> parcels = new ArrayList<>();
+        rows.stream().collect(Collectors.groupingBy(row -> Objects.requireNonNull(row.queue())))
+            .forEach((queue, ofQueue) -> parcels.add(add(queue, ofQueue, isUrgent, crowded.contains(queue))));
+        return new Shipment(parcels, CompletableFuture.allOf(parcels.stream().map(Parcel::done).toArray(CompletableFuture<?>[]::new)));
     }
 
     /** Waits for the messages that are on their way to the queue now. */
     void awaitEarlier(String queue) {
         if (isBusy(queue)) {
-            add(queue, List.of(), true).join();
+            add(queue, List.of(), true, false).done().join();
         }
     }
 
-    private synchronized CompletableFuture<Boolean> add(String queue, List<IntakeRow> rows, boolean isUrgent) {
-        Parcel parcel = new Parcel(rows, isUrgent, new CompletableFuture<>());
+    @SuppressWarnings("FutureReturnValueIgnored") // completeOnTimeout returns the same future
+    private synchronized Parcel add(String queue, List<IntakeRow> rows, boolean isUrgent, boolean wasCrowded) {
+        long now = System.nanoTime();
+        DetourLine line = Objects.requireNonNullElseGet(waiting.get(queue), () -> new DetourLine(now));
+        Parcel parcel = line.add(rows, isUrgent, wasCrowded, now);
         try {
             if (!isBusy(queue)) {
-                threads.execute(() -> moveAll(queue));
+                threads.execute(() -> moveAll(queue, line));
+                waiting.put(queue, line);
             }
-            waiting.computeIfAbsent(queue, any -> new ArrayDeque<>()).add(parcel);
         } catch (RuntimeException | Error e) {
             FAILURES.add(queue, e);
-            parcel.arrived().complete(false);
+            parcel.done().complete(false);
         }
-        return parcel.arrived().completeOnTimeout(false, MAX_WAIT_SECONDS, TimeUnit.SECONDS);
+        parcel.done().completeOnTimeout(false, MAX_WAIT_SECONDS, TimeUnit.SECONDS);
+        return parcel;
     }
 
     /** Empty if nothing waits. Then the queue's thread has to end. */
-    private synchronized List<Parcel> next(String queue) {
-        Deque<Parcel> line = Objects.requireNonNull(waiting.get(queue));
-        List<Parcel> parcels = new ArrayList<>();
-        for (int rows = 0; rows < Round.MAX_ROWS && !line.isEmpty(); ) {
-            rows += line.getFirst().rows().size();
-            parcels.add(line.removeFirst());
-        }
+    private synchronized List<Parcel> next(String queue, DetourLine line) {
+        List<Parcel> parcels = line.take();
         if (parcels.isEmpty()) {
-            waiting.remove(queue);
+            waiting.remove(queue, line);
         }
         return parcels;
     }
 
-    private void moveAll(String queue) {
-        for (List<Parcel> parcels = next(queue); !parcels.isEmpty(); parcels = next(queue)) {
+    private void moveAll(String queue, DetourLine line) {
+        for (List<Parcel> parcels = next(queue, line); !parcels.isEmpty(); parcels = next(queue, line)) {
             List<IntakeRow> rows = parcels.stream().flatMap(parcel -> parcel.rows().stream()).toList();
             long start = System.nanoTime();
             try {
@@ -131,28 +142,27 @@ public class DetourMover {
             } catch (RuntimeException | Error e) {
                 FAILURES.add(queue, e);
             }
-            parcels.forEach(parcel -> parcel.arrived().complete(true));
+            parcels.forEach(parcel -> parcel.done().complete(true));
             if (parcels.stream().noneMatch(Parcel::isUrgent)) {
-                LockSupport.parkNanos(start + GATHER_NANOS - System.nanoTime());
-                Gathering gathering = Gathering.after(rows, start);
-                while (gathering.continues(System.nanoTime(), this::isAwaited)) {
-                    LockSupport.parkNanos(GATHER_NANOS);
-                }
+                gather(line, Gathering.after(rows, start), start);
             }
         }
     }
 
-    /** It throws nothing, because the queue's thread must go on. */
-    private boolean isAwaited(String queue) {
-        try {
-            return hasUrgent(queue) || consumers.hasWaiting(Caller.DEFAULT_TENANT, queue);
-        } catch (RuntimeException undeployed) {
-            return true;
+    private void gather(DetourLine line, Gathering gathering, long start) {
+        long end = start + GATHER_NANOS;
+        while (line.gatherUntil(end) && gathering.continues(System.nanoTime(), this::hasWaitingConsumer)) {
+            end = System.nanoTime() + GATHER_NANOS;
         }
     }
 
-    private synchronized boolean hasUrgent(String queue) {
-        return Objects.requireNonNull(waiting.get(queue)).stream().anyMatch(Parcel::isUrgent);
+    /** It throws nothing, because the queue's thread must go on. */
+    private boolean hasWaitingConsumer(String queue) {
+        try {
+            return consumers.hasWaiting(Caller.DEFAULT_TENANT, queue);
+        } catch (RuntimeException undeployed) {
+            return true;
+        }
     }
 
     /** Outlasts an outage, so that later messages stay behind these. A failure of the messages themselves is left to the job. */

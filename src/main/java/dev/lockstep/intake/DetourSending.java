@@ -1,5 +1,6 @@
 package dev.lockstep.intake;
 
+import dev.lockstep.append.Arrival;
 import dev.lockstep.append.Detours;
 import dev.lockstep.message.FastAppendRepository;
 import dev.lockstep.message.NewMessage;
@@ -32,7 +33,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -73,7 +73,7 @@ public class DetourSending implements Detours {
     }
 
     @Override
-    public Supplier<Optional<CompletableFuture<?>>> allowForWorker() {
+    public Supplier<Optional<Arrival>> allowForWorker() {
         Sender sender = transaction.getResource(this) instanceof Sender ofCaller ? ofCaller : new Sender();
         transaction.putResource(this, sender);
         sender.isWorker = true;
@@ -111,22 +111,27 @@ public class DetourSending implements Detours {
     private final class Sender implements Synchronization {
         /** The queues that it has sent to, by detours or not. */
         private final Set<String> joined = new HashSet<>();
+        private final Set<String> crowded = new HashSet<>();
         /** The queues to which it takes the detour, with the version that allows it. */
         private final Map<String, Version> detours = new HashMap<>();
         private final List<IntakeRow> rows = new ArrayList<>();
         private final Runnable handOver = Cell.bind(this::handOver);
         private final Runnable leave = Cell.bind(this::leave);
         private boolean isWorker;
-        private @Nullable CompletableFuture<?> appended;
+        private @Nullable Arrival appended;
 
         boolean takesDetour(Pipeline pipeline, String queue, Set<String> direct) {
             if (joined.isEmpty()) {
                 transaction.registerInterposedSynchronization(this);
             }
-            if (joined.add(queue) && (senders.join(queue) || mover.isBusy(queue)) && !direct.contains(queue)) {
+            if (joined.add(queue) && (meetsCrowd(queue) || mover.isBusy(queue)) && !direct.contains(queue)) {
                 versionForDetour(pipeline, queue).ifPresentOrElse(version -> detours.put(queue, version), () -> stayBehind(queue));
             }
             return detours.containsKey(queue);
+        }
+
+        private boolean meetsCrowd(String queue) {
+            return senders.join(queue) && crowded.add(queue);
         }
 
         /** The history records the transactionIds that messages get, and nodes before format 4 do not read the intake. */
@@ -168,7 +173,7 @@ public class DetourSending implements Detours {
         }
 
         private void handOver() {
-            appended = mover.append(rows, !isWorker);
+            appended = mover.append(rows, !isWorker, crowded);
         }
 
         private void leave() {
@@ -178,7 +183,7 @@ public class DetourSending implements Detours {
         /** An interrupt does not end the wait. */
         void awaitForCaller() {
             if (appended != null && !isWorker) {
-                appended.join();
+                appended.done().join();
             }
         }
     }

@@ -1,9 +1,12 @@
 package dev.lockstep.worker;
 
+import dev.lockstep.append.Arrival;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.CompletableFuture;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -22,6 +25,7 @@ final class Completer {
     private final IntSupplier slots;
     private final Consumer<Throwable> failed;
     private final Deque<Runnable> ready = new ArrayDeque<>();
+    private final Set<Arrival> unhurried = new HashSet<>();
     private int pending;
     private int running;
 
@@ -38,11 +42,24 @@ final class Completer {
         start(rest);
     }
 
-    /** Like {@link #submit}, for a report that must wait for a condition. With one slot, the reports stay in order. */
+    /** Like {@link #submit}, for a report that must wait for its pushes. With one slot, the reports stay in order. */
     @SuppressWarnings("FutureReturnValueIgnored") // the action throws nothing
-    void after(CompletableFuture<?> condition, Runnable report) {
-        enter(slots.getAsInt() == 1 ? 1 : REPORTS_PER_SLOT);
-        condition.whenComplete((any, failure) -> start(report));
+    void after(Arrival arrival, Runnable report) {
+        synchronized (this) {
+            enter(slots.getAsInt() == 1 ? 1 : REPORTS_PER_SLOT);
+            unhurried.add(arrival);
+        }
+        arrival.done().whenComplete((any, failure) -> {
+            forget(arrival);
+            start(report);
+        });
+        if (arrival.endsDetours()) {
+            awaitUntil(arrival.done()::isDone);
+        }
+    }
+
+    private synchronized void forget(Arrival arrival) {
+        unhurried.remove(arrival);
     }
 
     synchronized boolean isDone() {
@@ -54,9 +71,18 @@ final class Completer {
         awaitRoom(1);
     }
 
-    private synchronized void awaitRoom(int perSlot) {
+    private void awaitRoom(int perSlot) {
+        awaitUntil(() -> pending < perSlot * slots.getAsInt());
+    }
+
+    /** Checks the condition after each completion. If none is running, only an arrival can bring the next. */
+    private synchronized void awaitUntil(BooleanSupplier condition) {
         try {
-            while (pending >= perSlot * slots.getAsInt()) {
+            while (!condition.getAsBoolean()) {
+                if (running == 0) {
+                    unhurried.forEach(Arrival::hurry);
+                    unhurried.clear();
+                }
                 wait();
             }
         } catch (InterruptedException e) {

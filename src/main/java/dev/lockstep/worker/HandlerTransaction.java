@@ -1,12 +1,12 @@
 package dev.lockstep.worker;
 
+import dev.lockstep.append.Arrival;
 import dev.lockstep.append.Detours;
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.platform.database.BeforeCommit;
 import jakarta.transaction.RollbackException;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -40,7 +40,7 @@ final class HandlerTransaction {
     private final Object key;
     private final Services services;
     private final WorkerTransactionService transaction;
-    private Supplier<Optional<CompletableFuture<?>>> appended = Optional::empty;
+    private Supplier<Optional<Arrival>> appended = Optional::empty;
     /** Why the transaction rolls back, from just before its callbacks run. */
     private volatile Optional<Disposition> rollingBack = Optional.empty();
     private final AtomicBoolean hasSettler = new AtomicBoolean();
@@ -70,8 +70,8 @@ final class HandlerTransaction {
         return rollingBack.filter(any -> !hasSettler.getAndSet(true));
     }
 
-    /** After the commit, a future that completes once the pushes that took a detour are in their queues. */
-    Optional<CompletableFuture<?>> appended() {
+    /** After the commit, the arrival of the pushes that took a detour. */
+    Optional<Arrival> appended() {
         return appended.get();
     }
 

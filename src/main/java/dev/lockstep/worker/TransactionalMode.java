@@ -120,7 +120,7 @@ public class TransactionalMode {
 
     private Ending reportCommit(RunningHandler worker, HandlerTransaction work, HandlerCall call, Disposition disposition) {
         Runnable report = () -> report(call, disposition, Kind.SUCCEEDED);
-        work.appended().ifPresentOrElse(condition -> worker.completer().after(condition, report), report);
+        work.appended().ifPresentOrElse(arrival -> worker.completer().after(arrival, report), report);
         return afterSettling(call);
     }
 

@@ -46,6 +46,12 @@ abstract class AbstractDetourIT {
         return queue;
     }
 
+    /** Ends the two senders of a crowded queue. */
+    void calm(TestQueue queue) {
+        senders.leave(queue.name());
+        senders.leave(queue.name());
+    }
+
     boolean send(Push... pushes) throws Exception {
         return commit(Stream.of(pushes).map(push -> new Step().push(push)).toArray(Step[]::new));
     }

@@ -2,6 +2,7 @@ package dev.lockstep.intake;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.step.Push;
 import dev.lockstep.testing.Broker;
@@ -12,6 +13,7 @@ import dev.lockstep.worker.spi.HandlerRegistration;
 import dev.lockstep.worker.spi.HandlerResult;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
@@ -83,6 +85,34 @@ class HandlerDetourIT extends AbstractDetourIT {
             stopped.rollback();
         }
         assertEquals(List.of("a", "b", "c", "d"), waiting(queue));
+    }
+
+    @Test
+    void aHandlerThatIsAloneAgainLeavesTheDetourAndKeepsItsOrder() throws Exception {
+        TestQueue queue = crowded("ordered", false);
+        TestQueue source = new TestQueue();
+        // slow appends keep the mover busy, as a fast handler does
+        database.execute("""
+            create function public.slow_move() returns trigger language plpgsql as 'begin perform pg_sleep(0.2); return null; end';
+            create trigger slow_move after delete on lockstep.intake execute function public.slow_move()""");
+        List<String> jobs = IntStream.range(0, 40).mapToObj(Integer::toString).toList();
+        source.pushAll(jobs);
+        long before = detours();
+        HandlerRegistration handler = HandlerRegistration.start(getClass(), Map.of("queue", source.name()), (message, context) -> {
+            if (message.as(String.class).equals("3")) {
+                calm(queue);
+            }
+            context.push(Push.to(queue.name(), message.as(String.class)));
+            return HandlerResult.completed();
+        });
+        try (handler) {
+            await().until(() -> succeeded(source) == jobs.size());
+        } finally {
+            database.execute("drop function public.slow_move cascade");
+        }
+        long taken = detours() - before;
+        assertTrue(taken >= 3 && taken <= 10, taken + " detours");
+        assertEquals(jobs, waiting(queue));
     }
 
     private static long succeeded(TestQueue source) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.append.Arrival;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +17,26 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CompleterTest {
     private final CompletableFuture<Boolean> appended = new CompletableFuture<>();
     private final List<Throwable> failures = new ArrayList<>();
+    private final AtomicInteger hurried = new AtomicInteger();
+
+    private Arrival arrival(boolean endsDetours) {
+        return new Arrival() {
+            @Override
+            public CompletableFuture<?> done() {
+                return appended;
+            }
+
+            @Override
+            public void hurry() {
+                hurried.incrementAndGet();
+            }
+
+            @Override
+            public boolean endsDetours() {
+                return endsDetours;
+            }
+        };
+    }
 
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 16"})
@@ -25,12 +46,13 @@ class CompleterTest {
         AtomicInteger reported = new AtomicInteger();
         Thread slot = new Thread(() -> {
             do {
-                completer.after(appended, reported::incrementAndGet);
+                completer.after(arrival(false), reported::incrementAndGet);
             } while (accepted.incrementAndGet() <= most);
         });
         slot.start();
         Awaitility.await().until(() -> slot.getState() == Thread.State.WAITING);
         assertEquals(most, accepted.get());
+        assertEquals(most, hurried.get());
 
         appended.complete(true);
         slot.join();
@@ -42,11 +64,12 @@ class CompleterTest {
         List<Runnable> threads = new ArrayList<>();
         Completer completer = new Completer(threads::add, () -> 2, failures::add);
         for (int i = 0; i < 10; i++) {
-            completer.after(appended, () -> {
+            completer.after(arrival(false), () -> {
                 throw new IllegalStateException();
             });
         }
         appended.complete(true);
+        assertEquals(0, hurried.get());
         assertEquals(2, threads.size());
         assertFalse(completer.isDone());
 
