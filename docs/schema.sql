@@ -1963,29 +1963,21 @@ begin
     if not found then
         return;
     end if;
-    -- each of these statements sees what was committed before the cursor was locked
-    perform from "lockstep".reservation r
-    where r.partition_id = in_partition and r.consumer_group = in_group and r.until > statement_timestamp();
-    if found then
-        return;
-    end if;
-    perform from "lockstep".queue q where q.ctid = in_place and q.xmin = in_version and q.id = in_queue;
-    if found and in_group <> '__QUEUE_MODE__' then
-        perform from "lockstep".consumer_group g
-        where g.queue_id = in_queue and g.name = in_group and not g.conflation and g.message_filter is null;
-    end if;
-    if not found then
-        return;
-    end if;
-    select p.name, case when p.queue_id = in_queue and p.log_start <= wanted then p.next_offset end into partition, next_offset
-    from "lockstep".partition p where p.id = in_partition order by p.era desc limit 1;
-    if next_offset is null then
-        return;
-    end if;
-    select m.message_id, m.transaction_id, m.payload, m.created_at, m.encrypted, m.trace_id, m.producer_sub, m.trace_context, m.headers
-    into message_id, transaction_id, payload, created_at, encrypted, trace_id, producer_sub, trace_context, headers
-    from "lockstep".message m
-    where m.partition_id = in_partition and m.message_offset = wanted and m.only_group is null and m.expires_at is null;
+    -- a statement of its own, so that it sees what was committed before the cursor was locked
+    select p.name, p.next_offset, m.message_id, m.transaction_id, m.payload, m.created_at, m.encrypted, m.trace_id, m.producer_sub,
+        m.trace_context, m.headers
+    into partition, next_offset, message_id, transaction_id, payload, created_at, encrypted, trace_id, producer_sub, trace_context, headers
+    from (select v.name, v.next_offset, v.queue_id, v.log_start from "lockstep".partition v where v.id = in_partition
+          order by v.era desc limit 1) p
+    cross join "lockstep".message m
+    where p.queue_id = in_queue and p.log_start <= wanted
+        and m.partition_id = in_partition and m.message_offset = wanted and m.only_group is null and m.expires_at is null
+        and not exists (select from "lockstep".reservation r
+                        where r.partition_id = in_partition and r.consumer_group = in_group and r.until > statement_timestamp())
+        and exists (select from "lockstep".queue q where q.ctid = in_place and q.xmin = in_version and q.id = in_queue)
+        and (in_group = '__QUEUE_MODE__' or exists (
+            select from "lockstep".consumer_group g
+            where g.queue_id = in_queue and g.name = in_group and not g.conflation and g.message_filter is null));
     if not found or created_at < statement_timestamp() - make_interval(secs => in_max_age_s) then
         return;
     end if;

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -39,14 +40,16 @@ public class FastClaimRepository extends PipelineRepository {
 
     private static final String TAKE_NEXT = """
         select ?::bigint as partition_id, partition, next_offset, message_offset, message_id, transaction_id, payload, created_at,
-            encrypted, trace_id, producer_sub, trace_context, headers, %s
+            encrypted, trace_id, producer_sub, trace_context, headers
         from lockstep.take_next_message(?, ?::tid, ?::xid, ?, ?, ?::bigint)
-        where message_offset is not null""".formatted(HeldRepository.SESSION);
+        where message_offset is not null""";
 
     @Inject
     private PayloadCipher cipher;
     @Inject
     private QueueVersionRepository queues;
+    @Inject
+    private HeldRepository sessions;
 
     /** Whether a queue that has set these options can be claimed from. */
     static boolean knows(List<String> options) {
@@ -76,20 +79,21 @@ public class FastClaimRepository extends PipelineRepository {
         LeaseId lease = LeaseId.of(List.of(cursor.partitionId()));
         Long retention = version.retentionSeconds();
         Pipeline pipeline = new Pipeline();
-        Rows<HeldMessage> held = pipeline.call(TAKE_NEXT, row -> {
+        Supplier<DatabaseSession> beforeHandler = sessions.sessionBeforeHandler(pipeline);
+        Rows<HeldMessage.Taken> held = pipeline.call(TAKE_NEXT, row -> {
             String partition = row.getString("partition");
             // the message does not wait, so its time to live is not needed
             MessageRow message = ClaimedMessageRepository.message(row, 0,
                 (id, payload) -> cipher.decryptJson(payload, new PayloadCipher.Place(tenant, queue, partition, id)));
             long offset = message.offset();
-            HeldMessage.Taken taken = new HeldMessage.Taken(message.popped(queue, partition, 1, 0, lease.text(), cursor.group()), cursor,
+            return new HeldMessage.Taken(message.popped(queue, partition, 1, 0, lease.text(), cursor.group()), cursor,
                 lease.token(), offset - 1, offset, row.getLong("next_offset") - offset - 1);
-            return new HeldMessage.Locked(taken, DatabaseSession.of(row), true, null);
         }, cursor.partitionId(), version.queueId(), version.place(), version.writer(), cursor.partitionId(), cursor.group(),
             retention == null ? null : Long.toString(retention - AGING_SECONDS));
         pipeline.command(HeldRepository.GUARD);
         pipeline.command(HeldRepository.SAVEPOINT);
         run(pipeline);
-        return held.first();
+        DatabaseSession session = beforeHandler.get();
+        return held.first().map(taken -> new HeldMessage.Locked(taken, session, true, null));
     }
 }

@@ -4,14 +4,12 @@ import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.LeaseId;
 import dev.lockstep.cursor.OpenMessageWriteRepository;
 import dev.lockstep.platform.database.Columns;
-import dev.lockstep.platform.database.DriverConnection;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.RowReader;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collections;
@@ -22,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.WeakHashMap;
-import org.hibernate.Session;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseConnection;
 
@@ -37,7 +35,7 @@ public class HeldRepository extends PipelineRepository {
     static final String SAVEPOINT = "savepoint lockstep_handler";
 
     /** What a handler may leave behind in a database session, without a look at all 350 settings, which would take a millisecond. */
-    static final String SESSION = """
+    private static final String SESSION = """
         concat_ws('|', current_user, current_setting('search_path'), current_setting('TimeZone'), current_setting('DateStyle'),
             current_setting('IntervalStyle'), current_setting('statement_timeout'), current_setting('lock_timeout'),
             current_setting('default_transaction_read_only'), current_setting('work_mem'), pg_my_temp_schema()) as session""";
@@ -86,10 +84,6 @@ public class HeldRepository extends PipelineRepository {
      * @param settings which the handler must leave behind: those at the beginning of its transaction, or at the login
      */
     public record DatabaseSession(String settings, String applicationName, BaseConnection driver) {
-        static DatabaseSession of(ResultSet row) throws SQLException {
-            return new DatabaseSession(row.getString("session"), DriverConnection.of(row.getStatement().getConnection()));
-        }
-
         DatabaseSession(String settings, BaseConnection driver) {
             this(settings, driver.getParameterStatus("application_name"), driver);
         }
@@ -128,27 +122,32 @@ public class HeldRepository extends PipelineRepository {
     DatabaseSession guard() {
         run(Pipeline.ofCommand(GUARD));
         planner.share();
-        BaseConnection driver = entities.unwrap(Session.class).doReturningWork(DriverConnection::of);
-        return new DatabaseSession(atLogin.getOrDefault(driver, Optional.empty()).orElseGet(() -> readSettings(driver)), driver);
+        return runAlone(this::sessionBeforeHandler).get();
     }
 
-    private String readSettings(BaseConnection driver) {
-        Pipeline pipeline = new Pipeline();
+    /** Adds the statements that read the session's settings, unless they are known from its login. */
+    Supplier<DatabaseSession> sessionBeforeHandler(Pipeline pipeline) {
+        BaseConnection driver = driverConnection();
+        Optional<String> known = atLogin.getOrDefault(driver, Optional.empty());
+        if (known.isPresent()) {
+            return () -> new DatabaseSession(known.get(), driver);
+        }
         Rows<String> settings = session(pipeline);
         Rows<Boolean> isAsAtLogin = atLogin.containsKey(driver) ? Rows.none() : pipeline.call(IS_AS_AT_LOGIN, row -> row.getBoolean(1));
-        run(pipeline);
-        isAsAtLogin.first().ifPresent(is -> atLogin.put(driver, settings.first().filter(any -> is)));
-        return settings.list().get(0);
+        return () -> {
+            isAsAtLogin.first().ifPresent(is -> atLogin.put(driver, settings.first().filter(any -> is)));
+            return new DatabaseSession(settings.list().get(0), driver);
+        };
     }
 
     /** Runs the statements of a claim, and behind them what a handler needs. */
     DatabaseSession beginHandler(Pipeline claim) {
-        Rows<DatabaseSession> session = claim.query("select " + SESSION, DatabaseSession::of);
+        Supplier<DatabaseSession> session = sessionBeforeHandler(claim);
         planner.restoration().ifPresent(sql -> claim.query(sql, row -> null));
         claim.update(SAVEPOINT);
         run(claim);
         planner.share();
-        return session.list().get(0);
+        return session.get();
     }
 
     /** Adds the statement that lets the handler's transaction commit. */

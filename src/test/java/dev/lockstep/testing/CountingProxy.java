@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Forwards connections from clients to a server and counts their round trips. A round trip begins when the client sends after it has
@@ -25,11 +26,15 @@ public final class CountingProxy implements AutoCloseable {
     /** PostgreSQL's message that it is ready, and in no transaction. */
     private static final String IDLE = "Z\0\0\0\5I";
 
+    /** Part of the notice that PostgreSQL sends for each query after {@link #revealQueries}. */
+    private static final Pattern PLAN = Pattern.compile(" ms  plan:", Pattern.LITERAL);
+
     private final ServerSocket listener;
     private final int targetPort;
     private final AtomicLong roundTrips = new AtomicLong();
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
     private final List<Integer> marked = new CopyOnWriteArrayList<>();
+    private final List<Integer> queriesOfMarked = new CopyOnWriteArrayList<>();
 
     private CountingProxy(int targetPort) throws IOException {
         this.targetPort = targetPort;
@@ -62,6 +67,19 @@ public final class CountingProxy implements AutoCloseable {
         return List.copyOf(marked);
     }
 
+    /** Makes the database's new sessions tell their clients of each query. */
+    public static void revealQueries(TestDatabase database) {
+        for (String setting : List.of("session_preload_libraries = auto_explain", "auto_explain.log_min_duration = 0",
+            "auto_explain.log_nested_statements = on", "auto_explain.log_level = notice")) {
+            database.execute("alter database \"" + database.name() + "\" set " + setting);
+        }
+    }
+
+    /** The number of revealed queries of each marked transaction that has ended. */
+    public List<Integer> queriesOfMarked() {
+        return List.copyOf(queriesOfMarked);
+    }
+
     private void acceptAll() throws IOException {
         while (!listener.isClosed()) {
             Socket client = listener.accept();
@@ -80,6 +98,7 @@ public final class CountingProxy implements AutoCloseable {
     private final class Turn {
         private boolean clientSpoke;
         private int ofTransaction;
+        private int queries;
         private boolean isMarked;
 
         synchronized void clientSpeaks(String bytes) {
@@ -94,11 +113,14 @@ public final class CountingProxy implements AutoCloseable {
         synchronized void serverSpeaks(String bytes) {
             clientSpoke = false;
             isMarked |= bytes.contains(MARK);
+            queries += (int) PLAN.matcher(bytes).results().count();
             if (bytes.endsWith(IDLE)) {
                 if (isMarked) {
                     marked.add(ofTransaction);
+                    queriesOfMarked.add(queries);
                 }
                 ofTransaction = 0;
+                queries = 0;
                 isMarked = false;
             }
         }

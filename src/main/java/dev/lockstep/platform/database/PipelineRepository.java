@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.hibernate.Session;
+import org.postgresql.core.BaseConnection;
 
 /** A base class for repositories. All statements of a transaction use one entity manager and one connection. */
 public abstract class PipelineRepository {
@@ -101,6 +102,11 @@ public abstract class PipelineRepository {
     /** The database's clock. */
     public Instant now() {
         return select("select clock_timestamp() as now", row -> Columns.instant(row, "now")).list().get(0);
+    }
+
+    /** The driver's connection of the current transaction. This sends no statement. */
+    protected BaseConnection driverConnection() {
+        return unguarded.unwrap(Session.class).doReturningWork(DriverConnection::of);
     }
 
     private boolean lacksLockTimeout() {
