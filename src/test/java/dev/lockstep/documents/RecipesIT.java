@@ -141,6 +141,23 @@ class RecipesIT {
         }
     }
 
+    /** The example of {@code docs/work-queues.md}. */
+    @Test
+    void aListOfPageViewsBecomesRows() {
+        TestDatabase database = TestDatabase.ofTestServer();
+        database.execute("create table public.page_view (id serial, url text, visitor text)");
+        try {
+            broker.push(IntStream.range(0, MANY)
+                .mapToObj(i -> Broker.item("page-views", run, "view" + i, Map.of("url", "/" + i, "visitor", "v" + i))).toList());
+
+            awaitHandled("page-views", run, MANY);
+            assertEquals(IntStream.range(0, MANY).mapToObj(i -> "v" + i + "/" + i).toList(),
+                database.texts("select visitor || url from public.page_view order by id"));
+        } finally {
+            database.execute("drop table public.page_view");
+        }
+    }
+
     @Test
     void eachRequestHasOneReply() {
         broker.http().post("/api/v1/configure", Map.of("queue", "quotes", "options", Map.of()));

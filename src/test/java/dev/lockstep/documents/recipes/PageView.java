@@ -1,0 +1,4 @@
+package dev.lockstep.documents.recipes;
+
+public record PageView(String url, String visitor) {
+}
