@@ -25,6 +25,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.spring.SpringOwnBeansIT",
     "dev.lockstep.spring.SpringParametersIT",
     "dev.lockstep.spring.SpringPayloadsIT",
+    "dev.lockstep.spring.SpringPushAllIT",
     "dev.lockstep.spring.SpringRegularIT",
     "dev.lockstep.spring.SpringSchedulesIT",
     "dev.lockstep.spring.SpringStoppingIT",

@@ -265,6 +265,11 @@ public final class LockstepClient implements RemoteLockstep {
     }
 
     @Override
+    public void pushAll(Connection connection, List<Push> messages, @Nullable String traceparent) throws SQLException {
+        new SqlFunctions(schema).push(connection, messages, traceparent == null ? calls.traceparent() : traceparent);
+    }
+
+    @Override
     public boolean timer(Connection connection, Timer timer) throws SQLException {
         return timer(connection, timer, calls.traceparent());
     }

@@ -102,6 +102,22 @@ public interface RemoteLockstep extends Lockstep {
     }
 
     /**
+     * Pushes messages in their order, as {@link #push(Connection, Push)} pushes one. A {@code LockstepClient} sends many in each statement.
+     * Roll the transaction back if this throws, because it may hold some of the messages.
+     *
+     * @param traceparent the trace context of all messages; null for the one that a single push would get
+     */
+    default void pushAll(Connection connection, List<Push> messages, @Nullable String traceparent) throws SQLException {
+        for (Push message : messages) {
+            if (traceparent == null) {
+                push(connection, message);
+            } else {
+                push(connection, message, traceparent);
+            }
+        }
+    }
+
+    /**
      * Sets or cancels a timer in the open transaction of a connection, as {@link #push(Connection, Push)} pushes.
      *
      * @return false if there was no timer to cancel

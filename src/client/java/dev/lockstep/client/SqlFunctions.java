@@ -16,6 +16,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -69,6 +70,11 @@ final class SqlFunctions {
         @Nullable String[] arguments() {
             return new @Nullable String[] {queue, payload, partition, transactionId, options};
         }
+
+        /** Leaves out the names of the queue and the partition, which are short. */
+        long length() {
+            return (long) payload.length() + Objects.toString(transactionId, "").length() + Objects.toString(options, "").length();
+        }
     }
 
     private final String schema;
@@ -86,6 +92,48 @@ final class SqlFunctions {
     }
 
     void push(Connection connection, Push message, @Nullable String traceparent) throws SQLException {
+        PushCall push = callOf(message, traceparent);
+        if (!joinsBatch(connection, push)) {
+            pushAlone(connection, push);
+        }
+    }
+
+    /** Checks all messages before it sends the first. */
+    void push(Connection connection, List<Push> messages, @Nullable String traceparent) throws SQLException {
+        List<PushCall> pushes = messages.stream().map(message -> callOf(message, traceparent)).toList();
+        pushes.stream().flatMap(push -> Arrays.stream(push.arguments())).filter(Objects::nonNull).forEach(WireText::requireUnicode);
+        for (int i = 0; i < pushes.size(); i++) {
+            // a handler's batch would send each timed push alone
+            if (pushes.get(i).isTimed() || !joinsBatch(connection, pushes.get(i))) {
+                pushNow(connection, pushes.get(i), pushes.subList(i + 1, pushes.size()));
+                return;
+            }
+        }
+    }
+
+    /** The first push finds out whether the schema takes batches. A {@link LentConnection} sends its collected pushes before it. */
+    private void pushNow(Connection connection, PushCall first, List<PushCall> rest) throws SQLException {
+        boolean takesBatches = pushAndCount(connection, first).isPresent();
+        for (List<PushCall> statement : PushBatch.split(rest)) {
+            if (takesBatches && statement.size() > 1) {
+                pushAll(connection, statement);
+            } else {
+                for (PushCall push : statement) {
+                    pushAlone(connection, push);
+                }
+            }
+        }
+    }
+
+    private boolean joinsBatch(Connection connection, PushCall push) throws SQLException {
+        return connection.isWrapperFor(PushBatch.class) && connection.unwrap(PushBatch.class).offer(schema, push);
+    }
+
+    private void pushAlone(Connection connection, PushCall push) throws SQLException {
+        call(connection, OF_CLIENT + "select " + qualified(PUSH), push.arguments());
+    }
+
+    private static PushCall callOf(Push message, @Nullable String traceparent) {
         if (message.traceId() != null) {
             throw new IllegalArgumentException("a push in SQL cannot have a trace id; put it into a header");
         }
@@ -94,11 +142,8 @@ final class SqlFunctions {
         if (traceparent != null) {
             options.put("traceparent", traceparent);
         }
-        PushCall push = new PushCall(message.queue(), message.payload().text(), message.partition(), message.transactionId(),
+        return new PushCall(message.queue(), message.payload().text(), message.partition(), message.transactionId(),
             options.isEmpty() ? null : options.toString(), options.has("delayMs") || options.has("ttlMs"));
-        if (!connection.isWrapperFor(PushBatch.class) || !connection.unwrap(PushBatch.class).offer(schema, push)) {
-            call(connection, OF_CLIENT + "select " + qualified(PUSH), push.arguments());
-        }
     }
 
     /** Pushes, and returns {@link #countIntakeRows}. Empty if the schema is too old for {@link #pushAll}. */

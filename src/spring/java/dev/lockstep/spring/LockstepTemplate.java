@@ -5,7 +5,10 @@ import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Timer;
 import io.micrometer.observation.ObservationRegistry;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
@@ -74,6 +77,36 @@ public class LockstepTemplate {
             sql().push(message, traceparent);
             return true;
         });
+    }
+
+    /**
+     * Pushes a message for each payload, in the order of the list, with many messages in each statement. An empty list does nothing.
+     *
+     * <p>All messages are stored, or none. If a payload cannot be serialized, nothing is written and the transaction can go on. If a
+     * message is rejected, the transaction cannot commit. The exceptions are those of {@link #push}, which this method does not call.
+     */
+    public void pushAll(String queue, List<?> payloads) {
+        pushAll(queue, payloads, (push, payload) -> push);
+    }
+
+    /**
+     * Pushes a list with options for each message, such as {@code (push, order) -> push.partition(order.customer())}. If that function
+     * throws, nothing is written and the transaction can go on.
+     */
+    public <T> void pushAll(String queue, List<T> payloads, BiFunction<Push, ? super T, Push> options) {
+        if (payloads.isEmpty()) {
+            return;
+        }
+        requireTransaction(queue);
+        List<Push> messages = new ArrayList<>(payloads.size());
+        for (T payload : payloads) {
+            messages.add(Objects.requireNonNull(options.apply(Push.to(queue, json(payload)), payload), "the options returned no push"));
+        }
+        if (recorded != null) {
+            recorded.addAll(messages);
+            return;
+        }
+        Observations.sendAll(observations.get(), queue, messages.size(), traceparent -> sql().pushAll(queue, messages, traceparent));
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.lockstep.spring;
 import dev.lockstep.client.ReceivedMessage;
 import dev.lockstep.step.Push;
 import dev.lockstep.worker.spi.Message;
+import io.micrometer.common.KeyValue;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.transport.Kind;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,7 @@ final class Observations {
     /** The meters of a name must all have the same tags. */
     static final String NONE = "none";
     static final String TRACEPARENT = "traceparent";
+    private static final String BATCH_SIZE = "messaging.batch.message_count";
 
     private Observations() {
     }
@@ -51,12 +54,24 @@ final class Observations {
 
     /** Runs a push or sets a timer, and gives it the {@code traceparent} of its span, if it has one. */
     static boolean send(ObservationRegistry registry, String queue, @Nullable String partition, Predicate<@Nullable String> push) {
+        return observeSend(registry, queue, KeyValue.of(PARTITION, Objects.toString(partition, Push.DEFAULT_PARTITION)), push);
+    }
+
+    /** Runs the pushes of a list in one span. */
+    static void sendAll(ObservationRegistry registry, String queue, int count, Consumer<@Nullable String> pushes) {
+        observeSend(registry, queue, KeyValue.of(BATCH_SIZE, Integer.toString(count)), traceparent -> {
+            pushes.accept(traceparent);
+            return true;
+        });
+    }
+
+    private static boolean observeSend(ObservationRegistry registry, String queue, KeyValue detail, Predicate<@Nullable String> push) {
         if (registry.isNoop()) {
             return push.test(null);
         }
         Map<String, String> carrier = new HashMap<>();
         Observation observation = create("messaging.client.operation.duration", "send", queue, new Sending(carrier), registry)
-            .highCardinalityKeyValue(PARTITION, Objects.toString(partition, Push.DEFAULT_PARTITION));
+            .highCardinalityKeyValue(detail);
         return Boolean.TRUE.equals(observation.observe(() -> {
             try {
                 return push.test(carrier.get(TRACEPARENT));
@@ -76,7 +91,7 @@ final class Observations {
         Observation observation = create("messaging.process.duration", "process", first.queue(), new Processing(first), registry)
             .lowCardinalityKeyValue(GROUP, group.isEmpty() ? NONE : group);
         if (messages.size() > 1) {
-            return observation.highCardinalityKeyValue("messaging.batch.message_count", Integer.toString(messages.size())).start();
+            return observation.highCardinalityKeyValue(BATCH_SIZE, Integer.toString(messages.size())).start();
         }
         return observation.highCardinalityKeyValue(MESSAGE, first.id().toString()).highCardinalityKeyValue(PARTITION, first.partition())
             .start();

@@ -91,6 +91,10 @@ public final class RecordedPushes {
         keep(new Recorded(message));
     }
 
+    synchronized void addAll(List<Push> messages) {
+        messages.subList(Math.max(0, messages.size() - MOST), messages.size()).forEach(this::add);
+    }
+
     /** Returns false if there is no timer to cancel. */
     synchronized boolean add(Timer timer) {
         boolean isFound = timer instanceof Timer.Schedule

@@ -6,6 +6,7 @@ import dev.lockstep.step.Push;
 import dev.lockstep.step.Timer;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
@@ -43,6 +44,22 @@ final class SqlPushes {
             }
             return true;
         });
+    }
+
+    void pushAll(String queue, List<Push> messages, @Nullable String traceparent) {
+        try {
+            write(queue, connection -> {
+                client.pushAll(connection, messages, traceparent);
+                return true;
+            });
+        } catch (RuntimeException | Error e) {
+            // a part of the list may be written, and neither a timeout between two statements nor an error under autosave aborts
+            CommitCheck check = CommitCheck.of(database);
+            if (!check.readIsAborted()) {
+                check.setRollbackOnly();
+            }
+            throw e;
+        }
     }
 
     boolean timer(Timer timer, @Nullable String traceparent) {

@@ -82,14 +82,21 @@ final class ClientRun extends TransactionRun {
 
     private HandlerResult handle(List<dev.lockstep.worker.spi.Message> messages, Transaction transaction) throws SQLException {
         result = Ack.COMPLETED;
+        List<Push> together = new ArrayList<>();
         for (var message : messages) {
             Got got = new Got(message.partition(), message.offset(), message.transactionId(),
                 (Integer) message.as(Map.class).get("number"), transaction.attempt());
             called.add(got);
-            CLIENT.push(transaction.connection(), Push.to(history.queue.ledger, group + "/" + got.partition() + "/" + got.offset()));
+            Push entry = Push.to(history.queue.ledger, group + "/" + got.partition() + "/" + got.offset());
+            if (together.isEmpty() && got.offset() % 3 != 0) {
+                CLIENT.push(transaction.connection(), entry);
+            } else {
+                together.add(entry);
+            }
             Ack own = resultOf(got);
             result = own.status() == Status.COMPLETED ? result : own;
         }
+        CLIENT.pushAll(transaction.connection(), together, null);
         return switch (result.status()) {
             case COMPLETED -> HandlerResult.completed();
             case FAILED -> HandlerResult.retry(Duration.ofMinutes(result.delay()));

@@ -3,6 +3,7 @@ package dev.lockstep.spring;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testkit.TestedLockstep;
 import dev.lockstep.worker.spi.Mode;
 import dev.lockstep.worker.spi.QueueDefinition;
@@ -11,7 +12,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The examples of docs/spring.md that the shop does not have. */
@@ -43,6 +46,48 @@ class SpringExamplesIT extends OnSharedServer {
         @LockstepListener(queue = "confirmations", mode = Mode.REGULAR, concurrency = "20")
         void sendConfirmation(OrderPlaced order) {
             mailer.send(order.email(), "Thank you for order " + order.orderId());
+        }
+    }
+
+    record PageView(String url, String visitor) {
+    }
+
+    @QueueDefinition(name = "view-statistics")
+    static class PageViews {
+        @Autowired
+        private JdbcTemplate jdbc;
+        @Autowired
+        private LockstepTemplate lockstep;
+
+        @Transactional
+        public void importViews(List<PageView> views) {
+            lockstep.pushAll("views", views, (push, view) -> push.partition(view.visitor()));
+        }
+
+        @LockstepListener(queue = "views", messagesPerTransaction = "100")
+        void store(List<PageView> views) {
+            jdbc.update("insert into page_view (url, visitor) select * from unnest(?, ?)",
+                views.stream().map(PageView::url).toArray(String[]::new),
+                views.stream().map(PageView::visitor).toArray(String[]::new));
+            lockstep.pushAll("view-statistics", views);
+        }
+    }
+
+    @SpringTest
+    void aListIsPushedStoredAndPassedOn() {
+        TestDatabase database = TestDatabase.ofTestServer();
+        database.execute("create table page_view (url text, visitor text)");
+        try (ConfigurableApplicationContext context = new Application().start(PageViews.class)) {
+            TestedLockstep kit = context.getBean(TestedLockstep.class);
+            int earlier = kit.pushed("view-statistics").size();
+            context.getBean(PageViews.class)
+                .importViews(List.of(new PageView("/a", "ada"), new PageView("/b", "bob"), new PageView("/c", "ada")));
+
+            kit.awaitSettled("views", null);
+            assertEquals(List.of("ada/a", "bob/b", "ada/c"), database.texts("select visitor || url from page_view order by url"));
+            assertEquals(earlier + 3, kit.pushed("view-statistics").size());
+        } finally {
+            database.execute("drop table page_view");
         }
     }
 

@@ -12,6 +12,7 @@ import dev.lockstep.spring.SpringDiscoveryIT.Mails;
 import dev.lockstep.step.Expiry;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.KeyOperation;
+import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.Timer;
 import dev.lockstep.testing.Broker;
@@ -98,6 +99,30 @@ class SpringTestServerIT extends OnSharedServer {
             assertThrows(IllegalTransactionStateException.class, () -> lockstep.push("mails", new Order("outside")));
             assertEquals(List.of(new Order("kept")), recorded.payloads("mails", Order.class));
             assertEquals(List.of(), context.getBean(Mails.class).get());
+        }
+    }
+
+    @SpringTest
+    void aListIsRecordedWhollyOrNotAtAll() {
+        try (ConfigurableApplicationContext context = application.with("lockstep.enabled", false).start()) {
+            LockstepTemplate lockstep = context.getBean(LockstepTemplate.class);
+            RecordedPushes recorded = context.getBean(RecordedPushes.class);
+            TransactionTemplate transactions = context.getBean(TransactionTemplate.class);
+            transactions.executeWithoutResult(status -> {
+                lockstep.pushAll("numbers", List.of(1, 2), (push, n) -> push.priority(n));
+                assertThrows(ArithmeticException.class,
+                    () -> lockstep.pushAll("numbers", List.of(1, 0), (push, n) -> push.priority(1 / n)));
+            });
+            transactions.executeWithoutResult(status -> {
+                lockstep.pushAll("numbers", List.of(3, 4));
+                status.setRollbackOnly();
+            });
+            assertThrows(IllegalTransactionStateException.class, () -> lockstep.pushAll("numbers", List.of(5)));
+            assertEquals(List.of(1, 2), recorded.to("numbers").stream().map(Push::priority).toList());
+
+            List<Integer> many = IntStream.rangeClosed(0, RecordedPushes.MOST).boxed().toList();
+            transactions.executeWithoutResult(status -> lockstep.pushAll("numbers", many));
+            assertEquals(many.subList(1, many.size()), recorded.payloads("numbers", Integer.class));
         }
     }
 

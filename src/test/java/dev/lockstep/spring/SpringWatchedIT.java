@@ -37,6 +37,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** What a team sees of its messages: traces, meters, the MDC, and dead letters in the log and as events. */
 class SpringWatchedIT extends OnSharedServer {
@@ -117,6 +118,21 @@ class SpringWatchedIT extends OnSharedServer {
                 Stream.of("traceId", "messaging.destination.name", "messaging.consumer.group.name").map(mdc::get).toList());
             await().until(() -> count(context, "messaging.process.duration", "messaging.consumer.group.name", "g") == 2);
             assertEquals(2, count(context, "messaging.client.operation.duration", "messaging.operation.type", "send"));
+        }
+    }
+
+    @SpringTest
+    void aListIsOneSpanAndTheParentOfEachCall() {
+        try (ConfigurableApplicationContext context = startObserved()) {
+            context.getBean(TransactionTemplate.class).executeWithoutResult(status -> context.getBean(LockstepTemplate.class)
+                .pushAll(queue.name(), List.of(new Order("a", 1), new Order("b", 1), new Order("c", 1))));
+
+            List<SpanData> spans = context.getBean(Spans.class).finished(4);
+            SpanData send = spans.get(0);
+            assertEquals("send " + queue.name(), send.getName());
+            assertEquals("3", send.getAttributes().get(AttributeKey.stringKey("messaging.batch.message_count")));
+            spans.subList(1, 4).forEach(call -> assertEquals(send.getSpanId(), call.getParentSpanId()));
+            assertEquals(1, count(context, "messaging.client.operation.duration", "messaging.operation.type", "send"));
         }
     }
 
