@@ -113,6 +113,10 @@ final class SqlFunctions {
 
     /** The first push finds out whether the schema takes batches. A {@link LentConnection} sends its collected pushes before it. */
     private void pushNow(Connection connection, PushCall first, List<PushCall> rest) throws SQLException {
+        if (rest.isEmpty()) {
+            pushAlone(connection, first);
+            return;
+        }
         boolean takesBatches = pushAndCount(connection, first).isPresent();
         for (List<PushCall> statement : PushBatch.split(rest)) {
             if (takesBatches && statement.size() > 1) {
