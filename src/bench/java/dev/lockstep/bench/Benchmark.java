@@ -2,6 +2,7 @@ package dev.lockstep.bench;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.lockstep.bench.Scenario.Needs;
 import dev.lockstep.testing.ServerProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,7 @@ class Benchmark {
 
     private final BenchOptions options = BenchOptions.of(System::getProperty);
     private final List<Scenario> scenarios = Scenarios.chosen(options);
+    private final String checkout = System.getProperty("bench.baseline", "");
 
     @Test
     void run() throws Exception {
@@ -36,28 +38,20 @@ class Benchmark {
 
     private List<Result> measure(String head) throws Exception {
         List<Result> results = new ArrayList<>();
-        String checkout = System.getProperty("bench.baseline", "");
-        if (!checkout.isEmpty() && scenarios.stream().allMatch(JobScenario.class::isInstance)) {
-            return measureJobsBeside(Path.of(checkout, "target"));
-        }
-        try (ServerProcess server = Bench.prepared(options, ServerProcess.named("bench")).start();
-                Baseline baseline = checkout.isEmpty() ? null : new Baseline(options, Path.of(checkout))) {
-            Bench bench = Bench.of(options, server);
+        boolean hasOnlyJobs = scenarios.stream().allMatch(one -> one.needs() == Needs.JOB_SERVER);
+        try (ServerProcess server = hasOnlyJobs ? null : Bench.prepared(options, ServerProcess.named("bench")).start();
+                Baseline baseline = hasOnlyJobs || checkout.isEmpty() ? null : new Baseline(options, Path.of(checkout))) {
+            Bench bench = hasOnlyJobs ? jobServer() : Bench.of(options, server);
             assertDurable(bench);
-            // its tables would keep the vacuum busy on this side alone
-            if (baseline == null || !scenarios.stream().allMatch(one -> one instanceof ClosedLoop || one instanceof JobScenario)) {
-                bench.makeLimit();
-            }
-            if (!scenarios.stream().allMatch(one -> one instanceof JobScenario || one instanceof MdbScenario
-                || one instanceof SpringWakeScenario || one instanceof SpringRegularScenario)) {
-                for (Bench build : baseline == null ? List.of(bench) : List.of(bench, baseline.bench())) {
-                    build.fillSource(options.sized(500, 2000));
-                    warmUp(build);
-                }
-            }
+            boolean mustPrepare = scenarios.stream().anyMatch(one -> one.needs() == Needs.WARM_SERVER);
             for (Scenario scenario : scenarios) {
+                if (mustPrepare && scenario.needs() != Needs.UNUSED_SERVER) {
+                    prepare(bench, baseline);
+                    mustPrepare = false;
+                }
                 long start = System.nanoTime();
-                results.add(baseline == null ? scenario.measure(bench) : baseline.measure(scenario, bench));
+                results.add(scenario.needs() == Needs.JOB_SERVER ? measureJobs(scenario)
+                    : baseline == null ? scenario.measure(bench) : baseline.measure(scenario, bench));
                 System.out.printf("%s (%.0f s)%n", Report.line(results.get(results.size() - 1)), (System.nanoTime() - start) / 1e9);
                 // keep the results so far, even if the next scenario fails
                 Report.write(FOLDER, head, results);
@@ -68,18 +62,24 @@ class Benchmark {
         return results;
     }
 
-    /** Jobs have servers of their own, so no others are started. */
-    private List<Result> measureJobsBeside(Path target) throws Exception {
-        List<Result> results = new ArrayList<>();
-        try {
-            for (Scenario scenario : scenarios) {
-                results.add(((JobScenario) scenario).measureBeside(target, options));
-                System.out.println(Report.line(results.get(results.size() - 1)));
-            }
-        } finally {
-            JobScenario.end();
+    private void prepare(Bench bench, Baseline baseline) throws Exception {
+        // its tables would keep the vacuum busy on this side alone
+        if (baseline == null || !scenarios.stream().allMatch(one -> one instanceof ClosedLoop || one.needs() != Needs.WARM_SERVER)) {
+            bench.makeLimit();
         }
-        return results;
+        for (Bench build : baseline == null ? List.of(bench) : List.of(bench, baseline.bench())) {
+            build.fillSource(options.sized(500, 2000));
+            warmUp(build);
+        }
+    }
+
+    private Result measureJobs(Scenario scenario) throws Exception {
+        return !checkout.isEmpty() && scenario instanceof JobScenario jobs
+            ? jobs.measureBeside(jobServer(), JobScenario.serverOf(Path.of(checkout, "target"), options)) : scenario.measure(jobServer());
+    }
+
+    private Bench jobServer() {
+        return JobScenario.serverOf(Path.of(System.getProperty("test.war")).getParent(), options);
     }
 
     /** Without durability the results would mean nothing. */

@@ -72,26 +72,34 @@ record JobScenario(String name, Side product, String against, Side other, Durati
     }
 
     @Override
-    public Result measure(Bench ofHttp) throws Exception {
-        Bench bench = serverOf(Path.of(System.getProperty("test.war")).getParent(), ofHttp.options());
+    public Needs needs() {
+        return Needs.JOB_SERVER;
+    }
+
+    @Override
+    public Result measure(Bench bench) throws Exception {
+        return measure(bench, bench, other, against);
+    }
+
+    /** The other side is the same work on the server of another build. Spring listeners use this build's starter on both sides. */
+    Result measureBeside(Bench bench, Bench baseline) throws Exception {
+        return measure(bench, baseline, product, "baseline");
+    }
+
+    private Result measure(Bench bench, Bench peersBench, Side peer, String peersName) throws Exception {
+        Duration usual = bench.options().commitDelay();
         Jobs jobs = product.open(bench);
         try {
-            bench.delayCommits(commitDelay.isZero() ? bench.options().commitDelay() : commitDelay);
-            return byTurns(warm(bench, jobs), bench, other.open(bench), against);
+            List.of(bench, peersBench).forEach(one -> one.delayCommits(commitDelay.isZero() ? usual : commitDelay));
+            return byTurns(warm(bench, jobs), peersBench, peer.open(peersBench), peersName);
         } finally {
-            bench.delayCommits(bench.options().commitDelay());
+            List.of(bench, peersBench).forEach(one -> one.delayCommits(usual));
             jobs.close();
         }
     }
 
-    /** The other side is the same handler in the server that another checkout has built into this folder. */
-    Result measureBeside(Path target, BenchOptions options) throws Exception {
-        Bench bench = serverOf(Path.of(System.getProperty("test.war")).getParent(), options);
-        Bench baseline = serverOf(target, options);
-        return byTurns(warm(bench, product.open(bench)), baseline, product.open(baseline), "baseline");
-    }
-
-    private static Bench serverOf(Path target, BenchOptions options) {
+    /** The server with the handlers, from the build in this folder. The first call starts it. */
+    static Bench serverOf(Path target, BenchOptions options) {
         ServerProcess server = SERVERS.get(target);
         if (server == null) {
             server = Bench.prepared(options, ServerProcess.builtIn(target, "bench-jobs-" + SERVERS.size()));
@@ -129,7 +137,7 @@ record JobScenario(String name, Side product, String against, Side other, Durati
         }
     }
 
-    private static JobTurns warm(Bench bench, Jobs jobs) throws Exception {
+    static JobTurns warm(Bench bench, Jobs jobs) throws Exception {
         JobTurns turns = new JobTurns(bench, jobs);
         turns.warmUp(WARM.add(List.of(bench.httpPort(), jobs.getClass())) ? bench.options().firstWarmUp() : bench.options().warmUp());
         return turns;

@@ -23,6 +23,15 @@ final class JobTurns {
     JobTurns(Bench bench, Jobs jobs) throws SQLException {
         this.bench = bench;
         this.jobs = jobs;
+        createTable(bench, jobs);
+    }
+
+    /** A query that costs the same for any number of rows. */
+    static String countRows(Jobs jobs) {
+        return "select coalesce(pg_sequence_last_value('" + jobs.table() + "_id_seq'), 0)";
+    }
+
+    static void createTable(Bench bench, Jobs jobs) throws SQLException {
         bench.execute("create table if not exists " + jobs.table() + " (id bigserial primary key, job text not null)");
     }
 
@@ -49,8 +58,7 @@ final class JobTurns {
     Totals turn(Duration length) throws Exception {
         int count = (int) Math.max(Jobs.AT_ONCE, perSecond * length.toMillis() / 1000);
         jobs.add(count);
-        try (Connection connection = bench.database(); PreparedStatement rows = connection.prepareStatement(
-            "select coalesce(pg_sequence_last_value('" + jobs.table() + "_id_seq'), 0)")) {
+        try (Connection connection = bench.database(); PreparedStatement rows = connection.prepareStatement(countRows(jobs))) {
             long before = await(rows, 0);
             Usage used = bench.usage();
             jobs.start();

@@ -31,6 +31,11 @@ record MdbScenario(String name) implements Scenario {
     }
 
     @Override
+    public Needs needs() {
+        return Needs.SERVER;
+    }
+
+    @Override
     public Result measure(Bench ofHttp) throws Exception {
         int port = FreePorts.next();
         try (ServerProcess server = Bench.prepared(ofHttp.options(), ServerProcess.distributed("bench-mdb", port).withArtemis())) {

@@ -14,8 +14,8 @@ final class Report {
     private static final String HEAD = """
             | scenario | ratio | p50 / limit's | per second | limit | unit | p50 ms | p99 ms | limit p50 | limit p99 \
             | server CPU s | database CPU s | client CPU s | limit's database CPU s | limit's client CPU s \
-            | WAL bytes | limit's WAL | round trips | limit's server CPU s |
-            |---|--:|--:|--:|--:|---|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|""";
+            | WAL bytes | limit's WAL | round trips | limit's server CPU s | note |
+            |---|--:|--:|--:|--:|---|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|---|""";
 
     private Report() {
     }
@@ -35,7 +35,7 @@ final class Report {
                 "|", number("%.2f", result.limitDatabaseCpuS()), "|", number("%.2f", result.limitClientCpuS()),
                 "|", number("%,.0f", result.walBytes()),
                 "|", number("%,.0f", result.limitWalBytes()), "|", number("%.2f", result.roundTrips()),
-                "|", number("%.2f", result.limitServerCpuS()), "|");
+                "|", number("%.2f", result.limitServerCpuS()), "|", result.note(), "|");
     }
 
     private static String number(String format, Double value) {

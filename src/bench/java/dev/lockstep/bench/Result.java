@@ -1,5 +1,6 @@
 package dev.lockstep.bench;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 
@@ -29,6 +30,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
  * @param limitWalBytes the same for the limit
  * @param roundTrips round trips to the database for each operation, from the pass that counts them
  * @param limitServerCpuS CPU seconds of the server in the limit's slices; with a baseline, of that server
+ * @param note figures that have no column, in words; empty for most scenarios
  */
 @JsonPropertyOrder({"scenario", "ratio", "per_s", "limit_per_s"})
 record Result(String scenario, Double ratio, @JsonProperty("per_s") Double perS, @JsonProperty("limit_per_s") Double limitPerS,
@@ -39,7 +41,7 @@ record Result(String scenario, Double ratio, @JsonProperty("per_s") Double perS,
         @JsonProperty("limit_database_cpu_s_per_1000") Double limitDatabaseCpuS,
         @JsonProperty("limit_client_cpu_s_per_1000") Double limitClientCpuS, @JsonProperty("wal_bytes") Double walBytes,
         @JsonProperty("limit_wal_bytes") Double limitWalBytes, @JsonProperty("round_trips") Double roundTrips,
-        @JsonProperty("limit_server_cpu_s_per_1000") Double limitServerCpuS) {
+        @JsonProperty("limit_server_cpu_s_per_1000") Double limitServerCpuS, @JsonInclude(JsonInclude.Include.NON_EMPTY) String note) {
     private static final double HALF = 0.5;
     private static final double NEARLY_ALL = 0.99;
 
@@ -61,7 +63,7 @@ record Result(String scenario, Double ratio, @JsonProperty("per_s") Double perS,
                 product.perThousand(product.usage().serverCpu()), product.perThousand(product.usage().databaseCpu()),
                 product.perThousand(product.usage().clientCpu()), limit.perThousand(limit.usage().databaseCpu()),
                 limit.perThousand(limit.usage().clientCpu()), perOperation(product), perOperation(limit), null,
-                limit.perThousand(limit.usage().serverCpu()));
+                limit.perThousand(limit.usage().serverCpu()), "");
     }
 
     private static Double perOperation(Totals side) {
@@ -77,13 +79,19 @@ record Result(String scenario, Double ratio, @JsonProperty("per_s") Double perS,
     Result withoutRatio() {
         return new Result(scenario, null, perS, limitPerS, unit, against, connections, operations, itemsPerOperation, p50Ms, p99Ms,
                 limitP50Ms, limitP99Ms, serverCpuS, databaseCpuS, clientCpuS, limitDatabaseCpuS, limitClientCpuS, walBytes,
-                limitWalBytes, roundTrips, limitServerCpuS);
+                limitWalBytes, roundTrips, limitServerCpuS, note);
+    }
+
+    Result withNote(String text) {
+        return new Result(scenario, ratio, perS, limitPerS, unit, against, connections, operations, itemsPerOperation, p50Ms, p99Ms,
+                limitP50Ms, limitP99Ms, serverCpuS, databaseCpuS, clientCpuS, limitDatabaseCpuS, limitClientCpuS, walBytes,
+                limitWalBytes, roundTrips, limitServerCpuS, text);
     }
 
     /** The same result with its round trips. */
     Result withRoundTrips(Double counted) {
         return new Result(scenario, ratio, perS, limitPerS, unit, against, connections, operations, itemsPerOperation, p50Ms, p99Ms,
                 limitP50Ms, limitP99Ms, serverCpuS, databaseCpuS, clientCpuS, limitDatabaseCpuS, limitClientCpuS, walBytes,
-                limitWalBytes, counted, limitServerCpuS);
+                limitWalBytes, counted, limitServerCpuS, note);
     }
 }

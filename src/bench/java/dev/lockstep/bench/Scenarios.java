@@ -19,6 +19,8 @@ final class Scenarios {
     /** All scenarios. */
     static List<Scenario> all() {
         List<Scenario> all = new ArrayList<>();
+        all.add(new IdleScenario("idle"));
+        all.add(new MessageBytesScenario("message-bytes"));
         all.add(new ClosedLoop("nothing", true, FEW, new EmptyCallComparison()));
         for (int perCall : new int[] {1, 10, 100}) {
             for (int connections : new int[] {1, FEW, MANY}) {
@@ -36,12 +38,15 @@ final class Scenarios {
         all.add(new TimersScenario());
         all.add(new ClosedLoop("fan-out", true, 2 * GROUPS, new PopAckComparison("fan-out", GROUPS, 10)));
         all.addAll(JobScenario.all());
+        // after jobs-queues, in whose queues it leaves messages
+        all.add(new BurstScenario("jobs-burst"));
         all.add(new MdbScenario("mdb"));
         all.add(new SqlPushScenario());
         all.add(new SqlWakeScenario("sql-wake", Duration.ZERO, 100));
         all.add(new SqlWakeScenario("sql-wake-idle", Duration.ofMillis(600), 30));
         all.add(new SpringRegularScenario("jobs-spring-regular"));
         all.add(new SpringWakeScenario("spring-wake"));
+        all.add(new TemplateWakeScenario("template-wake"));
         all.add(new IntakeScenario("sql-backlog", false));
         all.add(new SqlTurnsScenario("sql-turns"));
         all.add(new IntakeScenario("sql-snapshot", true));

@@ -45,8 +45,8 @@ final class SpringJobs extends HandlerJobs {
             EntityManager entities = EntityManagerFactoryUtils.getTransactionalEntityManager(factory);
             for (Message message : messages) {
                 entities.persist(JobRow.of(message.queue(), message.transactionId()));
-                lockstep.push(message.queue() + "_next", message.as(String.class));
             }
+            lockstep.pushAll(messages.get(0).queue() + "_next", messages.stream().map(message -> message.as(String.class)).toList());
         }
     }
 

@@ -42,6 +42,11 @@ record SpringRegularScenario(String name) implements Scenario {
     }
 
     @Override
+    public Needs needs() {
+        return Needs.SERVER;
+    }
+
+    @Override
     public Result measure(Bench bench) throws Exception {
         int warmUpRounds = bench.options().sized(20, 120);
         int rounds = bench.options().sized(15, 60);

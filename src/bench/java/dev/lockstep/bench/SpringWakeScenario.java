@@ -19,12 +19,12 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /** The time from a push until an idle listener of Spring Boot is called, beside a thread that waits in a pop and then acks in SQL. */
 record SpringWakeScenario(String name) implements Scenario {
-    private static final String LISTENED = "spring_wake";
+    static final String LISTENED = "spring_wake";
     private static final String POPPED = "spring_wake_pop";
     private static final int WARM_UP = 500;
 
     static final class Listener {
-        private final BlockingQueue<Long> calledAt = new LinkedBlockingQueue<>();
+        final BlockingQueue<Long> calledAt = new LinkedBlockingQueue<>();
 
         @LockstepListener(queue = LISTENED, concurrency = "4")
         void run() {
@@ -35,6 +35,11 @@ record SpringWakeScenario(String name) implements Scenario {
     @Override
     public boolean inShortMode() {
         return false;
+    }
+
+    @Override
+    public Needs needs() {
+        return Needs.SERVER;
     }
 
     @Override

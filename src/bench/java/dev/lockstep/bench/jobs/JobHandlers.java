@@ -62,6 +62,20 @@ public final class JobHandlers {
     public static class Queues extends Job {
     }
 
+    /** One slot, whose ten follow-ups go to the same work queue as those of {@link Queues}. */
+    @ApplicationScoped
+    @QueueHandler(queue = "jobs_burst", concurrency = 1)
+    public static class Alone implements MessageHandler<Message> {
+        @Override
+        public HandlerResult onMessage(Message message, HandlerContext context) {
+            context.execute("insert into jobs_burst (job) values (?)", message.transactionId());
+            for (int i = 0; i < 10; i++) {
+                context.push(Push.to("jobs_queues_next", new Json(message.payload())));
+            }
+            return HandlerResult.completed();
+        }
+    }
+
     /** For a work queue whose follow-ups go to 100 partitions. */
     @ApplicationScoped
     @QueueHandler(queue = "jobs_single", concurrency = 16)
