@@ -84,6 +84,11 @@ class ArchitectureTest {
 
     private static final String[] API = {"dev.lockstep.step", "dev.lockstep.worker.spi", "dev.lockstep.queues", "dev.lockstep.internal"};
 
+    private static final String PLATFORM = "dev.lockstep.platform";
+    /** These packages depend on each other. Do not add one: move the class that closes the new cycle. */
+    private static final Set<String> CORE = Set.of("platform", "audit", "cell", "configuration", "contention", "database", "job",
+            "maintenance", "metrics", "security", "upgrade");
+
     private static final Set<String> CLOCKS = Stream.of(Instant.class, Clock.class, LocalDate.class, LocalDateTime.class,
             OffsetDateTime.class, ZonedDateTime.class, System.class).map(Class::getName).collect(Collectors.toSet());
     private static final Set<String> CLOCK_METHODS = Set.of("now", "systemUTC", "systemDefaultZone", "currentTimeMillis");
@@ -193,6 +198,21 @@ class ArchitectureTest {
             .matching("dev.lockstep.(*)..")
             .should().beFreeOfCycles()
             .allowEmptyShould(true);
+
+    @ArchTest
+    static final ArchRule NO_CYCLES_IN_THE_PLATFORM_BUT_ITS_CORE = slices().assignedFrom(new SliceAssignment() {
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+            String name = type.getPackageName().equals(PLATFORM) ? "platform" : type.getPackageName().replace(PLATFORM + ".", "");
+            return type.getPackageName().startsWith(PLATFORM) ? SliceIdentifier.of(CORE.contains(name) ? "core" : name)
+                    : SliceIdentifier.ignore();
+        }
+
+        @Override
+        public String getDescription() {
+            return "the core of the platform and its other packages";
+        }
+    }).should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule EACH_WING_USES_THOSE_BEFORE_IT = Architectures.layeredArchitecture().consideringOnlyDependenciesInLayers()
@@ -341,6 +361,12 @@ class ArchitectureTest {
             .collect(Collectors.toMap(row -> row.group(1), row -> row.group(2)));
         assertEquals(new TreeSet<>(listed.keySet()), touching);
         assertTrue(tests.containsAll(listed.values()), listed::toString);
+    }
+
+    @Test
+    void theManualNamesTheCoreOfThePlatform() throws IOException {
+        String sentence = Files.readString(Paths.get("docs/architecture.md")).split("\\*core\\*")[1].split("\\.")[0];
+        assertEquals(CORE, Pattern.compile("`(\\w+)`").matcher(sentence).results().map(name -> name.group(1)).collect(Collectors.toSet()));
     }
 
     @Test

@@ -5,9 +5,9 @@ import dev.lockstep.filter.WhereParser;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
-import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
+import dev.lockstep.platform.json.KnownNames;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 

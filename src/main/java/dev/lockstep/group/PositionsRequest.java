@@ -2,9 +2,9 @@ package dev.lockstep.group;
 
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
-import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
+import dev.lockstep.platform.json.KnownNames;
 import dev.lockstep.step.Push;
 import java.util.List;
 

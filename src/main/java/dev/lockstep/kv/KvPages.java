@@ -1,7 +1,7 @@
 package dev.lockstep.kv;
 
-import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.json.JsonValue;
+import dev.lockstep.platform.json.KnownNames;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.lockstep.kv;
 
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
-import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.json.JsonValue;
+import dev.lockstep.platform.json.KnownNames;
 import dev.lockstep.step.Expiry;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.KeyOperation;

@@ -7,9 +7,9 @@ import dev.lockstep.platform.Names;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
-import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
+import dev.lockstep.platform.json.KnownNames;
 import dev.lockstep.ready.ReadinessIndex;
 import java.util.List;
 

@@ -3,9 +3,9 @@ package dev.lockstep.queue;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
-import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
+import dev.lockstep.platform.json.KnownNames;
 import java.util.Map;
 
 /**

@@ -1,7 +1,7 @@
 package dev.lockstep.queue;
 
-import dev.lockstep.platform.input.KnownNames;
 import dev.lockstep.platform.input.Warnings;
+import dev.lockstep.platform.json.KnownNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -7,6 +7,7 @@ import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.metrics.CallNames;
 import dev.lockstep.platform.security.Caller;
+import dev.lockstep.platform.security.ClientAddress;
 import dev.lockstep.platform.security.CurrentCaller;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

@@ -25,6 +25,16 @@ public final class DatabaseReason {
         return report(failure).map(SQLException::getSQLState);
     }
 
+    /** Whether the driver or the pool has thrown this very exception. Its causes do not count. */
+    public static boolean isOfJdbc(Throwable exception) {
+        return exception instanceof SQLException;
+    }
+
+    /** Whether this very exception reports a lost connection. Its causes do not count. */
+    public static boolean isLostConnection(Throwable exception) {
+        return exception instanceof SQLException report && String.valueOf(report.getSQLState()).matches("08...|57P..");
+    }
+
     static Optional<String> of(Throwable failure) {
         return report(failure).map(SQLException::getMessage);
     }

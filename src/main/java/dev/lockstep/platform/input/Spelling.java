@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Compares names as people mistype them. */
 @NullMarked
-final class Spelling {
+public final class Spelling {
     private static final Pattern NO_LETTER = Pattern.compile("[^\\p{L}\\p{N}]");
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}]+|(?<=\\p{Ll})(?=\\p{Lu})");
     /** A name may have one slip for so many letters. */
@@ -22,17 +22,17 @@ final class Spelling {
     }
 
     /** The name in lower case, without what separates its words. */
-    static String plain(String name) {
+    public static String plain(String name) {
         return NO_LETTER.matcher(name).replaceAll("").toLowerCase(Locale.ROOT);
     }
 
     /** The words of a name in camel case, snake case or the like, in lower case. */
-    static List<String> words(String name) {
+    public static List<String> words(String name) {
         return BETWEEN_WORDS.splitAsStream(name).map(word -> word.toLowerCase(Locale.ROOT)).toList();
     }
 
     /** The known name of which the typed one is a misspelling. */
-    static Optional<String> meant(String typed, Collection<String> known) {
+    public static Optional<String> meant(String typed, Collection<String> known) {
         String plain = plain(typed);
         return known.stream().filter(name -> resembles(plain, plain(name)))
             .min(Comparator.comparingInt(name -> slips(plain, plain(name))));

@@ -99,21 +99,22 @@ public final class Warnings {
         }
     }
 
-    static @Nullable Warnings current() {
+    /** Null outside of a request. */
+    public static @Nullable Warnings current() {
         return CURRENT.get();
     }
 
     /** Whether a subject is worth a sentence. All items of a large push may have the same unknown field. */
-    boolean isNews(String subject) {
+    public boolean isNews(String subject) {
         return sentences.size() < MAX_SENTENCES && subjects.add(subject);
     }
 
-    boolean isDestructive() {
+    public boolean isDestructive() {
         return destructive != null;
     }
 
     /** Whether the call would do more than it was asked if it ignored this parameter or field. */
-    boolean mustNotIgnore(String name, String value, Collection<String> known) {
+    public boolean mustNotIgnore(String name, String value, Collection<String> known) {
         return destructive != null && !Narrowing.changesNothing(name, value, path) && (Narrowing.isName(name)
             || Spelling.meant(name, known).isPresent() || Spelling.meant(name, List.of(destructive.narrowedBy())).isPresent());
     }

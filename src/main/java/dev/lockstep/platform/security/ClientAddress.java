@@ -1,4 +1,4 @@
-package dev.lockstep.platform.connection;
+package dev.lockstep.platform.security;
 
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;

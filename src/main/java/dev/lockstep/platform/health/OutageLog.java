@@ -1,6 +1,7 @@
-package dev.lockstep.platform.database;
+package dev.lockstep.platform.health;
 
 import dev.lockstep.platform.cell.Cell;
+import dev.lockstep.platform.database.DatabaseProbe;
 import dev.lockstep.platform.job.PeriodicJob;
 import dev.lockstep.platform.metrics.Metrics;
 import io.micrometer.core.instrument.Counter;
@@ -22,9 +23,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class OutageLog implements PeriodicJob {
-    private static final System.Logger LOG = System.getLogger(OutageLog.class.getName());
+    /** Not the name of this class: log settings refer to the category that was released. */
+    static final System.Logger LOG = System.getLogger("dev.lockstep.platform.database.OutageLog");
     /** No logger inherits a filter. Those of applications are left alone. */
-    private static final List<String> LOGGERS = List.of(
+    static final List<String> LOGGERS = List.of(
         "org.jboss.jca.core.connectionmanager.listener.TxConnectionListener", "org.jboss.jca.core.connectionmanager.TxConnectionManager",
         "org.jboss.jca.core.connectionmanager.pool.strategy.OnePool", "org.jboss.jca.adapters.jdbc.local.LocalManagedConnectionFactory",
         "com.arjuna.ats.jta", "com.arjuna.ats.arjuna", "org.jboss.as.ejb3.invocation", "org.jboss.as.ejb3.timer", "io.undertow.request",

@@ -1,4 +1,4 @@
-package dev.lockstep.platform.database;
+package dev.lockstep.platform.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,8 +1,10 @@
-package dev.lockstep.platform.input;
+package dev.lockstep.platform.json;
 
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
-import dev.lockstep.platform.json.JsonValue;
+import dev.lockstep.platform.input.Destructive;
+import dev.lockstep.platform.input.Spelling;
+import dev.lockstep.platform.input.Warnings;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

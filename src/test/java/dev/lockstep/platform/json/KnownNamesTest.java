@@ -1,10 +1,12 @@
-package dev.lockstep.platform.input;
+package dev.lockstep.platform.json;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Destructive;
+import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.security.Routes;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package dev.lockstep.platform.connection;
+package dev.lockstep.platform.security;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,6 +1,7 @@
-package dev.lockstep.platform.database;
+package dev.lockstep.platform.health;
 
-import java.sql.SQLException;
+import dev.lockstep.platform.database.DatabaseFailure;
+import dev.lockstep.platform.database.DatabaseReason;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,7 +36,7 @@ final class OutageFilter implements Filter {
         List<Throwable> causes = Stream.iterate(entry.getThrown(), Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
         boolean isDiscarded = hasBegun.get() && causes.stream().anyMatch(OutageFilter::isDiscarded);
         boolean isLost = causes.isEmpty() ? LOST.matcher(String.valueOf(entry.getMessage())).find()
-            : (isDiscarded || causes.stream().anyMatch(OutageFilter::isLostConnection))
+            : (isDiscarded || causes.stream().anyMatch(DatabaseReason::isLostConnection))
                 && causes.stream().noneMatch(OutageFilter::isInDoubt);
         if (!isLost) {
             return true;
@@ -47,12 +48,8 @@ final class OutageFilter implements Filter {
         return false;
     }
 
-    private static boolean isLostConnection(Throwable cause) {
-        return cause instanceof SQLException failure && String.valueOf(failure.getSQLState()).matches("08...|57P..");
-    }
-
     private static boolean isDiscarded(Throwable cause) {
-        return cause instanceof SQLException && WAS_DISCARDED.matcher(String.valueOf(cause.getMessage())).find();
+        return DatabaseReason.isOfJdbc(cause) && WAS_DISCARDED.matcher(String.valueOf(cause.getMessage())).find();
     }
 
     /** A person may have to find out whether that commit has happened. */
