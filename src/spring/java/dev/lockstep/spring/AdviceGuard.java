@@ -93,12 +93,8 @@ final class AdviceGuard implements AutoCloseable {
     }
 
     private static boolean isAborted(Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof SQLException sql) {
-                return "25P02".equals(sql.getSQLState());
-            }
-        }
-        return false;
+        return Causes.of(failure).filter(SQLException.class::isInstance).map(SQLException.class::cast).findFirst()
+            .filter(sql -> "25P02".equals(sql.getSQLState())).isPresent();
     }
 
     /** Whether the next {@link #enter} throws an earlier exception again. */

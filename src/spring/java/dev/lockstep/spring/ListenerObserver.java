@@ -21,7 +21,6 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.ClassUtils;
 
 /** Shows the calls of a listener in traces, metrics and the MDC, slow calls in the log, and dead letters in the log and as events. */
@@ -151,7 +150,7 @@ final class ListenerObserver implements ConsumerObserver {
     @Override
     public void onDeadLetter(ReceivedMessage received, String reason, @Nullable Throwable cause) {
         Message message = received.message();
-        Throwable root = NestedExceptionUtils.getRootCause(cause);
+        Throwable root = Causes.of(cause).skip(1).reduce((outer, inner) -> inner).orElse(null);
         String line = "Dead letter: the listener " + listener + " gave up message " + message.id() + " (transactionId "
             + message.transactionId() + ") of the queue " + message.queue() + " after " + received.attempt()
             + (received.attempt() == 1 ? " attempt: " : " attempts: ") + reason + (root == null ? "" : "; root cause: " + root);

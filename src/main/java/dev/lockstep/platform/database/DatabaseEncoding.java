@@ -1,5 +1,6 @@
 package dev.lockstep.platform.database;
 
+import dev.lockstep.platform.error.Causes;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -49,11 +50,6 @@ public final class DatabaseEncoding {
 
     /** Whether a call failed because the encoding lacks one of its characters. */
     public static boolean lacksCharacter(Throwable thrown) {
-        for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-            if (cause instanceof SQLException e && UNTRANSLATABLE_CHARACTER.equals(e.getSQLState())) {
-                return true;
-            }
-        }
-        return false;
+        return Causes.of(thrown).anyMatch(cause -> cause instanceof SQLException e && UNTRANSLATABLE_CHARACTER.equals(e.getSQLState()));
     }
 }

@@ -1,15 +1,13 @@
 package dev.lockstep.platform.database;
 
+import dev.lockstep.platform.error.Causes;
 import java.sql.SQLException;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds the words of the database or its driver in a failure. The pool wraps them in messages of its own, which say nothing. */
 @NullMarked
 public final class DatabaseReason {
-    private static final int MAX_CAUSES = 50;
     /** Credentials, the right to connect, and limits on connections, of PostgreSQL or of a pooler. */
     private static final String LOGIN_STATES = "28...|53300|42501|08004|08P01";
 
@@ -52,7 +50,7 @@ public final class DatabaseReason {
     }
 
     private static Optional<SQLException> report(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).filter(SQLException.class::isInstance)
+        return Causes.of(failure).filter(SQLException.class::isInstance)
             .map(SQLException.class::cast).filter(report -> report.getSQLState() != null).reduce((outer, inner) -> inner);
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.platform.database;
 
+import dev.lockstep.platform.error.Causes;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.FlushModeType;
 import jakarta.persistence.PersistenceException;
@@ -7,9 +8,7 @@ import jakarta.persistence.Query;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.hibernate.jpa.HibernateHints;
 import org.hibernate.query.CommonQueryContract;
 import org.jspecify.annotations.NullMarked;
@@ -30,7 +29,7 @@ public class NativeQueryRepository extends PipelineRepository {
             writes.asQueries(planner).forEach(this::execute);
         } catch (PersistenceException e) {
             FullDisk.note(e);
-            throw Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause).filter(SQLException.class::isInstance).findFirst()
+            throw Causes.of(e).filter(SQLException.class::isInstance).findFirst()
                 .<RuntimeException>map(cause -> new DatabaseException((SQLException) cause)).orElse(e);
         }
     }

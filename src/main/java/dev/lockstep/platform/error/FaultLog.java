@@ -11,7 +11,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class FaultLog {
     private static final int MAX_KINDS = 1000;
-    private static final int MAX_CAUSES = 20;
 
     private final System.Logger log;
     private final String what;
@@ -39,12 +38,10 @@ public final class FaultLog {
     /** What was thrown, and through which of Lockstep's code. Messages do not count, because they contain names and numbers. */
     private static List<Object> kind(String code, Throwable thrown) {
         List<Object> kind = new ArrayList<>(List.of(code));
-        Throwable cause = thrown;
-        for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
+        for (Throwable cause : Causes.of(thrown).toList()) {
             kind.add(cause.getClass().getName());
             kind.add(Stream.of(cause.getStackTrace()).filter(frame -> frame.getClassName().startsWith("dev.lockstep."))
                 .toList().hashCode());
-            cause = cause.getCause();
         }
         return kind;
     }

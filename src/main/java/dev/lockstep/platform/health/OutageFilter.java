@@ -2,8 +2,8 @@ package dev.lockstep.platform.health;
 
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.DatabaseReason;
+import dev.lockstep.platform.error.Causes;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.logging.Filter;
@@ -25,15 +25,13 @@ final class OutageFilter implements Filter {
     private static final Pattern LOST = Pattern.compile("SQLState: (null|08|57P)|IJ000453|An I/O error occurred while sending"
         + "|connection has been closed|FATAL: terminating connection|ARJUNA012091|" + DatabaseFailure.DISCONNECTED.message()
         + "|in the database: " + DatabaseFailure.DISCONNECTED + "|" + DISCARDED);
-    /** The causes of an application's exception may form a circle. */
-    private static final int MAX_CAUSES = 50;
 
     private final AtomicBoolean hasBegun = new AtomicBoolean();
     private final AtomicLong leftOut = new AtomicLong();
 
     @Override
     public boolean isLoggable(LogRecord entry) {
-        List<Throwable> causes = Stream.iterate(entry.getThrown(), Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
+        List<Throwable> causes = Causes.of(entry.getThrown()).toList();
         boolean isDiscarded = hasBegun.get() && causes.stream().anyMatch(OutageFilter::isDiscarded);
         boolean isLost = causes.isEmpty() ? LOST.matcher(String.valueOf(entry.getMessage())).find()
             : (isDiscarded || causes.stream().anyMatch(DatabaseReason::isLostConnection))
