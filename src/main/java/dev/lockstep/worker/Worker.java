@@ -4,6 +4,7 @@ import dev.lockstep.hold.HandlerQueue;
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.hold.RetryBarrier;
 import dev.lockstep.internal.CallState;
+import dev.lockstep.internal.HotPartitionDetector;
 import dev.lockstep.internal.SequentialHandler;
 import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.platform.error.LogText;
@@ -186,7 +187,7 @@ final class Worker implements RunningHandler {
     public HandlerCall call(List<HeldMessage> messages, CallState state, @Nullable BooleanSupplier hasTransaction) {
         HeldMessage first = messages.get(0);
         if (hotPartition.note(first.message().partition(), first.waiting(), plan.concurrency(), System.nanoTime())) {
-            hotPartition.advice()
+            hotPartitionAdvice()
                 .ifPresent(text -> LOG.log(System.Logger.Level.WARNING, "Handler {0}: {1}", plan.name(), LogText.of(text)));
         }
         return new HandlerCall(handler, application, plan, messages, state, services.calls(),
@@ -197,7 +198,11 @@ final class Worker implements RunningHandler {
     HandlerActivity.Report report() {
         return activity.report(plan, started,
             overdue.advice().or(() -> overdue.adviceOnSlots(plan))
-                .or(() -> hotPartition.advice().filter(any -> !isIdle())).orElse(null));
+                .or(() -> hotPartitionAdvice().filter(any -> !isIdle())).orElse(null));
+    }
+
+    private Optional<String> hotPartitionAdvice() {
+        return hotPartition.advice("Only one slot works: the");
     }
 
     private enum State { IDLE, WAITING, RUNNING }

@@ -1,13 +1,13 @@
-package dev.lockstep.worker;
+package dev.lockstep.internal;
 
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Notices that a handler's slots are idle beside a backlog, because all of it is in one ordered partition. */
+/** Notices that a consumer's slots are idle beside a backlog, because all of it is in one ordered partition. */
 @NullMarked
-final class HotPartitionDetector {
+public final class HotPartitionDetector {
     private static final long PATIENCE = TimeUnit.SECONDS.toNanos(3);
     private static final long BETWEEN_WARNINGS = TimeUnit.MINUTES.toNanos(10);
 
@@ -22,7 +22,7 @@ final class HotPartitionDetector {
      * @param waiting how many messages have to wait for it
      * @param now in nanoseconds
      */
-    synchronized boolean note(String itsPartition, long waiting, int slots, long now) {
+    public synchronized boolean note(String itsPartition, long waiting, int slots, long now) {
         boolean isCrowded = slots > 1 && waiting >= slots;
         if (!isCrowded || !itsPartition.equals(partition)) {
             partition = isCrowded ? itsPartition : null;
@@ -36,9 +36,9 @@ final class HotPartitionDetector {
         return true;
     }
 
-    /** The advice for the operator while slots are idle. */
-    synchronized Optional<String> advice() {
-        return Optional.ofNullable(partition).filter(name -> idle).map(name -> "Only one slot works: the whole backlog is in the partition "
+    /** The advice for the operator while slots are idle. It continues a text that ends with "the". */
+    public synchronized Optional<String> advice(String lead) {
+        return Optional.ofNullable(partition).filter(name -> idle).map(name -> lead + " whole backlog is in the partition "
             + name + ", which is read in order. Push to more partitions, or set ordered: false on the queue and push without a partition.");
     }
 }

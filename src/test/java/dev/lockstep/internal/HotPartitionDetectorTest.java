@@ -1,4 +1,4 @@
-package dev.lockstep.worker;
+package dev.lockstep.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -17,7 +17,7 @@ class HotPartitionDetectorTest {
     void advisesIfOnePartitionHasWorkForAllSlots(String partition, long waiting, int concurrency, long millis, boolean advised) {
         slots.note("p", 100, concurrency, 0);
         assertEquals(advised, slots.note(partition, waiting, concurrency, millis * 1_000_000));
-        assertEquals(advised, slots.advice().isPresent());
+        assertEquals(advised, slots.advice("The").isPresent());
     }
 
     @Test
