@@ -95,6 +95,17 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
             (int) number(query, "perPartition", 0, 1, Integer.MAX_VALUE));
     }
 
+    /** The pop of a handler in the server: it leases up to a batch of one partition, and waits without a timeout. */
+    public static PopRequest ofHandler(String group, SubscriptionMode mode, int batch, long leaseSeconds, String where) {
+        int partitions = 1;
+        boolean waits = true;
+        long timeoutMillis = 0;
+        boolean autoAck = false;
+        boolean conflation = false;
+        return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, new Subscription(mode, null),
+            conflation, where, Autopilot.OFF, batch);
+    }
+
     /** A query parameter as it was sent, empty if it is absent. */
     public static String text(UnaryOperator<String> query, String name) {
         String text = query.apply(name);

@@ -4,7 +4,6 @@ import dev.lockstep.claim.Candidate;
 import dev.lockstep.claim.ClaimDecision;
 import dev.lockstep.claim.Delivery;
 import dev.lockstep.claim.PopRequest;
-import dev.lockstep.claim.PopRequest.Subscription;
 import dev.lockstep.claim.PopTarget;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.hold.HeldMessage.LeasedBatch;
@@ -65,8 +64,7 @@ public final class HandlerQueue {
                                @Nullable String where) {
             SubscriptionMode mode = fromStart == null ? SubscriptionMode.of(settings.text(Setting.DEFAULT_SUBSCRIPTION_MODE))
                 : fromStart ? SubscriptionMode.ALL : SubscriptionMode.NEW;
-            return new HandlerQueue(this, PopTarget.queue(queue), new PopRequest(batch, 1, true, 0, group, false, leaseSeconds,
-                new Subscription(mode, null), false, where, PopRequest.Autopilot.OFF, batch));
+            return new HandlerQueue(this, PopTarget.queue(queue), PopRequest.ofHandler(group, mode, batch, leaseSeconds, where));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.jobs;
 
 import dev.lockstep.jobs.JobRepository.IntakeMark;
+import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
@@ -30,8 +31,11 @@ public class JobCalls {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long FIRST_PAUSE_MILLIS = 5;
     private static final long LONGEST_PAUSE_MILLIS = 50;
-    /** A call keeps its thread while it waits. Half of the node's request threads stay free for other calls. */
-    private static final Semaphore WAITING = new Semaphore(32);
+    /**
+     * A call keeps its thread while it waits, so half of the default request threads stay free for other calls. A lower setting does not
+     * lower this limit: it would refuse calls that earlier releases accept, and Java callers may bring their own threads.
+     */
+    private static final Semaphore WAITING = new Semaphore(Setting.DEFAULT_HTTP_THREADS / 2);
 
     @Inject
     private JobService service;

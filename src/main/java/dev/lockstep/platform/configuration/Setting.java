@@ -34,7 +34,7 @@ public enum Setting {
         "How long health checks fail after SIGTERM while calls still work (the launcher's)."),
     WORK_DIR("lockstep.work-dir", Shape.text(""),
         "A folder for all that the server writes, instead of the one that it is installed in (the launcher's)."),
-    HTTP_THREADS("lockstep.http-threads", Shape.number("threads", 4, 4096, 64),
+    HTTP_THREADS("lockstep.http-threads", Shape.number("threads", 4, 4096, Setting.DEFAULT_HTTP_THREADS),
         "The number of requests that are worked on at once, without waiting pops (the server's)."),
     IO_THREADS("lockstep.io-threads", Shape.number("threads", 1, 64, 1),
         "The number of threads that receive requests; only on WildFly (the server's)."),
@@ -244,6 +244,8 @@ public enum Setting {
         "How long the samples for status and analytics are kept.", "METRICS_RETENTION_DAYS"),
     AUDIT_RETENTION_DAYS("lockstep.audit-retention-days", Shape.number("days", 1, 36_500, 365),
         "How long the entries of the audit log are kept.");
+
+    public static final int DEFAULT_HTTP_THREADS = 64;
 
     private final String property;
     private final Shape shape;
