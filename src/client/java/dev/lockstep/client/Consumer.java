@@ -31,7 +31,7 @@ public final class Consumer implements RemoteLockstep.Consuming {
 
     /** Settles the messages of an assignment. An exception makes its thread wait before it takes more. */
     interface Handler {
-        /** Returns the response to a pop, if the call that settled a message has had one; otherwise a missing node. */
+        /** Returns the response to a pop, if the call that settled a message has had one; otherwise {@link PoppedBatch#NO_POP}. */
         JsonNode handle(Assignment assignment);
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.lockstep.worker.spi.Message;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,6 +28,9 @@ record PoppedBatch(Lease lease, List<Leased> messages, @Nullable Prefetch prefet
      */
     record Prefetch(boolean ordered, boolean allowed, long backlog) {
     }
+
+    /** Stands for the response to a pop that was not made. It has no messages. */
+    static final JsonNode NO_POP = MissingNode.getInstance();
 
     /** Empty if the response has no messages. */
     static Optional<PoppedBatch> of(ConsumerContext context, JsonNode response) {

@@ -1,7 +1,6 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Step;
@@ -17,11 +16,20 @@ import org.jspecify.annotations.Nullable;
 /** Reports the outcome of one delivery over HTTP, for any kind of handler. */
 @NullMarked
 final class Settlement {
-    static final JsonNode NO_RESPONSE = MissingNode.getInstance();
     /** Failures that the step itself may cause, on the server or on a gateway. Waiting could block the partition for ever. */
     private static final Set<String> FAULTS_OF_STEP = Set.of("internal", "http_400", "http_403", "http_413", "http_500");
     /** Refusals that are no fault of the message. */
     private static final Set<String> PASSING = Set.of("kv_disabled", "timers_disabled", "queue_full", "http_401", "body_too_slow");
+
+    /** What has become of the step that settles a message. */
+    sealed interface Result {
+        record Committed(JsonNode response) implements Result {
+        }
+
+        /** Nothing was committed, and another consumer may have the message. */
+        record LeaseLost() implements Result {
+        }
+    }
 
     private final ConsumerContext context;
     private final ReceivedMessage received;
@@ -66,8 +74,7 @@ final class Settlement {
             : received.ack().failed(error).delay(context.subscription().delayAfter(leased.failures() + 1));
     }
 
-    /** Returns {@link #NO_RESPONSE} if the lease is lost. */
-    JsonNode settle(Ack outcome) {
+    Result settle(Ack outcome) {
         try {
             return commit(submission(new Step().ack(outcome)));
         } catch (StepRefusedException e) {
@@ -92,11 +99,11 @@ final class Settlement {
         }
     }
 
-    JsonNode leaseLost(@Nullable String reason) {
+    Result leaseLost(@Nullable String reason) {
         ConsumerContext.LOG.log(Level.WARNING,
             "The lease of " + subject() + " is lost, so its step was not committed. It is delivered again, unless"
             + " it was settled meanwhile: " + reason);
-        return NO_RESPONSE;
+        return new Result.LeaseLost();
     }
 
     Submission submission(Step step) {
@@ -118,12 +125,12 @@ final class Settlement {
     }
 
     /** Waits for the end of a pause, an overload or an outage, until the consumer is closed. */
-    JsonNode commit(Submission submission) {
+    Result commit(Submission submission) {
         for (int failures = 1;; failures++) {
             try {
                 JsonNode response = submission.commit();
                 noteDeadLetter(submission.step(), response);
-                return response;
+                return new Result.Committed(response);
             } catch (StepRefusedException | StepFailedException e) {
                 if (!willPass(e) || context.isClosing()) {
                     throw e;

@@ -1,6 +1,7 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.client.Settlement.Result;
 import dev.lockstep.client.StepHandler.Delivery;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Push;
@@ -34,30 +35,30 @@ final class StepHandling {
     /** Handles the one message of an assignment, and returns the pop of its step. */
     static JsonNode run(ConsumerContext context, Assignment assignment, StepHandler handler) {
         return assignment.next().map(turn -> new StepHandling(context, assignment, turn.message()).handle(handler))
-            .orElse(Settlement.NO_RESPONSE);
+            .orElse(PoppedBatch.NO_POP);
     }
 
     private JsonNode handle(StepHandler handler) {
         for (int repetition = 1; assignment.goesOn(); repetition++) {
-            Optional<JsonNode> response = attempt(handler);
-            if (response.isPresent()) {
-                return settled(response.get());
+            Optional<Result> result = attempt(handler);
+            if (result.isPresent()) {
+                return settled(result.get());
             }
             context.pauseBeforeRepetition(repetition);
         }
-        return Settlement.NO_RESPONSE;
+        return PoppedBatch.NO_POP;
     }
 
-    private JsonNode settled(JsonNode response) {
+    private JsonNode settled(Result result) {
         assignment.settled(List.of(leased));
-        return response.path("pop");
+        return result instanceof Result.Committed committed ? committed.response().path("pop") : PoppedBatch.NO_POP;
     }
 
-    /** Returns the server's response. Empty if the message is not settled, and the attempt does not count. */
-    private Optional<JsonNode> attempt(StepHandler handler) {
+    /** Empty if the message is not settled, and the attempt does not count. */
+    private Optional<Result> attempt(StepHandler handler) {
         Delivery delivery = new Delivery(leased.received().attempt(), ack);
         RunningCall call = assignment.beginCall(List.of(leased),
-            timeout -> failedUnlessStopped(timeout).map(this::settled).orElse(Settlement.NO_RESPONSE));
+            timeout -> failedUnlessStopped(timeout).map(this::settled).orElse(PoppedBatch.NO_POP));
         Submission submission;
         try {
             Step returned = call.run(List.of(leased), delivery, () -> handler.onMessage(leased.received().message(), delivery));
@@ -74,11 +75,11 @@ final class StepHandling {
         return call.hasToldOfLostLease() ? Optional.of(settlement.leaseLost("its handler was asked to stop")) : commit(submission);
     }
 
-    private Optional<JsonNode> failedUnlessStopped(Throwable failure) {
+    private Optional<Result> failedUnlessStopped(Throwable failure) {
         return settlement.wasStopped(failure) ? Optional.empty() : Optional.of(fail(failure.toString(), failure));
     }
 
-    private Optional<JsonNode> commit(Submission submission) {
+    private Optional<Result> commit(Submission submission) {
         try {
             return Optional.of(settlement.commit(submission));
         } catch (StepRefusedException e) {
@@ -114,7 +115,7 @@ final class StepHandling {
         return copy;
     }
 
-    private Optional<JsonNode> refused(Step step, StepRefusedException refusal) {
+    private Optional<Result> refused(Step step, StepRefusedException refusal) {
         return switch (conflicts.judge(step, refusal)) {
             case APPLIED_BEFORE -> Optional.of(settlement.settle(ack));
             case RUN_AGAIN -> Optional.empty();
@@ -123,7 +124,7 @@ final class StepHandling {
         };
     }
 
-    private JsonNode fail(@Nullable String error, Throwable cause) {
+    private Result fail(@Nullable String error, Throwable cause) {
         return settlement.settle(settlement.failed(error, cause));
     }
 }

@@ -52,7 +52,7 @@ final class TransactionalHandling implements Consumer.Handler {
                 delivery.settle(attempt);
             }
         }
-        return Settlement.NO_RESPONSE;
+        return PoppedBatch.NO_POP;
     }
 
     /** Settles the message of one turn. An exception from here releases the messages of the assignment. */
@@ -159,7 +159,8 @@ final class TransactionalHandling implements Consumer.Handler {
         }
 
         private void report(Ack outcome, boolean isLate) {
-            boolean hasCounted = isLate && settlement.settleWithoutLease(outcome) || !settlement.settle(outcome).isMissingNode();
+            boolean hasCounted = isLate && settlement.settleWithoutLease(outcome)
+                || settlement.settle(outcome) instanceof Settlement.Result.Committed;
             if (!hasCounted) {
                 if (unreported.size() >= MAX_UNREPORTED) {
                     // other consumers have settled them
