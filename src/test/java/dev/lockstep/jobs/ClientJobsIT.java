@@ -11,6 +11,8 @@ import dev.lockstep.step.JobStatus;
 import dev.lockstep.step.JobStatus.GroupState;
 import dev.lockstep.step.JobStatus.State;
 import dev.lockstep.step.Jobs;
+import dev.lockstep.step.Push;
+import dev.lockstep.step.Step;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
@@ -31,8 +33,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @RunAsClient
 class ClientJobsIT {
     private final TestJobs queue = TestJobs.create(Broker.ofTestServer(), false);
-    private final Jobs jobs =
-        new LockstepClient(URI.create("http://localhost:" + Integer.getInteger("test.http.port") + Http.contextRoot())).jobs();
+    private final LockstepClient lockstep =
+        new LockstepClient(URI.create("http://localhost:" + Integer.getInteger("test.http.port") + Http.contextRoot()));
+    private final Jobs jobs = lockstep.jobs();
 
     @Deployment
     static WebArchive war() {
@@ -52,6 +55,19 @@ class ClientJobsIT {
         assertEquals(State.DELAYED, jobs.status(queue.queue(), "later").state());
         assertTrue(jobs.status(queue.queue(), "later").dueAt().isAfter(Instant.now()));
         assertEquals(Cancellation.CANCELLED, jobs.cancel(queue.queue(), "a"));
+    }
+
+    /** The example of docs/messages.md. */
+    @Test
+    void cancelsAnExport() {
+        Map<String, String> export = Map.of("format", "csv");
+        lockstep.apply(new Step().push(Push.to("exports", export).transactionId("export-7")));
+
+        // later, outside a transaction
+        JobStatus.State state = lockstep.jobs().status("exports", "export-7").state();    // WAITING
+        Cancellation outcome = lockstep.jobs().cancel("exports", "export-7");             // CANCELLED, or why not
+
+        assertEquals(List.of(State.WAITING, Cancellation.CANCELLED), List.of(state, outcome));
     }
 
     @ParameterizedTest
