@@ -116,6 +116,7 @@
         <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>build-properties</id><phase>validate</phase><goals><goal>exec</goal></goals><inherited>false</inherited>
             <configuration>
               <executable>${java.home}/bin/java</executable>
@@ -204,6 +205,12 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- Eclipse and VS Code compile into folders of their own, or Maven would package their classes unchecked -->
+    <profile>
+      <id>eclipse</id>
+      <activation><property><name>m2e.version</name></property></activation>
+      <properties><module.target>target/eclipse</module.target></properties>
     </profile>
     <!-- `mvn -Prun`: database, server and application until Ctrl-C. It does without checks, tests and archive, for the sake of its time. -->
     <profile>

@@ -29,7 +29,6 @@
   <build>
     <resources>
       <resource><directory>resources</directory></resource>
-      <resource><directory>../..</directory><targetPath>META-INF</targetPath><includes><include>LICENSE</include></includes></resource>
     </resources>
     <plugins>
       <plugin>
@@ -44,6 +43,16 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId>
         <executions>
+          <execution>
+            <?m2e ignore?>
+            <!-- not among the resources above, because Eclipse cannot import a module that lies inside its own resource folder -->
+            <id>license</id><phase>generate-resources</phase><goals><goal>add-resource</goal></goals>
+            <configuration>
+              <resources>
+                <resource><directory>../..</directory><targetPath>META-INF</targetPath><includes><include>LICENSE</include></includes></resource>
+              </resources>
+            </configuration>
+          </execution>
           <execution>
             <!-- the name that Java derives from the jar's file name, which existing applications require -->
             <id>module-name</id><phase>prepare-package</phase><goals><goal>regex-property</goal></goals>

@@ -77,6 +77,7 @@
         <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
+            <?m2e ignore?>
             <!-- The server is provisioned once and used until what it is made of changes. The mark is set last: without it, the server is made anew. -->
             <id>server-is-current</id><phase>initialize</phase><goals><goal>uptodate-property</goal></goals>
             <configuration>

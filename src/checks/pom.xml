@@ -28,6 +28,7 @@
             </dependencies>
             <executions>
               <execution>
+                <?m2e ignore?>
                 <id>lint</id><phase>${checks.phase}</phase><goals><goal>check</goal></goals>
                 <configuration>
                   <configLocation>${project.basedir}/checkstyle.xml</configLocation>

@@ -59,6 +59,7 @@
         <groupId>org.codehaus.mojo</groupId><artifactId>properties-maven-plugin</artifactId>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>build-properties</id><phase>initialize</phase><goals><goal>read-project-properties</goal></goals>
             <configuration><files><file>${output.directory}/build.properties</file></files></configuration>
           </execution>
@@ -68,6 +69,7 @@
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
+            <?m2e ignore?>
             <!-- the database would get migrations that were renamed or deleted since the last build -->
             <id>stale-migrations</id><phase>generate-resources</phase><goals><goal>clean</goal></goals>
             <configuration>
@@ -82,6 +84,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>console-library</id><phase>generate-resources</phase><goals><goal>unpack</goal></goals>
             <configuration>
               <artifactItems>

@@ -132,6 +132,7 @@
         <groupId>org.codehaus.mojo</groupId><artifactId>properties-maven-plugin</artifactId>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>build-properties</id><phase>initialize</phase><goals><goal>read-project-properties</goal></goals>
             <configuration><files><file>${output.directory}/build.properties</file></files></configuration>
           </execution>

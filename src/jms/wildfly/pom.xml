@@ -58,8 +58,4 @@
     </dependency>
     <dependency><groupId>io.smallrye</groupId><artifactId>jandex</artifactId><scope>provided</scope></dependency>
   </dependencies>
-
-  <build>
-    <sourceDirectory>.</sourceDirectory>
-  </build>
 </project>
