@@ -249,11 +249,12 @@
                 <id>payara-libraries</id><phase>prepare-package</phase><goals><goal>copy</goal></goals>
                 <configuration>
                   <stripVersion>true</stripVersion>
+                  <overWriteReleases>true</overWriteReleases>
                   <outputDirectory>${payara.libraries}</outputDirectory>
                   <artifactItems>
                     <artifactItem><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></artifactItem>
-                    <artifactItem><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId><version>${version.jackson}</version></artifactItem>
-                    <artifactItem><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId><version>${version.jackson}</version></artifactItem>
+                    <artifactItem><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId><version>${version.jackson.payara}</version></artifactItem>
+                    <artifactItem><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId><version>${version.jackson.payara}</version></artifactItem>
                   </artifactItems>
                 </configuration>
               </execution>

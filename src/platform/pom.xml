@@ -27,7 +27,7 @@
     </dependency>
     <!-- for platform.trace alone; there when the server traces -->
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><version>${version.opentelemetry}</version></dependency>
-    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-extension-autoconfigure-spi</artifactId><version>${version.opentelemetry}</version></dependency>
+    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-extension-autoconfigure-spi</artifactId><version>${version.opentelemetry.sdk}</version></dependency>
     <!-- for platform.connection alone, which other servers do without -->
     <dependency>
       <groupId>io.undertow</groupId><artifactId>undertow-servlet</artifactId><version>${version.undertow}</version>
