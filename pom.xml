@@ -37,6 +37,7 @@
     <!-- what users take: the WAR, the server, the archive, the reports of the tests -->
     <output.directory>${top.directory}/target</output.directory>
     <server.directory>${output.directory}/server</server.directory>
+    <build.warning/>
     <checks.phase>process-classes</checks.phase>
     <distribution.phase>package</distribution.phase>
     <skip-javadoc.phase>prepare-package</skip-javadoc.phase>
@@ -130,6 +131,7 @@
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>src/build/BuildProperties.java</argument>
                 <argument>${output.directory}/build.properties</argument>
+                <argument>${build.warning}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -174,6 +176,22 @@
               </execution>
             </executions>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Error Prone uses the compiler's internals, so a JDK that is newer than it does without. The two ranges must meet. -->
+    <profile>
+      <id>newer-jdk</id>
+      <activation><jdk>[26,)</jdk></activation>
+      <properties>
+        <build.warning>Error Prone and NullAway are skipped on JDK ${java.version}. Build with JDK 17 to 25 to run them.</build.warning>
+      </properties>
+    </profile>
+    <profile>
+      <id>type-checks</id>
+      <activation><jdk>[17,26)</jdk><property><name>checks.skip</name><value>!true</value></property></activation>
+      <build>
+        <plugins>
           <plugin>
             <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId>
             <executions>

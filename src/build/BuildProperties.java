@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.UUID;
 
-/** Writes the properties that pom.xml cannot calculate into the file that the argument names. */
+/** Writes the properties that pom.xml cannot calculate into the file that the first argument names. The second is a warning. */
 final class BuildProperties {
     private BuildProperties() {}
 
@@ -17,6 +17,9 @@ final class BuildProperties {
         Path file = Path.of(arguments[0]);
         Files.createDirectories(file.getParent());
         Files.write(file, List.of("lockstep.commit=" + commit(), "test.ports=" + ports(), "test.postgres.password=" + UUID.randomUUID()));
+        if (arguments.length > 1 && !arguments[1].isEmpty()) {
+            System.out.println("[WARNING] " + arguments[1]);
+        }
     }
 
     /** Empty without git or its repository. Such a build is told by {@code -Dlockstep.commit}. */
