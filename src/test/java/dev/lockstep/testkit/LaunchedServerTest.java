@@ -12,6 +12,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ class LaunchedServerTest {
     private Path temporary;
     private Platform built = Platform.of("Linux", "amd64", false);
     private Platform running = built;
+    private Duration limit = Duration.ofMinutes(5);
 
     @AfterEach
     void leavesNothingBehind() {
@@ -41,7 +43,7 @@ class LaunchedServerTest {
     }
 
     @Test
-    void namesTheDependencyThatIsMissing() {
+    void namesTheDependencyThatIsMissing() throws IOException {
         assertFails("Add the test dependency dev.lockstep:lockstep-test-server", "");
     }
 
@@ -59,6 +61,18 @@ class LaunchedServerTest {
         Programs.assertSucceeds("tar", "-czf", archive, "-C", classPath, home.getFileName());
         Files.writeString(classPath.resolve("embedded-lockstep.properties"), "LOCKSTEP_SCHEMA=queues");
         assertFails("[ERROR] queues is no good", "");
+    }
+
+    @Test
+    void keepsTheWholeLogOfAFailedStart() throws IOException {
+        String log = assertFails("its launcher has exited", launcher("echo the cause; seq 50000; exit 1").toString());
+        assertTrue(log.startsWith("the cause\n") && log.endsWith("\n50000\n"));
+    }
+
+    @Test
+    void saysThatItGivesUpOnAServerThatDoesNotBecomeHealthy() throws IOException {
+        limit = Duration.ofSeconds(2);
+        assertFails("not healthy after 2 seconds, so the test kit gave up", launcher("exec sleep 300").toString());
     }
 
     @Test
@@ -163,15 +177,26 @@ class LaunchedServerTest {
         return home;
     }
 
-    private void assertFails(String reason, String archive) {
+    /** Returns the log that the failure names, if any, and deletes it. */
+    private String assertFails(String reason, String archive) throws IOException {
         String message = assertThrows(IllegalStateException.class, () -> start(archive)).getMessage();
         assertTrue(message.contains(reason), message);
+        String[] parts = message.split("\nThe whole log is in ");
+        assertEquals(message.contains("its log ends with") ? 2 : 1, parts.length, message);
+        if (parts.length == 1) {
+            return "";
+        }
+        Path log = Path.of(parts[1]);
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(log)));
+        String text = Files.readString(log);
+        Files.delete(log);
+        return text;
     }
 
     private LaunchedServer start(String archive) throws IOException, InterruptedException {
         try (URLClassLoader resources = resources()) {
             return LaunchedServer.start(new ServerArchive(archive, resources, running), new ServerCache(classPath.resolve("cache")),
-                ServerSettings.read(resources), temporary);
+                ServerSettings.read(resources), temporary, limit);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.testkit;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.Proxy;
@@ -69,6 +70,8 @@ final class LaunchedServer {
     private final int databasePort;
     /** Held, because the collector would close its input. */
     private final Process keeper;
+    /** Open during the start, so that it can be read after the keeper has deleted the folder. */
+    private final InputStream startLog;
     private final boolean hasOwnDatabase;
     private final AtomicBoolean isDatabaseEmpty = new AtomicBoolean(true);
     private String password = "";
@@ -91,11 +94,17 @@ final class LaunchedServer {
                 "LOCKSTEP_MANAGEMENT_PORT", Integer.toString(management.getLocalPort()),
                 "LOCKSTEP_DATA_DIR", folder.resolve("data").toString(), "LOCKSTEP_WORK_DIR", folder.toString()));
         }
+        startLog = Files.newInputStream(Files.createFile(log()));
         keeper = command.start();
     }
 
-    /** Returns when the server is healthy. A start that fails leaves nothing in the temporary folder. */
+    /** Returns when the server is healthy. A start that fails leaves at most its log in the temporary folder. */
     static LaunchedServer start(ServerArchive archive, ServerCache cache, Map<String, String> settings, Path temporary)
+            throws IOException, InterruptedException {
+        return start(archive, cache, settings, temporary, START_LIMIT);
+    }
+
+    static LaunchedServer start(ServerArchive archive, ServerCache cache, Map<String, String> settings, Path temporary, Duration limit)
             throws IOException, InterruptedException {
         archive.platform().requireShell();
         Path folder = Files.createTempDirectory(temporary.toAbsolutePath(), "embedded-lockstep-");
@@ -115,8 +124,8 @@ final class LaunchedServer {
             FileTrees.delete(folder);
             throw e;
         }
-        try {
-            server.awaitHealthy();
+        try (server.startLog) {
+            server.awaitHealthy(limit, temporary);
             Files.createFile(folder.resolve("healthy"));
             if (server.hasOwnDatabase) {
                 server.password = Files.readString(folder.resolve("data/password"));
@@ -133,16 +142,29 @@ final class LaunchedServer {
         return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     }
 
-    private void awaitHealthy() throws IOException, InterruptedException {
+    private void awaitHealthy(Duration limit, Path temporary) throws IOException, InterruptedException {
         long start = System.nanoTime();
         while (!isHealthy()) {
             if (keeper.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-                throw new IllegalStateException("its log ends with\n" + stop());
+                throw giveUp("its launcher has exited", temporary);
             }
-            if (System.nanoTime() - start > START_LIMIT.toNanos()) {
-                throw new IllegalStateException("it is not healthy after " + START_LIMIT.toMinutes() + " minutes:\n" + stop());
+            if (System.nanoTime() - start > limit.toNanos()) {
+                throw giveUp("it was not healthy after " + limit.toSeconds() + " seconds, so the test kit gave up", temporary);
             }
         }
+    }
+
+    /** Stops the server, and keeps its log in a file that only this user can read. */
+    private IllegalStateException giveUp(String reason, Path temporary) throws IOException {
+        String end = stop();
+        String place;
+        try {
+            Path kept = Files.createTempFile(temporary.toAbsolutePath(), "lockstep-failed-start-", ".log");
+            place = "The whole log is in " + Files.write(kept, startLog.readAllBytes());
+        } catch (IOException e) {
+            place = "The whole log could not be kept: " + e;
+        }
+        return new IllegalStateException(reason + "; its log ends with\n" + end + "\n" + place);
     }
 
     private boolean isHealthy() throws IOException {
