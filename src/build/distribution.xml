@@ -24,7 +24,7 @@
       <directory>${top.directory}</directory><outputDirectory/>
       <includes>
         <include>LICENSE</include><include>docs/**</include>
-        <include>server-config/*.cli</include><include>server-config/*.yaml</include><include>server-config/monitoring/*</include>
+        <include>server-config/*.cli</include><include>server-config/kubernetes.yaml</include><include>server-config/monitoring/*</include>
         <include>server-config/haproxy/*</include>
       </includes>
       <excludes><exclude>**/target/**</exclude></excludes>

@@ -65,6 +65,8 @@ class DistributionIT {
         await().until(() -> http.get("/health").status() == 200);
         assertTrue(Files.readString(home.resolve("served.log")).contains("Lockstep is starting"));
         assertTrue(Files.readString(home.resolve("README.md")).contains("bin/lockstep"));
+        assertTrue(Files.exists(home.resolve("server-config/kubernetes.yaml")));
+        assertFalse(Files.exists(home.resolve("server-config/compose.yaml")), "it builds the image from the sources");
         assertOpensTheDocumentedPorts(launcher);
         assertEndsWith("Another server runs in", "second", Map.of("LOCKSTEP_EMBEDDED_PORT", Integer.toString(FreePorts.next())));
 
