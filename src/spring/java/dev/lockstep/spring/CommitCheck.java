@@ -42,7 +42,7 @@ final class CommitCheck implements TransactionSynchronization {
     private static final boolean HAS_DRIVER = ClassUtils.isPresent("org.postgresql.core.BaseConnection",
         CommitCheck.class.getClassLoader());
     private static final String ABORTED = "nothing was committed: a push or another statement has failed and aborted the transaction, and"
-        + " its exception was caught. Let it pass, or roll back to a savepoint";
+        + " its exception was caught. Rethrow it, or roll back to a savepoint";
 
     private final DataSource database;
     private boolean isCommitting;

@@ -100,7 +100,7 @@ public class LockstepTemplate {
         requireTransaction(queue);
         List<Push> messages = new ArrayList<>(payloads.size());
         for (T payload : payloads) {
-            messages.add(Objects.requireNonNull(options.apply(Push.to(queue, json(payload)), payload), "the options returned no push"));
+            messages.add(Objects.requireNonNull(options.apply(Push.to(queue, json(payload)), payload), "the options returned null"));
         }
         if (recorded != null) {
             recorded.addAll(messages);
