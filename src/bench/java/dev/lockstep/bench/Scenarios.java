@@ -19,7 +19,8 @@ final class Scenarios {
     /** All scenarios. */
     static List<Scenario> all() {
         List<Scenario> all = new ArrayList<>();
-        all.add(new IdleScenario("idle"));
+        all.add(new IdleScenario("idle", false));
+        all.add(new IdleScenario("idle-sql", true));
         all.add(new MessageBytesScenario("message-bytes"));
         all.add(new ClosedLoop("nothing", true, FEW, new EmptyCallComparison()));
         for (int perCall : new int[] {1, 10, 100}) {
