@@ -21,8 +21,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 record TemplateWakeScenario(String name) implements Scenario {
     private static final String QUEUE = SpringWakeScenario.LISTENED;
     private static final int WARM_UP = 100;
-    /** Before each side's push. Two of them let the server fall back to its slowest poll for pushes in SQL. */
-    private static final Duration GAP = Duration.ofMillis(300);
+    /** Lets the server fall back to its slowest poll for pushes in SQL. The listener's ack of any message ends that. */
+    private static final Duration GAP = Duration.ofMillis(650);
 
     @Override
     public boolean inShortMode() {
@@ -51,7 +51,7 @@ record TemplateWakeScenario(String name) implements Scenario {
             }
             Totals products = Totals.none();
             Totals others = Totals.none();
-            for (int i = 0; i < bench.options().sized(40, 160); i++) {
+            for (int i = 0; i < bench.options().sized(30, 160); i++) {
                 others = others.plus(run(GAP.toMillis(), overHttp, calledAt));
                 // at random, so that the pushes do not keep step with the polls
                 products = products.plus(run(GAP.toMillis() + ThreadLocalRandom.current().nextInt(100), inSql, calledAt));
