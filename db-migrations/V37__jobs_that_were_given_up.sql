@@ -32,8 +32,8 @@ language sql stable as $$
             ' (-queue_id), (-id)) where options #>> ''{headers,lockstep-bundle}'' is not null'
             ' or strpos(headers, ''"lockstep-bundle"'') > 0'),
         ('message_not_for_all', 'message', '(partition_id, message_offset) where only_group is not null'),
-        ('message_replay', 'message', '((partition_id + 0), hashtext(replay_of)) where replay_of is not null'),
-        ('dead_letter_replay', 'dead_letter', '((partition_id + 0), hashtext(replay_of)) where replay_of is not null')
+        ('message_replay', 'message', '((-partition_id), hashtext(replay_of)) where replay_of is not null'),
+        ('dead_letter_replay', 'dead_letter', '((-partition_id), hashtext(replay_of)) where replay_of is not null')
         ) as w (name, of_table, definition)
     where not exists (select from pg_index i where i.indexrelid = to_regclass('${schema}.' || w.name) and i.indisvalid)
 $$;

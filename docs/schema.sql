@@ -131,7 +131,7 @@ CREATE INDEX dead_letter_failed ON lockstep.dead_letter USING btree (failed_at D
 CREATE UNIQUE INDEX dead_letter_message ON lockstep.dead_letter USING btree (partition_id, message_offset, consumer_group) WHERE (message_offset >= 0);
 CREATE INDEX dead_letter_newest ON lockstep.dead_letter USING btree (queue_id, failed_at DESC, id DESC);
 CREATE INDEX dead_letter_of_timer ON lockstep.dead_letter USING btree (partition_id) WHERE (message_offset < 0);
-CREATE INDEX dead_letter_replay ON lockstep.dead_letter USING btree (((partition_id + 0)), hashtext(replay_of)) WHERE (replay_of IS NOT NULL);
+CREATE INDEX dead_letter_replay ON lockstep.dead_letter USING btree (((- partition_id)), hashtext(replay_of)) WHERE (replay_of IS NOT NULL);
 CREATE INDEX dead_letter_transaction ON lockstep.dead_letter USING btree (((partition_id + 0)), hashtextextended(transaction_id, (0)::bigint));
 
 create table lockstep.dead_mark (
@@ -343,7 +343,7 @@ create table lockstep.message (
 ) with (autovacuum_vacuum_insert_scale_factor=0.1);
 CREATE INDEX message_bundle ON lockstep.message USING btree (lockstep.bundle_of(headers) COLLATE "C", ((- partition_id)), ((- message_offset))) WHERE (strpos(headers, '"lockstep-bundle"'::text) > 0);
 CREATE INDEX message_not_for_all ON lockstep.message USING btree (partition_id, message_offset) WHERE (only_group IS NOT NULL);
-CREATE INDEX message_replay ON lockstep.message USING btree (((partition_id + 0)), hashtext(replay_of)) WHERE (replay_of IS NOT NULL);
+CREATE INDEX message_replay ON lockstep.message USING btree (((- partition_id)), hashtext(replay_of)) WHERE (replay_of IS NOT NULL);
 CREATE INDEX message_transaction_id ON lockstep.message USING btree (((partition_id + 0)), "left"(transaction_id, 11) COLLATE "C", hashtext(transaction_id));
 
 create table lockstep.message_archive (
@@ -1427,8 +1427,8 @@ AS $function$
             ' (-queue_id), (-id)) where options #>> ''{headers,lockstep-bundle}'' is not null'
             ' or strpos(headers, ''"lockstep-bundle"'') > 0'),
         ('message_not_for_all', 'message', '(partition_id, message_offset) where only_group is not null'),
-        ('message_replay', 'message', '((partition_id + 0), hashtext(replay_of)) where replay_of is not null'),
-        ('dead_letter_replay', 'dead_letter', '((partition_id + 0), hashtext(replay_of)) where replay_of is not null')
+        ('message_replay', 'message', '((-partition_id), hashtext(replay_of)) where replay_of is not null'),
+        ('dead_letter_replay', 'dead_letter', '((-partition_id), hashtext(replay_of)) where replay_of is not null')
         ) as w (name, of_table, definition)
     where not exists (select from pg_index i where i.indexrelid = to_regclass('"lockstep".' || w.name) and i.indisvalid)
 $function$;

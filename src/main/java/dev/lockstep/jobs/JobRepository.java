@@ -5,12 +5,14 @@ import dev.lockstep.browse.PartitionViews.LastError;
 import dev.lockstep.bundle.MemberCopyRepository;
 import dev.lockstep.message.CancellationRepository;
 import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.DeferredIndexes;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.TransactionIds;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.step.Push;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -25,20 +27,21 @@ import org.jspecify.annotations.NullMarked;
 @ApplicationScoped
 public class JobRepository extends PipelineRepository {
 
+    /** Only the indexes of replays match this. If another matched too, PostgreSQL could take it and read all replays of the partition. */
     private static final String IS_REPLAY =
-        "s.partition_id + 0 = p.id and hashtext(s.replay_of) = hashtext(p.sought) and s.replay_of = p.sought";
+        "-s.partition_id = -p.id and hashtext(s.replay_of) = hashtext(p.sought) and s.replay_of = p.sought";
 
-    /**
-     * The messages and dead letters that have the name, or had it before a replay. The prefix of a copy's own name keeps the search out of
-     * the backlog until the index of replays is built.
-     */
+    /** Until those indexes are built, the prefix of a copy's own name keeps the search out of the backlog. */
+    private static final String IS_REPLAY_WITHOUT_INDEX = """
+        s.partition_id + 0 = p.id and s.replay_of = p.sought and left(s.transaction_id, 11) collate "C" between 'dlq:' and 'dlq:g'""";
+
+    /** The messages and dead letters that have the name, or had it before a replay. */
     private static final String NAMED = """
         select 'stored' as kind, m.partition_id, m.message_offset, m.message_id, null::timestamptz as due_at,
             coalesce(m.pushed_at, m.created_at) as pushed_at, m.replay_of is not null or m.only_group is not null as is_replay
         from ((select * from lockstep.message s where %1$s offset 0)
               union all
-              (select * from lockstep.message s
-               where %2$s and left(s.transaction_id, 11) collate "C" between 'dlq:' and 'dlq:g' offset 0)) m
+              (select * from lockstep.message s where %2$s offset 0)) m
         where m.message_offset >= p.log_start and %3$s
         union all
         select 'delayed', d.partition_id, null, d.message_id, d.due_at, coalesce(d.pushed_at, d.due_at), false
@@ -52,8 +55,7 @@ public class JobRepository extends PipelineRepository {
               union all
               (select * from lockstep.dead_letter s where %2$s offset 0)) d
         where d.message_offset < p.log_start or not exists (
-            select from lockstep.message m where m.partition_id = p.id and m.message_offset = d.message_offset offset 0)"""
-        .formatted(TransactionIds.same("s", "p.id", "p.sought"), IS_REPLAY, CancellationRepository.isNotCancelled("m"));
+            select from lockstep.message m where m.partition_id = p.id and m.message_offset = d.message_offset offset 0)""";
 
     /**
      * The newest pushed message and the copies behind it, with a row for each of their dead letters. One snapshot has all tables, so a job
@@ -81,9 +83,10 @@ public class JobRepository extends PipelineRepository {
         left join lateral (select * from lockstep.dead_letter
                            where partition_id = j.partition_id and message_offset = j.message_offset and message_offset >= 0
                            offset 0) d on true
-        order by j.message_offset, d.consumer_group"""
-        .formatted(Newest.narrow("lockstep.partition", "queue_id, name", "q.id, a.partition", "id", "log_start"), NAMED,
-            MemberCopyRepository.rowOf("n"), Push.DEFAULT_PRIORITY);
+        order by j.message_offset, d.consumer_group""";
+
+    private static final String FIND_BY_INDEX = findWith(IS_REPLAY);
+    private static final String FIND_WITHOUT_INDEX = findWith(IS_REPLAY_WITHOUT_INDEX);
 
     private static final String LAST_IN_INTAKE = """
         select i.queue_id, i.id
@@ -102,9 +105,18 @@ public class JobRepository extends PipelineRepository {
     record IntakeMark(long queueId, long id) {
     }
 
+    @Inject
+    private DeferredIndexes indexes;
+
+    private static String findWith(String isReplay) {
+        String named = NAMED.formatted(TransactionIds.same("s", "p.id", "p.sought"), isReplay, CancellationRepository.isNotCancelled("m"));
+        return FIND.formatted(Newest.narrow("lockstep.partition", "queue_id, name", "q.id, a.partition", "id", "log_start"), named,
+            MemberCopyRepository.rowOf("n"), Push.DEFAULT_PRIORITY);
+    }
+
     Job find(JobName name) {
         Map<Long, JobMessage> messages = new LinkedHashMap<>();
-        Job job = select(FIND, row -> {
+        Job job = select(indexes.areComplete() ? FIND_BY_INDEX : FIND_WITHOUT_INDEX, row -> {
             collect(row, messages);
             return place(row);
         }, name.tenant(), name.queue(), name.partition(), name.transactionId()).first().orElseGet(Job.Absent::new);

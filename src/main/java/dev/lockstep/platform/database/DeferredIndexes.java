@@ -77,6 +77,11 @@ public class DeferredIndexes {
         return areReady;
     }
 
+    /** Whether the optional ones are ready too, as of the last check. */
+    public boolean areComplete() {
+        return areComplete;
+    }
+
     /** @throws Refusal retry if they are not ready */
     public void require() {
         if (!areReady) {

@@ -3,7 +3,9 @@ package dev.lockstep.platform.database;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.jobs.JobRepository;
 import dev.lockstep.jobs.TestJobs;
+import dev.lockstep.platform.security.Caller;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.TestDatabase;
 import java.util.List;
@@ -50,19 +52,31 @@ interface JobsAmongMany {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    default void theStatusOfAJobReadsNoReplayOfAnother(boolean isAnalyzed) {
+    @ValueSource(strings = {"before the replay", "after the replay", "never"})
+    default void theStatusOfAJobReadsNoReplayOfAnother(String analyzed) throws ReflectiveOperationException {
+        String analyze = "analyze lockstep.message, lockstep.dead_letter, lockstep.dead_mark, lockstep.member_copy";
         TestJobs jobs = backlog(1001, true).configure("retryLimit", 0);
         failAll(jobs);
+        if (analyzed.equals("before the replay")) {
+            database().execute(analyze);
+        }
         assertEquals(1000, broker().http().post("/api/v1/dlq/replay", Map.of("queue", jobs.queue())).json().get("done").asInt());
         failAll(jobs);
-        if (isAnalyzed) {
-            database().execute("analyze lockstep.message, lockstep.dead_letter, lockstep.dead_mark, lockstep.member_copy");
+        if (analyzed.equals("after the replay")) {
+            database().execute(analyze);
         }
 
         long read = rows("{message,dead_letter,dead_mark}", () -> assertEquals("dead", jobs.state("j500")));
 
         assertTrue(read >= 2 && read < 100, read + " rows");
+        List<String> messageAndCopy = find("FIND_BY_INDEX", jobs);
+        assertEquals(2, messageAndCopy.size());
+        assertEquals(messageAndCopy, find("FIND_WITHOUT_INDEX", jobs), "while the indexes are being built");
+    }
+
+    private List<String> find(String statement, TestJobs jobs) throws ReflectiveOperationException {
+        String sql = PortableStatementsIT.statementsOfRepositories().get(JobRepository.class.getName() + "." + statement);
+        return database().texts("select f::text from (" + sql + ") f", Caller.DEFAULT_TENANT, jobs.queue(), "Default", "j500");
     }
 
     private void failAll(TestJobs jobs) {
