@@ -46,6 +46,7 @@ public final class PayaraServer {
             String output = asadmin("multimode", "--file", scripts.resolve(script).toString());
             assertFalse(output.contains(" failed."), output);
         }
+        ofDomain("restart-domain");
     }
 
     /** Changes the size of the pool, which takes a restart. */
