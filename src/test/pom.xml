@@ -331,7 +331,7 @@
         <test.includes>
           ExampleStepIT, HttpCasesIT, TransactionBoundaryIT, JavaCallerIT, TransactionalOutcomesIT, HandlerTransactionsIT,
           RegularModeIT, IdempotencyIT, DeliveryCapIT, StepHistoryIT, HandlerStepIT, HandlerWorkQueuesIT, AtCommitIT,
-          RegularLeaseAheadIT, HandlerDetourIT, HeldRowsIT, JavaJobsIT
+          RegularLeaseAheadIT, HandlerDetourIT, HeldRowsIT, JavaJobsIT, SlowClaimsIT
         </test.includes>
       </properties>
       <dependencies>

@@ -11,6 +11,7 @@ import org.junit.platform.suite.api.Suite;
     // first, because its deployment also serves the tests that run outside the server
     "class:dev.lockstep.step.JavaCallerIT",
     "class:dev.lockstep.http.HttpCasesIT",
+    "class:dev.lockstep.pop.SlowClaimsIT",
     "class:dev.lockstep.peak.PeakLoadIT",
     "method:dev.lockstep.step.CallerEntitiesIT#commitOrRollBackWithTheStep",
     "method:dev.lockstep.consumer.HandlerConsumersIT#aFailureIsUndoneAndRetriedUpToTheLimit",

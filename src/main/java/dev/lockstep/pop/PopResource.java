@@ -245,10 +245,11 @@ public class PopResource {
     }
 
     private void park(WaitingPop pop, AsyncResponse response, ClientConnection connection, Runnable atTimeout) {
-        respondAtTimeout(response, () -> {
-            waiting.leave(pop);
-            atTimeout.run();
-        });
+        respondAtTimeout(response, () -> waiting.timeOut(pop, () -> {
+            if (!response.isDone()) {
+                atTimeout.run();
+            }
+        }));
         response.setTimeout(pop.request().timeoutMillis(), TimeUnit.MILLISECONDS);
         connection.watch(contexts.contextualRunnable(() -> response.setTimeout(1, TimeUnit.MILLISECONDS)));
         waiting.await(pop);

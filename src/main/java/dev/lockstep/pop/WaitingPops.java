@@ -27,6 +27,8 @@ import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Wakes the pops that wait: at once for what commits on this node and for what other nodes notify of, within a tick for what becomes
@@ -39,6 +41,8 @@ public class WaitingPops implements PeriodicJob {
     /** While no pop waits. The next one that does ends it. */
     private static final Duration IDLE_TICK = Duration.ofMinutes(1);
     private static final int TICKS_PER_SUSPENSION_CHECK = 50;
+    /** How long a pop waits beyond its timeout for a lease that is being claimed. Clients allow 5 seconds. */
+    private static final long CLAIM_GRACE_SECONDS = 3;
 
     @Inject
     private LockWaits lockWaits;
@@ -93,6 +97,20 @@ public class WaitingPops implements PeriodicJob {
     public void leave(WaitingPop pop) {
         pop.end();
         index(pop).leave(pop);
+    }
+
+    /**
+     * Ends the wait, but lets a running claim answer first. Otherwise the client's next pop could overtake the release of its messages.
+     * That would lose them after an {@code autoAck}, so such a pop waits for as long as its claim takes.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // nobody is left to tell if the response cannot be sent
+    void timeOut(WaitingPop pop, Runnable answerUnlessAnswered) {
+        leave(pop);
+        CompletableFuture<Boolean> claimEnded = pop.claimEnded();
+        if (!claimEnded.isDone() && !pop.request().autoAck()) {
+            CompletableFuture.delayedExecutor(CLAIM_GRACE_SECONDS, TimeUnit.SECONDS, executor).execute(() -> claimEnded.complete(false));
+        }
+        claimEnded.thenRun(Cell.bind(answerUnlessAnswered));
     }
 
     private ReadinessIndex index(WaitingPop pop) {
@@ -210,7 +228,7 @@ public class WaitingPops implements PeriodicJob {
                 return;
             }
             // after a failure the next tick goes on: without a pause, a database that refuses every call would keep the threads busy
-            if (pop.isEnded() || attempt(pop)) {
+            if (pop.claimUnlessEnded(() -> attempt(pop))) {
                 serveWoken(index);
             }
         } finally {

@@ -4,6 +4,8 @@ import dev.lockstep.claim.Delivery;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
 import dev.lockstep.platform.security.Caller;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,6 +20,7 @@ public final class WaitingPop {
     private final Consumer<Delivery> answer;
     private final Kind kind;
     private volatile boolean ended;
+    private volatile CompletableFuture<Boolean> latestClaim = CompletableFuture.completedFuture(true);
 
     private WaitingPop(Caller caller, PopTarget target, PopRequest request, Consumer<Delivery> answer, Kind kind) {
         this.caller = caller;
@@ -69,6 +72,23 @@ public final class WaitingPop {
 
     public boolean isEnded() {
         return ended;
+    }
+
+    /** Runs a claim for this pop, unless it has ended. Returns false if the claim does. */
+    public boolean claimUnlessEnded(BooleanSupplier claim) {
+        CompletableFuture<Boolean> own = new CompletableFuture<>();
+        // set before the check, so that whoever ends the pop either prevents this claim or sees it
+        latestClaim = own;
+        try {
+            return ended || claim.getAsBoolean();
+        } finally {
+            own.complete(true);
+        }
+    }
+
+    /** Completes when no claim can answer the pop any more. Call {@link #end} first. */
+    public CompletableFuture<Boolean> claimEnded() {
+        return latestClaim.copy();
     }
 
     public void answer(Delivery delivery) {

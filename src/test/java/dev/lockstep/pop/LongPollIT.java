@@ -85,17 +85,8 @@ class LongPollIT {
         Broker waiting = new Broker(broker.http().overNewConnections());
         List<CompletableFuture<Response>> pending = IntStream.range(0, pops).mapToObj(i -> waiting.popAsync(queue, WAIT + "g")).toList();
         Awaitility.await("waiting pops").atMost(Duration.ofSeconds(60)).until(() ->
-            waiting(queue) == pops && management.busyTaskThreads() == 0 && management.databaseConnectionsInUse() <= LISTENING);
+            broker.waitingPops(queue) == pops && management.busyTaskThreads() == 0 && management.databaseConnectionsInUse() <= LISTENING);
         return pending;
-    }
-
-    private int waiting(String queue) {
-        for (JsonNode count : broker.http().get("/api/v1/analytics/queue-parked-replicas").json().get("queues")) {
-            if (count.get("queueName").asText().equals(queue)) {
-                return count.get("parked").asInt();
-            }
-        }
-        return 0;
     }
 
     @Test

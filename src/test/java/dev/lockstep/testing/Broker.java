@@ -62,6 +62,16 @@ public final class Broker {
         return http.sendAsync("GET", popPath(queue, query), null);
     }
 
+    /** How many pops wait for messages of the queue. */
+    public int waitingPops(String queue) {
+        for (JsonNode count : http.get("/api/v1/analytics/queue-parked-replicas").json().get("queues")) {
+            if (count.get("queueName").asText().equals(queue)) {
+                return count.get("parked").asInt();
+            }
+        }
+        return 0;
+    }
+
     private static String popPath(String queue, String query) {
         return "/api/v1/pop/queue/" + queue + "?" + query;
     }
