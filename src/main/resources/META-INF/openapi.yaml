@@ -3212,7 +3212,7 @@ components:
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Health'}
-          example: {status: healthy, engine: lockstep, version: 1.4.0, commit: 4bdeb47, dataFormat: 8}
+          example: {status: healthy, engine: lockstep, version: 1.5.0, commit: 4bdeb47, dataFormat: 9}
     Unhealthy:
       description: Its database does not answer
       content: {application/json: {schema: {$ref: '#/components/schemas/Health'}}}

@@ -30,7 +30,9 @@ public enum Switch {
     /** The same for data format 6. */
     FORMAT_6_NODES(false, null),
     /** The same for data format 7. */
-    FORMAT_7_NODES(false, null);
+    FORMAT_7_NODES(false, null),
+    /** The same for data format 8. */
+    FORMAT_8_NODES(false, null);
 
     private final boolean isOnByDefault;
     private final ErrorCode whenOff;

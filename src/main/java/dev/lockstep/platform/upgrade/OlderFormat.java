@@ -14,7 +14,8 @@ public enum OlderFormat {
     FOUR(20, "4@", Switch.FORMAT_4_NODES),
     FIVE(26, "5@", Switch.FORMAT_5_NODES),
     SIX(33, "6@", Switch.FORMAT_6_NODES),
-    SEVEN(35, "7@", Switch.FORMAT_7_NODES);
+    SEVEN(35, "7@", Switch.FORMAT_7_NODES),
+    EIGHT(39, "8@", Switch.FORMAT_8_NODES);
 
     private static final Pattern UUID = Pattern.compile("[0-9a-f-]{36}");
 

@@ -148,7 +148,7 @@ class ReleasedDataIT {
     }
 
     private void clientsGoOn() {
-        assertEquals(8, http.get("/health").json().get("dataFormat").asInt());
+        assertEquals(9, http.get("/health").json().get("dataFormat").asInt());
         timersAndBufferedPushesArriveDecrypted();
         theGroupKeepsPositionsLeasesAndRetries();
         keysKeepTheirVersions();

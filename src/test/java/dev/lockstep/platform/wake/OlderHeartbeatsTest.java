@@ -1,5 +1,6 @@
 package dev.lockstep.platform.wake;
 
+import static dev.lockstep.platform.upgrade.OlderFormat.EIGHT;
 import static dev.lockstep.platform.upgrade.OlderFormat.FIVE;
 import static dev.lockstep.platform.upgrade.OlderFormat.FOUR;
 import static dev.lockstep.platform.upgrade.OlderFormat.SEVEN;
@@ -29,18 +30,18 @@ class OlderHeartbeatsTest {
         assertEquals(Map.of(), reports);
 
         heartbeats.heard(current, SILENCE + 1);
-        assertEquals(Map.of(TWO, false, THREE, false, FOUR, false, FIVE, false, SIX, false, SEVEN, false), reports);
+        assertEquals(Map.of(TWO, false, THREE, false, FOUR, false, FIVE, false, SIX, false, SEVEN, false, EIGHT, false), reports);
     }
 
     @ParameterizedTest
-    @CsvSource({"'', TWO", "3@, THREE", "4@, FOUR", "5@, FIVE", "6@, SIX", "7@, SEVEN"})
+    @CsvSource({"'', TWO", "3@, THREE", "4@, FOUR", "5@, FIVE", "6@, SIX", "7@, SEVEN", "8@, EIGHT"})
     void anOlderNodeCountsForItsFormatAtOnceAndUntilItIsSilent(String prefix, OlderFormat format) {
         heartbeats.heard(prefix + UUID.randomUUID(), 2 * SILENCE);
         heartbeats.heard(current, 3 * SILENCE);
         assertEquals(Map.of(TWO, format == TWO, THREE, format == THREE, FOUR, format == FOUR, FIVE, format == FIVE,
-            SIX, format == SIX, SEVEN, format == SEVEN), reports);
+            SIX, format == SIX, SEVEN, format == SEVEN, EIGHT, format == EIGHT), reports);
 
         heartbeats.heard(current, 3 * SILENCE + 1);
-        assertEquals(Map.of(TWO, false, THREE, false, FOUR, false, FIVE, false, SIX, false, SEVEN, false), reports);
+        assertEquals(Map.of(TWO, false, THREE, false, FOUR, false, FIVE, false, SIX, false, SEVEN, false, EIGHT, false), reports);
     }
 }
