@@ -1,5 +1,6 @@
 package dev.lockstep.testing;
 
+import dev.lockstep.FaultyCommitsIT;
 import dev.lockstep.KillableServerIT;
 import dev.lockstep.OtherInstallationsIT;
 import dev.lockstep.SpringStarterIT;
@@ -21,7 +22,7 @@ import org.junit.platform.suite.api.SelectClasses;
  */
 public final class SuiteMembers implements PostDiscoveryFilter {
     static final List<Class<?>> SUITES = List.of(KillableServerIT.class, TokensAndCellsIT.class, AllScriptedIT.class,
-        SpringStarterIT.class, OtherInstallationsIT.class);
+        SpringStarterIT.class, OtherInstallationsIT.class, FaultyCommitsIT.class);
 
     private final Set<String> members;
 

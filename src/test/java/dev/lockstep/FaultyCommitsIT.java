@@ -1,0 +1,18 @@
+package dev.lockstep;
+
+import dev.lockstep.testing.relay.RelayedServer;
+import org.junit.platform.suite.api.AfterSuite;
+import org.junit.platform.suite.api.SelectClasses;
+import org.junit.platform.suite.api.Suite;
+
+/** The tests of {@link RelayedServer}, whose commits are slow or lost. */
+@Suite
+@SelectClasses(names = {
+    "dev.lockstep.testing.relay.CommitRelayIT",
+})
+public class FaultyCommitsIT {
+    @AfterSuite
+    static void stop() {
+        RelayedServer.close();
+    }
+}
