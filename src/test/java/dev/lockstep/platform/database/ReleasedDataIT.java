@@ -101,6 +101,7 @@ class ReleasedDataIT {
     }
 
     @Test
+    @Tag("release")
     void opensFormat6() throws JMSException {
         ReleasedData.load(6, database);
         server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();
@@ -114,6 +115,14 @@ class ReleasedDataIT {
         server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();
 
         laterClientsGoOn(7);
+    }
+
+    @Test
+    void opensFormat8() throws JMSException {
+        ReleasedData.load(8, database);
+        server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();
+
+        laterClientsGoOn(8);
     }
 
     private void laterClientsGoOn(int format) throws JMSException {
@@ -132,6 +141,9 @@ class ReleasedDataIT {
         }
         if (format >= 7) {
             new Format7Clients(broker).goOn();
+        }
+        if (format >= 8) {
+            new Format8Clients(broker).goOn();
         }
 
         assertFalse(attention(Map.of()).containsKey("older_nodes"));
