@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The threads that call a consumer's handler. This class starts and stops them, and replaces one whose call is given up. */
 @NullMarked
 final class HandlerThreads {
-    /** After an interrupted stop, the time that finished calls get for their commit or ack, and the others for their rollback. */
+    /** After an interrupted stop, the time that finished calls get for their commit or ack. */
     private static final Duration SETTLING_TIME = Duration.ofMillis(500);
     /** After this time, an interrupted stop no longer waits for a thread. */
     private static final Duration RETURN_TIME = Duration.ofSeconds(3);
@@ -141,16 +141,16 @@ final class HandlerThreads {
 
     /** If the slot's thread does not return, this one succeeds it as after a timeout. Its loop releases the messages, and ends. */
     private void giveUp(Slot slot) {
+        long interruptedAt = System.nanoTime();
         try {
-            boolean isSettling = !slot.interruptCall();
-            if (!slot.endsWithin(SETTLING_TIME)) {
-                if (isSettling) {
-                    slot.interruptThread();
-                }
-                slot.call().filter(RunningCall::isAbandoned).ifPresent(RunningCall::disconnect);
+            if (slot.interruptCall()) {
+                interruptedAt = System.nanoTime();
+            } else if (!slot.endsWithin(SETTLING_TIME)) {
+                slot.interruptThread();
             }
+            slot.call().ifPresent(RunningCall::awaitRollbacks);
         } finally {
-            if (!slot.endsWithin(RETURN_TIME.minus(SETTLING_TIME)) && replaceThread(slot)) {
+            if (!slot.endsWithin(RETURN_TIME.minusNanos(System.nanoTime() - interruptedAt)) && replaceThread(slot)) {
                 run(slot);
             }
         }

@@ -1,8 +1,8 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.client.internal.Disconnection;
 import dev.lockstep.client.internal.OwnTransactions;
+import dev.lockstep.client.internal.WatchedTransaction;
 import dev.lockstep.internal.CallState;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
@@ -33,8 +33,8 @@ final class RunningCall {
     private final Assignment assignment;
     private final Function<TimeoutException, JsonNode> afterTimeout;
     private volatile List<Leased> messages;
-    /** Ends the transaction of the ack. */
-    private volatile Optional<Disconnection> session = Optional.empty();
+    /** Only the call's thread uses it. */
+    private Optional<WatchedTransaction> transactionOfAck = Optional.empty();
     /** The call's age when the handler was entered. A wait for a connection is no fault of the message, so the timeout counts from here. */
     private volatile @Nullable Duration enteredAfter;
     private volatile boolean isOpen = true;
@@ -71,7 +71,8 @@ final class RunningCall {
                 return result;
             });
         } finally {
-            // an interrupt that the handler leaves behind would fail the ack or the rollback
+            // an interrupt that is on its way, or that the handler leaves behind, would fail the ack or the rollback
+            ownTransactions.takeInterrupt();
             Thread.interrupted();
         }
     }
@@ -82,33 +83,38 @@ final class RunningCall {
         }
     }
 
+    /** A transaction of the ack has begun, and any earlier one has ended. */
     void attach(Connection opened) throws InterruptedException {
-        session = Optional.of(new Disconnection(opened));
-        requireNotAbandoned();
+        transactionOfAck.ifPresent(WatchedTransaction::end);
+        transactionOfAck = ownTransactions.watch();
+        transactionOfAck.ifPresent(transaction -> transaction.useConnection(() -> Optional.of(opened)));
+        if (state.isAbandoned()) {
+            detach();
+            throw new InterruptedException(INTERRUPTED);
+        }
     }
 
-    /** Must precede the return of the connection to its pool. It waits for a thread that is using the session. */
-    synchronized void detach() {
-        session = Optional.empty();
+    /** Must precede the return of the connection to its pool. It waits for a thread that is using the connection. */
+    void detach() {
+        transactionOfAck.ifPresent(WatchedTransaction::releaseConnection);
+        if (state.isAbandoned()) {
+            ownTransactions.takeInterrupt();
+        }
     }
 
-    synchronized void disconnect() {
-        session.ifPresent(Disconnection::disconnect);
-    }
-
-    private synchronized void cancelStatement() {
-        session.ifPresent(Disconnection::cancelStatement);
-    }
-
-    /** Returns whether the call's result counts. From here on it cannot be abandoned. */
+    /** Returns whether the call's result counts. From here on it cannot be abandoned, and its ack keeps its connection. */
     boolean finish() {
-        return state.finish();
+        boolean counts = state.finish();
+        transactionOfAck.ifPresent(counts ? WatchedTransaction::end : WatchedTransaction::releaseConnection);
+        return counts;
     }
 
     /** Ends the watch, which also covers the commit and its callbacks. */
     void close() {
-        isOpen = false;
-        detach();
+        synchronized (this) {
+            isOpen = false;
+        }
+        ownTransactions.forgetAll();
         OwnTransactions.unbindFromThread();
         state.finish();
     }
@@ -141,9 +147,9 @@ final class RunningCall {
         state.askToStop();
     }
 
-    /** Abandons the call for a stop, and cancels its SQL. If its thread returns in time, that rolls back and releases the messages. */
+    /** Abandons the call for a stop. If its thread returns in time, that releases the messages. */
     boolean interrupt() {
-        if (!abandon(this::cancelStatement)) {
+        if (!abandon(() -> { })) {
             return false;
         }
         try {
@@ -166,7 +172,12 @@ final class RunningCall {
             "The stop has interrupted the commit of " + messages.get(0).subject() + ", or a callback after it", stack);
     }
 
-    /** A stop and a timeout both end the call's own transactions before its thread is interrupted. */
+    /** Waits until the transactions of a call that was given up are over. */
+    void awaitRollbacks() {
+        ownTransactions.awaitRollbacks();
+    }
+
+    /** A stop and a timeout end the call's transactions in the same way, which {@link OwnTransactions} describes. */
     private boolean abandon(Runnable action) {
         return state.abandon(() -> {
             try {
@@ -223,11 +234,13 @@ final class RunningCall {
      */
     Optional<Supplier<JsonNode>> timeOut(Duration limit, Runnable takeOver) {
         TimeoutException timeout = state.withStack(new TimeoutException("the handler timed out after " + text(limit)));
-        Supplier<JsonNode> rest = () -> afterTimeout.apply(timeout);
+        Supplier<JsonNode> rest = () -> {
+            awaitRollbacks();
+            return afterTimeout.apply(timeout);
+        };
         boolean isAbandoned = abandon(() -> {
             isOpen = false;
             takeOver.run();
-            disconnect();
         });
         return isAbandoned ? Optional.of(rest) : Optional.empty();
     }

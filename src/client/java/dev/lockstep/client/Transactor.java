@@ -104,7 +104,7 @@ public interface Transactor {
 
         /**
          * Call this before the connection returns to its pool, if the transaction may end without one of the other two methods. Until
-         * then, a timeout of the handler closes the connection.
+         * then, a timeout or a stop may close the connection.
          */
         default void afterCompletion() {
         }

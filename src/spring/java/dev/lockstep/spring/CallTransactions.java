@@ -1,7 +1,9 @@
 package dev.lockstep.spring;
 
 import dev.lockstep.client.internal.OwnTransactions;
+import dev.lockstep.client.internal.WatchedTransaction;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,8 +17,8 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Keeps Lockstep's interrupt from committing half a transaction, since Spring commits at a checked exception. The transactions that a
- * listener has open when its call is given up lose their connections, and cannot commit. Those that it begins later are not interrupted.
+ * Reports the transactions that a listener begins to its {@link OwnTransactions}. Those that are open when its call is given up cannot
+ * commit, although Spring commits at a checked exception. Their rollbacks, and later transactions, run without the interrupt flag.
  *
  * <p>This must be the first execution listener of a manager, so that no exception of another one hides the end of a transaction.
  */
@@ -31,13 +33,8 @@ final class CallTransactions implements TransactionExecutionListener {
 
     @Override
     public void beforeBegin(TransactionExecution transaction) {
-        // a savepoint ends with its transaction, and a reactive transaction belongs to no thread
-        if (transaction.isNewTransaction() && transaction instanceof DefaultTransactionStatus status) {
-            OwnTransactions.ofThisThread().ifPresent(call -> {
-                Map<TransactionExecution, Open> all = Objects.requireNonNullElseGet(OPEN.get(), HashMap::new);
-                all.put(status, new Open(call, status));
-                OPEN.set(all);
-            });
+        if (transaction.isNewTransaction()) {
+            OwnTransactions.ofThisThread().ifPresent(call -> open(call, transaction));
         }
     }
 
@@ -48,10 +45,8 @@ final class CallTransactions implements TransactionExecutionListener {
 
     @Override
     public void beforeCommit(TransactionExecution transaction) {
-        if (find(transaction).filter(Open::isGivenUp).isPresent()) {
-            // no TransactionException: after one of those, Spring does not roll back
-            throw new DataAccessResourceFailureException("nothing was committed: a timeout or a shutdown has interrupted the listener");
-        }
+        shieldSavepoint(transaction);
+        find(transaction).ifPresent(Open::refuseIfGivenUp);
     }
 
     @Override
@@ -60,60 +55,127 @@ final class CallTransactions implements TransactionExecutionListener {
     }
 
     @Override
+    public void beforeRollback(TransactionExecution transaction) {
+        shieldSavepoint(transaction);
+        find(transaction).ifPresent(Open::noteRollback);
+    }
+
+    @Override
     public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
-        find(transaction).ifPresent(Open::close);
+        find(transaction).ifPresent(failure == null ? Open::close : Open::closeAfterFailedRollback);
+    }
+
+    /** For transactions that end without their manager. */
+    static void closeAll() {
+        Optional.ofNullable(OPEN.get()).ifPresent(all -> List.copyOf(all.values()).forEach(Open::close));
+    }
+
+    /** The statement that ends a savepoint runs without the interrupt flag, like a transaction that begins after the interrupt. */
+    private static void shieldSavepoint(TransactionExecution transaction) {
+        if (transaction.isNested()) {
+            OwnTransactions.ofThisThread().filter(OwnTransactions::isGivenUp).ifPresent(call -> open(call, transaction));
+        }
+    }
+
+    private static void open(OwnTransactions call, TransactionExecution transaction) {
+        // a reactive transaction belongs to no thread
+        if (transaction instanceof DefaultTransactionStatus status) {
+            Map<TransactionExecution, Open> all = Objects.requireNonNullElseGet(OPEN.get(), HashMap::new);
+            all.put(status, new Open(call, status));
+            OPEN.set(all);
+        }
     }
 
     private static Optional<Open> find(TransactionExecution transaction) {
         return Optional.ofNullable(OPEN.get()).map(all -> all.get(transaction));
     }
 
+    /** It runs before the application's synchronizations. The execution listener closes it after them. */
     private static final class Open implements TransactionSynchronization {
         private final OwnTransactions call;
         private final DefaultTransactionStatus status;
-        private volatile TransactionConnection connection = TransactionConnection.NONE;
-        private final Runnable ending = this::disconnect;
-        private final boolean isBegunInTime;
-        private final boolean defersInterrupt;
+        /** Empty if it has begun after the interrupt. */
+        private final Optional<WatchedTransaction> watched;
+        private boolean isRollingBack;
+        private boolean owesInterrupt;
 
         Open(OwnTransactions call, DefaultTransactionStatus status) {
             this.call = call;
             this.status = status;
-            this.isBegunInTime = call.add(ending);
-            this.defersInterrupt = !isBegunInTime && Thread.interrupted();
+            this.watched = call.watch();
+            this.owesInterrupt = watched.isEmpty() && call.takeInterrupt();
         }
 
-        private void disconnect() {
-            connection.disconnect();
-        }
-
-        boolean isGivenUp() {
-            return isBegunInTime && call.isGivenUp();
+        private boolean isGivenUp() {
+            return watched.isPresent() && call.isGivenUp();
         }
 
         void watchConnection() {
-            connection = TransactionConnection.of(status);
+            watched.ifPresent(one -> one.useConnection(TransactionConnection.of(status)));
             if (status.isNewSynchronization()) {
                 TransactionSynchronizationManager.registerSynchronization(this);
             }
+        }
+
+        /** The refusal replaces the listener's {@code InterruptedException}, so the flag has to tell of the interrupt. */
+        void refuseIfGivenUp() {
             if (isGivenUp()) {
-                // it was waiting for its connection
-                disconnect();
+                noteRollback();
+                owesInterrupt = true;
+                // no TransactionException: after one of those, Spring does not roll back
+                throw new DataAccessResourceFailureException("nothing was committed: a timeout or a shutdown has interrupted the listener");
             }
         }
 
-        /** Some failures reach no execution listener. A commit does, after the callbacks that may hang while they hold the connection. */
+        void noteRollback() {
+            isRollingBack = true;
+            watched.ifPresent(WatchedTransaction::noteRollback);
+            owesInterrupt |= call.takeInterrupt();
+        }
+
+        @Override
+        public int getOrder() {
+            return HIGHEST_PRECEDENCE;
+        }
+
+        @Override
+        public void beforeCommit(boolean readOnly) {
+            refuseIfGivenUp();
+        }
+
+        @Override
+        public void beforeCompletion() {
+            if (isGivenUp()) {
+                noteRollback();
+            }
+        }
+
+        @Override
+        public void afterCommit() {
+            watched.ifPresent(WatchedTransaction::noteCommit);
+        }
+
         @Override
         public void afterCompletion(int outcome) {
-            if (outcome != STATUS_COMMITTED) {
+            if (outcome == STATUS_ROLLED_BACK || isRollingBack) {
+                // the interrupt may have come during the rollback
+                noteRollback();
+            } else if (outcome == STATUS_UNKNOWN) {
+                // some failures of a commit reach no execution listener
                 close();
             }
         }
 
+        /** Spring throws that failure instead of the listener's exception. */
+        void closeAfterFailedRollback() {
+            owesInterrupt |= isGivenUp();
+            close();
+        }
+
         void close() {
-            call.remove(ending);
+            watched.ifPresent(WatchedTransaction::end);
             Optional.ofNullable(OPEN.get()).ifPresent(all -> all.remove(status));
-            if (defersInterrupt) {
+            if (owesInterrupt) {
                 Thread.currentThread().interrupt();
             }
         }

@@ -37,6 +37,7 @@ final class LeakedTransaction {
         List<TransactionSynchronization> callbacks = TransactionSynchronizationManager.isSynchronizationActive()
             ? TransactionSynchronizationManager.getSynchronizations() : List.of();
         TransactionSynchronizationUtils.invokeAfterCompletion(callbacks, TransactionSynchronization.STATUS_ROLLED_BACK);
+        CallTransactions.closeAll();
         Map<Object, Object> resources = Map.copyOf(TransactionSynchronizationManager.getResourceMap());
         resources.keySet().forEach(TransactionSynchronizationManager::unbindResourceIfPossible);
         TransactionSynchronizationManager.clear();

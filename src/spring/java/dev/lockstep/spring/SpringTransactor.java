@@ -1,6 +1,7 @@
 package dev.lockstep.spring;
 
 import dev.lockstep.client.Transactor;
+import dev.lockstep.client.internal.OwnTransactions;
 import dev.lockstep.worker.spi.Message;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -36,6 +37,12 @@ final class SpringTransactor implements Transactor {
         private @Nullable Connection connection;
         private @Nullable Ending ending;
         private boolean isDisconnected;
+
+        /** A {@code beforeCommit} callback that was interrupted may have left the flag set. */
+        @Override
+        public void beforeCompletion() {
+            OwnTransactions.ofThisThread().ifPresent(OwnTransactions::takeInterrupt);
+        }
 
         @Override
         public void afterCompletion(int status) {

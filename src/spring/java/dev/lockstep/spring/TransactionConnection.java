@@ -1,14 +1,11 @@
 package dev.lockstep.spring;
 
-import dev.lockstep.client.internal.Disconnection;
 import java.sql.Connection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.ConnectionHandle;
@@ -21,20 +18,19 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /** The connection of one of Spring's transactions, for another thread. It never makes a lazy transaction take one from the pool. */
 @NullMarked
-record TransactionConnection(Supplier<Optional<Connection>> ifTaken) {
-    static final TransactionConnection NONE = new TransactionConnection(Optional::empty);
-
-    private static final Log LOG = LogFactory.getLog(TransactionConnection.class);
+final class TransactionConnection {
+    private TransactionConnection() {
+    }
 
     /** Call this on the thread that has just begun the transaction. A manager for JTA or another kind of store shows no connection. */
-    static TransactionConnection of(DefaultTransactionStatus status) {
+    static Supplier<Optional<Connection>> of(DefaultTransactionStatus status) {
         if (!(status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc) || !jdbc.hasConnectionHolder()) {
-            return NONE;
+            return Optional::empty;
         }
         ConnectionHandle handle = Objects.requireNonNull(jdbc.getConnectionHolder().getConnectionHandle());
         JpaSession jpa = handle instanceof SimpleConnectionHandle ? null : sessionOf(jdbc.getConnectionHolder());
-        return new TransactionConnection(() -> jpa != null && jpa.isUnconnected() ? Optional.empty()
-            : Optional.of(handle.getConnection()).filter(connection -> !isUnusedProxy(connection)));
+        return () -> jpa != null && jpa.isUnconnected() ? Optional.empty()
+            : Optional.of(handle.getConnection()).filter(connection -> !isUnusedProxy(connection));
     }
 
     private static @Nullable JpaSession sessionOf(ConnectionHolder holder) {
@@ -49,13 +45,5 @@ record TransactionConnection(Supplier<Optional<Connection>> ifTaken) {
     /** Only its text tells that a connection of a {@code LazyConnectionDataSourceProxy} has no target yet. */
     private static boolean isUnusedProxy(Connection connection) {
         return connection instanceof ConnectionProxy && connection.toString().startsWith("Lazy Connection proxy");
-    }
-
-    void disconnect() {
-        try {
-            ifTaken.get().map(Disconnection::new).ifPresent(Disconnection::disconnect);
-        } catch (RuntimeException e) {
-            LOG.warn("The connection of an interrupted listener could not be closed. Its transaction rolls back when the call returns", e);
-        }
     }
 }

@@ -1,22 +1,41 @@
 package dev.lockstep.client.internal;
 
 import dev.lockstep.internal.CallState;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The open transactions that one call of a handler has begun itself. A framework reports them, and they end if the call is given up. */
+/**
+ * The open transactions of one call of a handler: that of its ack, and those that a framework reports. When a timeout or a shutdown gives
+ * the call up, they end in this order:
+ *
+ * <ol>
+ * <li>{@link #endAll} forbids their commits and cancels their statements. Then the thread is interrupted.
+ * <li>The thread rolls each back and runs its callbacks, after it has {@linkplain #takeInterrupt put the interrupt aside}.
+ * <li>{@link #awaitRollbacks} waits for that, and closes the connections of a thread that does not react.
+ * <li>The failure is reported, or the message is released.
+ * </ol>
+ */
 @NullMarked
 public final class OwnTransactions {
+    private static final Duration REACTION_TIME = Duration.ofMillis(500);
+    private static final Duration CALLBACK_TIME = Duration.ofSeconds(3);
     private static final ThreadLocal<@Nullable OwnTransactions> OF_THREAD = new ThreadLocal<>();
 
     private final CallState call;
-    /** The innermost comes first. The lock of the call guards it. */
-    private final Deque<Runnable> endings = new ArrayDeque<>(2);
+    private final Thread thread = Thread.currentThread();
+    /** The innermost comes first. */
+    private final Deque<WatchedTransaction> open = new ConcurrentLinkedDeque<>();
+    /** Those of {@link #add}. The lock of the call guards it. */
+    private final Deque<Runnable> endings = new ArrayDeque<>(0);
     private volatile boolean isGivenUp;
 
+    /** Create it on the thread of the call. */
     public OwnTransactions(CallState call) {
         this.call = call;
     }
@@ -34,17 +53,29 @@ public final class OwnTransactions {
         OF_THREAD.remove();
     }
 
+    /** Adds a transaction. Empty if the call has been given up and interrupted already. */
+    public Optional<WatchedTransaction> watch() {
+        WatchedTransaction transaction = new WatchedTransaction(open::remove);
+        return call.unlessAbandoned(() -> !isGivenUp && open.offerFirst(transaction)) ? Optional.of(transaction) : Optional.empty();
+    }
+
     /**
-     * Adds a transaction.
+     * Adds an action that runs in another thread if the call is given up, before its interrupt.
      *
-     * @param ending runs in another thread if the call is given up, before its interrupt
      * @return false, with nothing done, if the call has been given up and interrupted already
+     * @deprecated use {@link #watch}
      */
+    @Deprecated(since = "1.5.0")
     public boolean add(Runnable ending) {
         return call.unlessAbandoned(() -> !isGivenUp && endings.offerFirst(ending));
     }
 
-    /** Must precede the return of the connection to its pool. It waits for a thread that is ending the transaction. */
+    /**
+     * Removes such an action, and waits for a thread that is running it.
+     *
+     * @deprecated use {@link WatchedTransaction#end}
+     */
+    @Deprecated(since = "1.5.0")
     public void remove(Runnable ending) {
         call.unlessAbandoned(() -> endings.remove(ending));
     }
@@ -57,5 +88,30 @@ public final class OwnTransactions {
     public void endAll() {
         isGivenUp = true;
         endings.forEach(Runnable::run);
+        open.forEach(WatchedTransaction::cancelStatement);
+        if (!open.isEmpty()) {
+            VirtualThreads.awaitReturnFromDriver(thread, REACTION_TIME);
+        }
+    }
+
+    /**
+     * Clears the thread's interrupt flag if the call is given up, and returns whether it was set. A cancelled statement fails before the
+     * interrupt arrives, so this waits for it.
+     */
+    public boolean takeInterrupt() {
+        return !call.unlessAbandoned(() -> !isGivenUp) && Thread.interrupted();
+    }
+
+    /** Call this right after the interrupt. It does nothing unless the call is given up. */
+    public void awaitRollbacks() {
+        long start = System.nanoTime();
+        List<WatchedTransaction> all = isGivenUp ? List.copyOf(open) : List.of();
+        all.forEach(one -> one.requireCompletionBy(start + REACTION_TIME.toNanos()));
+        all.forEach(one -> one.requireEndBy(start + CALLBACK_TIME.toNanos()));
+    }
+
+    /** The call has returned, so it ends what it has left open. */
+    public void forgetAll() {
+        open.forEach(WatchedTransaction::end);
     }
 }

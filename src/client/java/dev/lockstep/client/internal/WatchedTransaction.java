@@ -1,0 +1,102 @@
+package dev.lockstep.client.internal;
+
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * One transaction of a call, as the thread that gives the call up sees it. The call's own thread reports its progress. Those methods wait
+ * while the other thread uses the connection.
+ */
+@NullMarked
+public final class WatchedTransaction {
+    private static final System.Logger LOG = System.getLogger("dev.lockstep.client.Consumer");
+
+    private final Consumer<WatchedTransaction> whenEnded;
+    private final CompletableFuture<Boolean> completing = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    private Supplier<Optional<Connection>> connection = Optional::empty;
+    private boolean isRollingBack;
+    private boolean isOverdue;
+
+    WatchedTransaction(Consumer<WatchedTransaction> whenEnded) {
+        this.whenEnded = whenEnded;
+    }
+
+    /** @param ifTaken is empty while the transaction has put off taking its connection */
+    public synchronized void useConnection(Supplier<Optional<Connection>> ifTaken) {
+        connection = ifTaken;
+        if (isOverdue) {
+            disconnect();
+        }
+    }
+
+    /** From here on no statement is cancelled, because that could be the rollback. */
+    public synchronized void noteRollback() {
+        isRollingBack = true;
+        completing.complete(true);
+    }
+
+    /** It has committed, and its callbacks follow. */
+    public void noteCommit() {
+        completing.complete(true);
+    }
+
+    /** Must precede the return of the connection to its pool. Callbacks may follow. */
+    public synchronized void releaseConnection() {
+        connection = Optional::empty;
+        completing.complete(true);
+    }
+
+    /** Its callbacks have run. This also releases the connection. */
+    public void end() {
+        releaseConnection();
+        ended.complete(true);
+        whenEnded.accept(this);
+    }
+
+    synchronized void cancelStatement() {
+        if (!isRollingBack) {
+            withConnection(Disconnection::cancelStatement);
+        }
+    }
+
+    /** Closes the connection if neither a rollback nor a commit has happened by this {@link System#nanoTime}. */
+    void requireCompletionBy(long deadline) {
+        require(completing, deadline);
+    }
+
+    /** Closes the connection if the callbacks have not ended by then. */
+    void requireEndBy(long deadline) {
+        require(ended, deadline);
+    }
+
+    private void require(CompletableFuture<Boolean> event, long deadline) {
+        // unlike a latch, this wait goes on after an interrupt
+        event.copy().completeOnTimeout(false, deadline - System.nanoTime(), TimeUnit.NANOSECONDS).join();
+        synchronized (this) {
+            if (!event.isDone()) {
+                isOverdue = true;
+                disconnect();
+                ended.complete(true);
+            }
+        }
+    }
+
+    private void disconnect() {
+        withConnection(Disconnection::disconnect);
+    }
+
+    private void withConnection(Consumer<Disconnection> action) {
+        try {
+            connection.get().map(Disconnection::new).ifPresent(action);
+        } catch (RuntimeException e) {
+            LOG.log(Level.WARNING, "The connection of an interrupted call was not found. It rolls back when the call returns", e);
+        }
+    }
+}
