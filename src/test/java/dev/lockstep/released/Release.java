@@ -3,6 +3,7 @@ package dev.lockstep.released;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.lockstep.testing.Folders;
+import dev.lockstep.testing.LibrarySources;
 import dev.lockstep.testing.Maven;
 import dev.lockstep.testing.Programs;
 import java.io.File;
@@ -17,20 +18,19 @@ import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
 /**
- * A release that is built from its commit, with the programs of {@code src/test/resources/released-programs}. They are one build, so that
- * nothing is installed into the local repository. Without the commit, the calling test is skipped.
+ * A release that is built from its commit, with the applications of {@code src/test/resources/released-*}. Without the commit, the calling
+ * test is skipped.
  */
 enum Release {
     V1_2_0("1.2.0", "6006cda"),
-    V1_3_0("1.3.0", "9c474c0");
+    V1_3_0("1.3.0", "9c474c0"),
+    V1_4_0("1.4.0", "b78bdee");
+
+    static final String PROGRAMS = "programs";
+    /** Only 1.3.0 builds these. */
+    static final String LISTENERS = "listeners";
 
     private static final Path PROJECT = Path.of(System.getProperty("test.project.directory"));
-    private static final String BUILD = """
-        <project xmlns="http://maven.apache.org/POM/4.0.0">
-          <modelVersion>4.0.0</modelVersion>
-          <groupId>test</groupId><artifactId>test</artifactId><version>1</version><packaging>pom</packaging>
-          <modules><module>lockstep/src</module><module>programs</module></modules>
-        </project>""";
 
     private final String version;
     private final String commit;
@@ -50,10 +50,22 @@ enum Release {
         return built().resolve("lockstep/src/" + module + "/target/classes");
     }
 
-    /** The programs, the libraries, and the dependencies that this release gave them. */
-    String classPath() throws IOException, InterruptedException {
-        Path target = built().resolve("programs/target");
-        return target.resolve("classes") + File.pathSeparator + Files.readString(target.resolve("class-path")).strip();
+    static Path sourcesOf(String application) {
+        return PROJECT.resolve("src/test/resources/released-" + application);
+    }
+
+    /** An application, the libraries, and the dependencies that this release gave it. */
+    String classPath(String application) throws IOException, InterruptedException {
+        return classesOf(application) + Files.readString(built().resolve(application).resolve("target/class-path")).strip();
+    }
+
+    /** The same classes of the application, with today's libraries. */
+    String upgradedClassPath(String application) throws IOException, InterruptedException {
+        return classesOf(application) + TodaysLibraries.classPath(application);
+    }
+
+    private String classesOf(String application) throws IOException, InterruptedException {
+        return built().resolve(application).resolve("target/classes") + File.pathSeparator;
     }
 
     /** An application with a servlet and a handler. It bundles the client, and leaves the API to the server. */
@@ -82,9 +94,12 @@ enum Release {
     private Path built() throws IOException, InterruptedException {
         Path folder = checkedOut();
         if (!isBuilt) {
-            Folders.delete(folder.resolve("programs"));
-            Folders.copy(PROJECT.resolve("src/test/resources/released-programs"), folder.resolve("programs"));
-            Files.writeString(folder.resolve("pom.xml"), BUILD);
+            List<String> applications = this == V1_3_0 ? List.of(PROGRAMS, LISTENERS) : List.of(PROGRAMS);
+            for (String application : applications) {
+                Folders.delete(folder.resolve(application));
+                Folders.copy(sourcesOf(application), folder.resolve(application));
+            }
+            LibrarySources.writeBuild(folder, applications);
             Maven.run(folder, List.of("compile", "-Dchecks.skip=true", "-Dversion.lockstep=" + version));
             isBuilt = true;
         }

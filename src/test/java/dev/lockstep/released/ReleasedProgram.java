@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** A program of a {@link Release} in a JVM of its own, which has none of today's classes. */
+/** A program of a {@link Release} in a JVM of its own, with nothing but the given class path. */
 final class ReleasedProgram implements AutoCloseable {
     static final List<String> NAMES = List.of("ClientProgram", "JmsProgram", "SpringProgram");
 
@@ -27,11 +27,11 @@ final class ReleasedProgram implements AutoCloseable {
     private final Process process;
     private final PrintStream input;
 
-    ReleasedProgram(Release release, String name, List<URI> servers, TestDatabase database) throws IOException, InterruptedException {
-        result = ResultQueue.of(database, name + "-" + release);
+    ReleasedProgram(String classPath, String name, List<URI> servers, TestDatabase database) throws IOException, InterruptedException {
+        result = ResultQueue.of(database, name);
         log = Path.of(System.getProperty("test.build.directory"), result.name() + ".log");
         ProcessBuilder builder =
-            new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-Xmx128m", "-cp", release.classPath(), "programs." + name);
+            new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-Xmx128m", "-cp", classPath, "programs." + name);
         builder.environment().putAll(Map.of("JAVA_TOOL_OPTIONS", ShortRun.LINE, "RESULT", result.name(),
             "SERVERS", servers.stream().map(URI::toString).collect(Collectors.joining(",")),
             "DATABASE", database.url() + "?user=postgres&password=" + database.password()));

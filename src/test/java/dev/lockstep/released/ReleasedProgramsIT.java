@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.client.LockstepClient;
+import dev.lockstep.released.ReleasedListeners.Interruption;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Management;
@@ -19,12 +20,14 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Servers are upgraded before libraries, so programs with the libraries of a release must work with today's server. */
+/** Programs of a release must work with today's server, first with their own libraries and then with today's. */
 @ArquillianTest
 @RunAsClient
 class ReleasedProgramsIT {
@@ -43,7 +46,39 @@ class ReleasedProgramsIT {
     @ParameterizedTest
     @MethodSource("programs")
     void aProgramOutsideTheServerWorks(Release release, String name) throws Exception {
-        try (ReleasedProgram program = new ReleasedProgram(release, name, List.of(SERVER), TestDatabase.ofTestServer())) {
+        assertWorks(release.classPath(Release.PROGRAMS), name);
+    }
+
+    @ParameterizedTest
+    @MethodSource("programs")
+    void itAlsoWorksOnTodaysLibraries(Release release, String name) throws Exception {
+        assertWorks(release.upgradedClassPath(Release.PROGRAMS), name);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Interruption.class)
+    void interruptedListenersWorkOnTodaysLibraries(Interruption cause) throws Exception {
+        ReleasedListeners.onTodaysLibraries().assertAllJobsAreDoneOnce(cause);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Interruption.class)
+    @EnabledIf(value = "dev.lockstep.released.ReleasedListeners#hasVirtualThreads",
+        disabledReason = "needs a JDK 21 or newer, which may also lie beside the JDK of the build")
+    void theyAlsoWorkOnVirtualThreads(Interruption cause) throws Exception {
+        ReleasedListeners.onVirtualThreads().assertAllJobsAreDoneOnce(cause);
+    }
+
+    /** Shows that the listeners ask for no more than their release gave them. */
+    @ParameterizedTest
+    @EnumSource(Interruption.class)
+    @Tag("release")
+    void theyWorkOnTheirOwnLibraries(Interruption cause) throws Exception {
+        ReleasedListeners.onTheirOwnLibraries().assertAllJobsAreDoneOnce(cause);
+    }
+
+    private static void assertWorks(String classPath, String name) throws Exception {
+        try (ReleasedProgram program = new ReleasedProgram(classPath, name, List.of(SERVER), TestDatabase.ofTestServer())) {
             IntStream.rangeClosed(1, LAST).forEach(program::send);
             program.assertFinishes(LAST);
         }

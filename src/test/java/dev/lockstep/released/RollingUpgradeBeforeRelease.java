@@ -81,7 +81,7 @@ class RollingUpgradeBeforeRelease {
     private void startPrograms(ServerProcess... nodes) throws Exception {
         List<URI> servers = Stream.of(nodes).map(node -> URI.create("http://localhost:" + node.httpPort())).toList();
         for (String name : ReleasedProgram.NAMES) {
-            programs.add(new ReleasedProgram(release, name, servers, database));
+            programs.add(new ReleasedProgram(release.classPath(Release.PROGRAMS), name, servers, database));
         }
         LockstepClient client = LockstepClient.builder(servers.toArray(URI[]::new)).build();
         sender.scheduleWithFixedDelay(() -> send(client), 0, 400, TimeUnit.MILLISECONDS);
