@@ -1,7 +1,8 @@
 package dev.lockstep.peak;
 
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.FreePorts;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 import org.junit.jupiter.api.AfterAll;
@@ -25,16 +27,18 @@ import org.junit.jupiter.api.Test;
 class ScriptOnPayaraMicro implements BurstCases, SecondConnectionCases {
     private static final int PORT = FreePorts.next();
     private static Process server;
+    private static Path log;
     private static Shop shop;
 
     @BeforeAll
     static void start() throws IOException {
         shop = new Shop(Http.to(PORT), new Broker(Http.to(PORT)), TestDatabase.create("micro"));
         Path scripts = PayaraMicro.scriptsForLoopback();
+        log = scripts.resolve("output.log");
         Path war = scripts.resolve("peak.war");
-        Shop.archive().as(ZipExporter.class).exportTo(war.toFile(), true);
+        Shop.archive().addClass(PlainSchedule.class).as(ZipExporter.class).exportTo(war.toFile(), true);
         ProcessBuilder script = new ProcessBuilder("sh", scripts.resolve("lockstep").toString(), "--disablephonehome", "--deploy",
-            war.toString()).redirectErrorStream(true).redirectOutput(scripts.resolve("output.log").toFile());
+            war.toString()).redirectErrorStream(true).redirectOutput(log.toFile());
         script.environment().remove("LOCKSTEP_PG_URL");
         script.environment().putAll(Map.of("LOCKSTEP_PORT", Integer.toString(PORT), "LOCKSTEP_PG_DATABASE", shop.database().name(),
             "PAYARA_DIRECTORY", Path.of(System.getProperty("test.war")).getParent().toString(),
@@ -42,7 +46,7 @@ class ScriptOnPayaraMicro implements BurstCases, SecondConnectionCases {
             "JAVA_OPTS", "-Xmx768m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.io.tmpdir=" + scripts));
         server = script.start();
         await().atMost(Duration.ofMinutes(5)).failFast(() -> !server.isAlive())
-            .until(() -> Files.readString(scripts.resolve("output.log")).contains("ready in"));
+            .until(() -> Files.readString(log).contains("ready in"));
     }
 
     @AfterAll
@@ -56,7 +60,14 @@ class ScriptOnPayaraMicro implements BurstCases, SecondConnectionCases {
     }
 
     @Test
-    void opensOnlyThePortOfHttp() throws IOException {
-        assertEquals(Set.of("tcp loopback " + PORT), OpenPorts.of(Stream.of(server.toHandle())));
+    void opensOnlyThePortOfHttpAndALocalOneOfHazelcast() throws IOException {
+        Set<String> ports = new TreeSet<>(OpenPorts.of(Stream.of(server.toHandle())));
+        assertTrue(ports.remove("tcp loopback " + PORT), ports::toString);
+        assertLinesMatch(Stream.of("tcp loopback 69\\d\\d"), ports.stream());
+    }
+
+    @Test
+    void runsAPersistentTimerOfTheApplication() {
+        await().until(() -> Files.readString(log).contains(PlainSchedule.LINE));
     }
 }

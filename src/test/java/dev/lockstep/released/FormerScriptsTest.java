@@ -23,10 +23,12 @@ class FormerScriptsTest {
     void postBootConfiguresAPayaraMicroByItsOwnVariables() throws IOException {
         String database = commands("payara/database.asadmin").replaceAll("LOCKSTEP_PG_(URL|USER|PASSWORD)", "DATABASE_$1")
             .replace("${lockstep.pool.max}", "${ENV=LOCKSTEP_POOL_MAX:32}");
+        // Hazelcast is already running after the boot
+        String micro = commands("payara/micro.asadmin").replaceAll("set hazelcast.*\n", "");
 
         assertMade("payara/post-boot.asadmin",
             "# Deprecated: use database.asadmin and micro.asadmin, of which FormerScriptsTest makes this file.\n" + database
-                + "set resources.jdbc-resource.jdbc/__default.pool-name=LockstepPool\n" + commands("payara/micro.asadmin"));
+                + "set resources.jdbc-resource.jdbc/__default.pool-name=LockstepPool\n" + micro);
     }
 
     private static String commands(String script) throws IOException {
