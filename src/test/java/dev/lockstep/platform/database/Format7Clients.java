@@ -9,13 +9,13 @@ import java.util.Map;
 
 /** What clients find of the calls of {@code data-formats/write-format-7.sh}. */
 record Format7Clients(Broker broker) {
-    void goOn() {
+    void goOn(int format) {
         for (String queue : List.of("exports", "prints")) {
             assertEquals("dead", state(queue, "kept"));
             assertEquals("absent", state(queue, "cancelled"));
             assertEquals("waiting", state(queue, "behind"));
-            // that release kept no trace of a failure beside its dead letter
-            assertEquals("settled", state(queue, "deleted"));
+            // format 7 kept no trace of a failure beside its dead letter
+            assertEquals(format == 7 ? "settled" : "dead", state(queue, "deleted"));
             assertEquals("waiting", state(queue, "replayed"));
             failAndReplayTheCopy(queue);
             assertEquals(List.of("before", "behind", "replayed"), List.of(next(queue), next(queue), next(queue)));

@@ -8,19 +8,12 @@ import java.util.List;
 /** What clients find of the calls of {@code data-formats/write-format-8.sh}. */
 record Format8Clients(Broker broker) {
     void goOn() {
-        for (String queue : List.of("exports", "prints")) {
-            assertEquals("dead", broker.http().get(job(queue, "deleted")).json().get("state").asText());
-        }
         assertEquals(List.of(), labels());
-        assertEquals(200, broker.http().delete(job("labels", "label-2")).status());
+        assertEquals(200, broker.http().delete("/api/v1/resources/queues/labels/jobs/label-2").status());
         assertEquals(List.of("label-1"), labels());
     }
 
     private List<String> labels() {
         return Broker.messages(broker.pop("labels/partition/Default", "batch=2")).stream().map(one -> one.at("/data/of").asText()).toList();
-    }
-
-    private static String job(String queue, String id) {
-        return "/api/v1/resources/queues/" + queue + "/jobs/" + id;
     }
 }

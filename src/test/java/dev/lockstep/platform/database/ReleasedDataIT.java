@@ -140,7 +140,7 @@ class ReleasedDataIT {
             new Format6Clients(broker, database).goOn();
         }
         if (format >= 7) {
-            new Format7Clients(broker).goOn();
+            new Format7Clients(broker).goOn(format);
         }
         if (format >= 8) {
             new Format8Clients(broker).goOn();
