@@ -3899,6 +3899,7 @@ components:
         name: {type: string}
         cron: {type: [string, 'null'], description: null for an interval}
         description: {type: string, description: 'When it runs, in words'}
+        declaredInCode: {type: boolean, description: 'Whether a deployment declares it, or an application has ever leased it'}
         leftOutSince: {type: [string, 'null'], description: The first of the latest runs that pushed nothing; null if the last run pushed}
         warnings: {type: array, items: {type: string}, description: 'About fields without effect, and runs that will not come'}
         everySeconds: {type: [integer, 'null'], description: null for a cron expression}

@@ -203,7 +203,8 @@ public class Schedule {
         return new ScheduleView(name, cron, everySeconds, cron == null ? null : timeZone, queueName, partitionName, payload,
             WireTime.micros(runsFrom), WireTime.micros(runsUntil), overlap, consumerGroup, missed, paused,
             runs.limit(SHOWN_RUNS).map(WireTime::micros).toList(), WireTime.micros(lastRunAt), lastTransactionId, attempts, lastError, declaredBy,
-            WireTime.micros(createdAt), WireTime.micros(updatedAt), timing().description(), WireTime.micros(leftOutSince()), headers);
+            WireTime.micros(createdAt), WireTime.micros(updatedAt), timing().description(), WireTime.micros(leftOutSince()),
+            declaredBy != null || leases != null, headers);
     }
 
     /** Call it only if the next run keeps failing, or the last message is not settled. Empty if no run was left out so far. */

@@ -12,19 +12,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * The running instances that declare a schedule.
  *
- * @param text {@code <instance>=<expiry>} for each, separated by spaces; null for none
+ * @param text {@code <instance>=<expiry>} for each, separated by spaces; null if there has never been one
  */
 @NullMarked
 record ScheduleLeases(@Nullable String text) {
     /** One lease is enough to keep a schedule, so beyond this number those that expire first are forgotten. */
     static final int MAX_STORED = 100;
 
-    /** Replaces the lease of an instance. A duration of zero releases it. */
+    /** Replaces the lease of an instance. A duration of zero releases it, and the last release stays as an expired entry. */
     ScheduleLeases with(UUID instance, Duration duration, Instant now) {
+        String own = instance + "=" + now.plus(duration);
         Stream<String> others = entries().filter(entry -> !entry.startsWith(instance + "="));
-        String kept = Stream.concat(others, Stream.of(instance + "=" + now.plus(duration))).filter(entry -> expiry(entry).isAfter(now))
+        String kept = Stream.concat(others, Stream.of(own)).filter(entry -> expiry(entry).isAfter(now))
             .sorted(Comparator.comparing(ScheduleLeases::expiry).reversed()).limit(MAX_STORED).collect(Collectors.joining(" "));
-        return new ScheduleLeases(kept.isEmpty() ? null : kept);
+        return new ScheduleLeases(!kept.isEmpty() ? kept : text == null ? null : own);
     }
 
     boolean isAnyActive(Instant now) {

@@ -17,7 +17,22 @@ class ScheduleLeasesTest {
         ScheduleLeases leases = new ScheduleLeases(null).with(UUID.randomUUID(), Duration.ofSeconds(5), NOW);
         assertTrue(leases.isAnyActive(NOW.plusMillis(4999)));
         assertFalse(leases.isAnyActive(NOW.plusSeconds(5)));
-        assertEquals(new ScheduleLeases(null), leases.with(UUID.randomUUID(), Duration.ZERO, NOW.plusSeconds(5)));
+    }
+
+    @Test
+    void theLastReleaseLeavesOneEntryThatIsNotActive() {
+        UUID last = UUID.randomUUID();
+        Instant later = NOW.plusSeconds(5);
+        ScheduleLeases leases =
+            new ScheduleLeases(null).with(UUID.randomUUID(), Duration.ofSeconds(5), NOW).with(last, Duration.ZERO, later);
+        assertEquals(new ScheduleLeases(last + "=" + later), leases);
+        assertFalse(leases.isAnyActive(later));
+        assertFalse(leases.with(UUID.randomUUID(), Duration.ofSeconds(1), later).text().contains(last.toString()));
+    }
+
+    @Test
+    void aReleaseWithoutAnyLeaseLeavesNothing() {
+        assertEquals(new ScheduleLeases(null), new ScheduleLeases(null).with(UUID.randomUUID(), Duration.ZERO, NOW));
     }
 
     @Test
