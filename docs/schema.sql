@@ -587,8 +587,11 @@ create table lockstep.schedule (
     updated_at timestamp with time zone not null,
     headers text,
     leases text,
+    declarers text,
+    declared_name text collate "C",
     PRIMARY KEY (tenant, name)
 ) with (autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
+CREATE INDEX schedule_declared_name ON lockstep.schedule USING btree (tenant, declared_name) WHERE (declared_name IS NOT NULL);
 CREATE INDEX schedule_due ON lockstep.schedule USING btree (due_at);
 
 create table lockstep.storage_sample (

@@ -517,6 +517,37 @@ paths:
         '200': {$ref: '#/components/responses/ScheduleDeleted'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/schedules/{name}/declaration:
+    put:
+      operationId: declareSchedule
+      tags: [Schedules]
+      summary: Saves and leases the schedule of an instance that starts
+      description: It gets another name if a running application with another queue has declared this one.
+      parameters:
+        - {name: name, in: path, required: true, description: Of the schedule in the code, schema: {type: string}, example: reminders}
+        - {name: instance, in: query, required: true, description: A UUID that the instance chooses at its start, schema: {type: string},
+          example: 7c9e6679-7425-40de-944b-e07fc1f90ae7}
+      requestBody: {$ref: '#/components/requestBodies/Schedule'}
+      responses:
+        '200': {$ref: '#/components/responses/Schedule'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '403': {$ref: '#/components/responses/TooManySchedules'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+    post:
+      operationId: renewSchedule
+      tags: [Schedules]
+      summary: Renews the declaration of a running instance
+      description: It saves the definition only if the schedule is missing, or the instances that declared the stored one have gone.
+      parameters:
+        - {name: name, in: path, required: true, description: Of the schedule in the code, schema: {type: string}, example: reminders}
+        - {name: instance, in: query, required: true, description: A UUID that the instance chooses at its start, schema: {type: string},
+          example: 7c9e6679-7425-40de-944b-e07fc1f90ae7}
+      requestBody: {$ref: '#/components/requestBodies/Schedule'}
+      responses:
+        '200': {$ref: '#/components/responses/Schedule'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '403': {$ref: '#/components/responses/TooManySchedules'}
+        '413': {$ref: '#/components/responses/TooLarge'}
   /api/v1/schedules/{name}/lease:
     post:
       operationId: leaseSchedule

@@ -386,6 +386,20 @@ public final class LockstepClient implements RemoteLockstep {
     }
 
     /**
+     * Saves and leases a schedule for an instance of an application that starts. It needs a server of 1.5.0 or later.
+     *
+     * @return the schedule, which has another name if another application uses this one
+     */
+    public ScheduleState declareSchedule(String name, Recurrence when, Push message, UUID instance) {
+        return schedules.declare(name, when, message, instance);
+    }
+
+    /** Repeat {@link #declareSchedule} with this method every 15 seconds. The servers are asked as in {@link #checkHealth}. */
+    public ScheduleState renewSchedule(String name, Recurrence when, Push message, UUID instance) {
+        return schedules.renew(name, when, message, instance);
+    }
+
+    /**
      * Records that a running instance of an application declares a schedule. The servers are asked as in {@link #checkHealth}.
      *
      * @param duration at most an hour; zero releases the lease

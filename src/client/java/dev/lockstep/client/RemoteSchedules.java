@@ -16,6 +16,18 @@ record RemoteSchedules(RepeatableCalls calls) {
         return ScheduleState.of(calls.send("PUT", path(name), when.body(message).toString(), Duration.ZERO));
     }
 
+    ScheduleState declare(String name, Recurrence when, Push message, UUID instance) {
+        return ScheduleState.of(calls.send("PUT", declaration(name, instance), when.body(message).toString(), Duration.ZERO));
+    }
+
+    ScheduleState renew(String name, Recurrence when, Push message, UUID instance) {
+        return calls.askFirstToAnswer(server -> ScheduleState.of(server.post(declaration(name, instance), when.body(message))));
+    }
+
+    private static String declaration(String name, UUID instance) {
+        return path(name) + "/declaration?instance=" + instance;
+    }
+
     List<ScheduleState> all() {
         List<ScheduleState> all = new ArrayList<>();
         for (String after = ""; after != null;) {

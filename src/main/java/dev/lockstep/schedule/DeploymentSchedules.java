@@ -1,7 +1,13 @@
 package dev.lockstep.schedule;
 
 import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.error.LogText;
+import dev.lockstep.platform.security.CallRights;
+import dev.lockstep.platform.security.Caller;
+import dev.lockstep.schedule.DeclarationService.Declared;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -9,23 +15,28 @@ import org.jspecify.annotations.NullMarked;
 /** The schedules that one deployment declares on this node. Their leases keep other versions of the deployment from deleting them. */
 @NullMarked
 final class DeploymentSchedules {
-    /** {@link ScheduleJob} runs at least once a minute. */
-    private static final Duration LEASE = Duration.ofMinutes(5);
-    private static final long RENEWAL_NANOS = Duration.ofSeconds(30).toNanos();
+    private static final System.Logger LOG = System.getLogger(DeploymentSchedules.class.getName());
     private static final UUID NODE = UUID.randomUUID();
 
     private final String deployment;
+    /** The same after a redeployment, which thus takes the leases over. */
+    private final UUID instance;
     private final List<ScheduleDefinition> definitions;
-    private final ScheduleService service;
+    private final DeclarationService service;
     private final Transactions transactions;
     private volatile boolean isUndeployed;
+    private volatile long triedAt = System.nanoTime();
     private boolean isSaved;
     private boolean mayHaveFormer = true;
-    private long renewedAt;
+    private List<String> leased = List.of();
 
-    DeploymentSchedules(String deployment, List<ScheduleDefinition> definitions, ScheduleService service, Transactions transactions) {
+    private record Round(boolean leavesFormer, List<Declared> declared) {
+    }
+
+    DeploymentSchedules(String deployment, List<ScheduleDefinition> definitions, DeclarationService service, Transactions transactions) {
         this.deployment = deployment;
-        this.definitions = definitions;
+        this.instance = UUID.nameUUIDFromBytes((NODE + deployment).getBytes(StandardCharsets.UTF_8));
+        this.definitions = definitions.stream().sorted(Comparator.comparing(ScheduleDefinition::name)).toList();
         this.service = service;
         this.transactions = transactions;
     }
@@ -34,23 +45,38 @@ final class DeploymentSchedules {
         isUndeployed = true;
     }
 
+    /** Zero if it is due. */
+    Duration untilRenewal() {
+        Duration left = DeclarationService.RENEWAL.minusNanos(System.nanoTime() - triedAt);
+        return left.isNegative() ? Duration.ZERO : left;
+    }
+
     /** Saves, renews or releases the schedules, whichever is due. Returns false when there will be nothing more to do. */
     synchronized boolean maintain() {
-        if (!isSaved || !isUndeployed && System.nanoTime() - renewedAt > RENEWAL_NANOS) {
-            mayHaveFormer = transactions.retry(() -> {
-                boolean areLeft = mayHaveFormer && service.deleteFormer(deployment, definitions, NODE);
-                service.declare(deployment, definitions, !isSaved, NODE, LEASE);
-                return areLeft;
-            });
+        boolean isDue = untilRenewal().isZero();
+        if (isDue) {
+            triedAt = System.nanoTime();
+        }
+        if (!isSaved || isDue && !isUndeployed) {
+            Round round = transactions.retry(this::declare);
+            mayHaveFormer = round.leavesFormer();
+            leased = round.declared().stream().map(one -> one.schedule().name()).toList();
             isSaved = true;
-            renewedAt = System.nanoTime();
+            round.declared().forEach(one -> one.warnings().forEach(text -> LOG.log(System.Logger.Level.WARNING, LogText.of(text))));
         }
         if (isUndeployed) {
             return transactions.retry(() -> {
-                service.release(deployment, NODE);
+                service.release(leased, instance);
                 return false;
             });
         }
         return mayHaveFormer || !definitions.isEmpty();
+    }
+
+    private Round declare() {
+        boolean leavesFormer =
+            mayHaveFormer && service.deleteFormer(deployment, definitions.stream().map(ScheduleDefinition::name).toList(), instance);
+        return new Round(leavesFormer, definitions.stream().map(definition -> new Declaration(definition, deployment, instance, !isSaved))
+            .map(declaration -> service.declare(Caller.ANONYMOUS, CallRights.UNRESTRICTED, declaration)).toList());
     }
 }

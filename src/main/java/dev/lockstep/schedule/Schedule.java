@@ -47,6 +47,10 @@ public class Schedule {
     /** The deployment whose code declares the schedule; null for one of the HTTP interface. */
     private String declaredBy;
     private String leases;
+    /** The running instances whose code has this definition, in the form of leases; null if it came through the HTTP interface. */
+    private String declarers;
+    /** The name in the code, if another application uses that one; otherwise null. */
+    private String declaredName;
     /** Null while it is paused, and after its last run. */
     private Instant nextRunAt;
     /** When to try the next run: later than {@code nextRunAt} after a failure. */
@@ -72,6 +76,7 @@ public class Schedule {
         Timing timing = definition.timing();
         boolean isRunning = definition.paused() == null ? !paused : !definition.paused();
         boolean keepsRun = isRunning && !paused && timeZone != null && timing.equals(timing());
+        declarers = has(definition) ? declarers : null;
         cron = timing.cron();
         everySeconds = timing.everySeconds();
         timeZone = timing.zone().getId();
@@ -93,6 +98,15 @@ public class Schedule {
         }
     }
 
+    /** Whether the definition would change nothing, apart from a pause. */
+    boolean has(ScheduleDefinition definition) {
+        Push message = definition.message();
+        return timeZone != null && definition.timing().equals(timing()) && message.queue().equals(queueName)
+            && message.partition().equals(partitionName) && message.payload().text().equals(payload)
+            && message.headers().equals(MessageHeaders.ofText(headers)) && definition.overlap() == overlap
+            && definition.consumerGroup().equals(consumerGroup) && definition.missed() == missed;
+    }
+
     /** Stops the runs, or starts them again with the first one from now on. */
     void pause(boolean pauses, Instant now) {
         if (paused != pauses) {
@@ -104,6 +118,43 @@ public class Schedule {
 
     void lease(UUID instance, Duration duration, Instant now) {
         leases = new ScheduleLeases(leases).with(instance, duration, now).text();
+        if (duration.isZero() && declarers != null) {
+            noteDeclarer(instance, duration, now);
+        }
+    }
+
+    boolean isLeasedBy(UUID instance, Instant when) {
+        return new ScheduleLeases(leases).isActive(instance, when);
+    }
+
+    boolean isLeasedBeside(UUID instance, Instant now) {
+        return new ScheduleLeases(leases).with(instance, Duration.ZERO, now).isAnyActive(now);
+    }
+
+    /** The code of this instance has the stored definition. */
+    void noteDeclarer(UUID instance, Duration duration, Instant now) {
+        declarers = new ScheduleLeases(declarers).with(instance, duration, now).text();
+    }
+
+    /** Whether the definition came from code that no longer runs. */
+    boolean hasLostItsDeclarers(Instant now) {
+        return declarers != null && !new ScheduleLeases(declarers).isAnyActive(now);
+    }
+
+    void declareAs(String nameInCode) {
+        declaredName = nameInCode;
+    }
+
+    String declaredName() {
+        return declaredName == null ? name : declaredName;
+    }
+
+    Optional<String> application() {
+        return Declaration.applicationOf(MessageHeaders.ofText(headers), declaredBy);
+    }
+
+    boolean isPaused() {
+        return paused;
     }
 
     boolean isLeased(Instant now) {

@@ -51,6 +51,10 @@ public record ScheduleDefinition(String name, Timing timing, Push message, boole
         }
     }
 
+    ScheduleDefinition named(String other) {
+        return new ScheduleDefinition(other, timing, message, overlap, consumerGroup, missed, paused);
+    }
+
     /**
      * Reads the body of a request. A schedule replaces the one before, so a field with a typing error must not be ignored.
      *

@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Runs the schedules that are due, then sleeps until the next one is. If a transaction with several schedules fails, each gets its own, so one
@@ -44,6 +45,8 @@ public class ScheduleJob implements PeriodicJob, Polled {
 
     @Inject
     private ScheduleService service;
+    @Inject
+    private DeclarationService declarations;
     @Inject
     private ScheduleRepository repository;
     @Inject
@@ -76,7 +79,7 @@ public class ScheduleJob implements PeriodicJob, Polled {
 
     /** Saves the schedules that the code of a deployment declares, as soon as the database can be reached. */
     public void declare(String deployment, List<ScheduleDefinition> definitions) {
-        declared.put(deployment, new DeploymentSchedules(deployment, definitions, service, transactions));
+        declared.put(deployment, new DeploymentSchedules(deployment, definitions, declarations, transactions));
         runNow();
     }
 
@@ -116,7 +119,9 @@ public class ScheduleJob implements PeriodicJob, Polled {
         latest = run;
         pause = RETRY_PAUSE; // if this run fails
         declared.forEach((deployment, schedules) -> save(deployment, schedules, run));
-        pause = runAll(run);
+        Duration untilRun = runAll(run);
+        pause = Stream.concat(Stream.of(untilRun), declared.values().stream().map(DeploymentSchedules::untilRenewal)).min(Duration::compareTo)
+            .orElseThrow();
         wakesAt = System.nanoTime() + pause.toNanos();
     }
 

@@ -32,6 +32,10 @@ record ScheduleLeases(@Nullable String text) {
         return entries().anyMatch(entry -> expiry(entry).isAfter(now));
     }
 
+    boolean isActive(UUID instance, Instant when) {
+        return entries().anyMatch(entry -> entry.startsWith(instance + "=") && expiry(entry).isAfter(when));
+    }
+
     private Stream<String> entries() {
         return text == null ? Stream.empty() : Stream.of(text.split(" "));
     }

@@ -7,6 +7,7 @@ import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Booleans;
 import dev.lockstep.platform.input.Destructive;
+import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.json.RequestReader;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
@@ -44,6 +45,8 @@ public class ScheduleResource {
 
     @Inject
     private ScheduleService service;
+    @Inject
+    private DeclarationService declarations;
     @Inject
     private ScheduleRepository repository;
     @Inject
@@ -111,6 +114,39 @@ public class ScheduleResource {
             return null;
         });
         return new Deleted(true, decoded);
+    }
+
+    /** Saves the schedule of an application's instance that starts. */
+    @PUT
+    @Audited
+    @Path("{name: [^/]+}/declaration")
+    @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.CODE)
+    public ScheduleView declare(@Encoded @PathParam("name") String name, @QueryParam("instance") String instance, byte[] body) {
+        return declare(new Declaration(ScheduleDefinition.parse(Names.ofSegment(name), body), null, instanceOf(instance), true));
+    }
+
+    /** Renews that declaration. Not audited: each instance calls it periodically. */
+    @POST
+    @Path("{name: [^/]+}/declaration")
+    @RequiredLevel(AccessLevel.READ_WRITE)
+    @QueueFrom(Source.CODE)
+    public ScheduleView renew(@Encoded @PathParam("name") String name, @QueryParam("instance") String instance, byte[] body) {
+        return declare(new Declaration(ScheduleDefinition.parse(Names.ofSegment(name), body), null, instanceOf(instance), false));
+    }
+
+    private ScheduleView declare(Declaration declaration) {
+        DeclarationService.Declared declared = transactions.retry(() -> declarations.declare(caller.get(), caller.rights(), declaration));
+        declared.warnings().forEach(Warnings::add);
+        return declared.schedule().view();
+    }
+
+    private static UUID instanceOf(String parameter) {
+        try {
+            return UUID.fromString(String.valueOf(parameter));
+        } catch (IllegalArgumentException e) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, "instance must be a UUID");
+        }
     }
 
     /** Not audited: each instance of an application calls it periodically. */

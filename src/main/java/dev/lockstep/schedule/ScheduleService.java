@@ -25,12 +25,10 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
 /** Changes schedules, and pushes the messages of their runs in the transaction that plans the next ones. */
 @Stateless
@@ -97,7 +95,7 @@ public class ScheduleService {
     }
 
     /** @param deployment whose code declares it, or null */
-    private Schedule save(Caller caller, CallRights rights, ScheduleDefinition definition, String deployment, boolean mayReplace) {
+    public Schedule save(Caller caller, CallRights rights, ScheduleDefinition definition, String deployment, boolean mayReplace) {
         Instant now = schedules.now();
         Schedule schedule = lock(caller, rights, definition.name()).orElse(null);
         if (schedule != null && !mayReplace) {
@@ -140,41 +138,17 @@ public class ScheduleService {
         lock(caller, rights, name).orElseThrow(Schedule::notFound).lease(instance, duration, schedules.now());
     }
 
+    /** Whether the tenant may have another schedule. */
+    public boolean hasRoom(UUID tenant) {
+        return schedules.count(tenant) < settings.number(Setting.MAX_SCHEDULES);
+    }
+
     private void requireRoom(UUID tenant) {
         long most = settings.number(Setting.MAX_SCHEDULES);
-        if (schedules.count(tenant) >= most) {
+        if (!hasRoom(tenant)) {
             throw new Refusal(ErrorCode.LIMIT_EXCEEDED, "the tenant has the most schedules that it may have ("
                 + Setting.MAX_SCHEDULES.environmentVariable() + "=" + most + "); delete some");
         }
-    }
-
-    /**
-     * Leases the schedules that a deployment declares on a node, and creates those that are missing.
-     *
-     * @param replaces whether existing ones get these definitions too
-     */
-    public void declare(String deployment, List<ScheduleDefinition> definitions, boolean replaces, UUID node, Duration lease) {
-        Instant now = schedules.now();
-        for (ScheduleDefinition definition : definitions.stream().sorted(Comparator.comparing(ScheduleDefinition::name)).toList()) {
-            schedules.lock(Caller.ANONYMOUS.tenant(), definition.name()).filter(stored -> !replaces)
-                .orElseGet(() -> save(Caller.ANONYMOUS, CallRights.UNRESTRICTED, definition, deployment, true)).lease(node, lease, now);
-        }
-    }
-
-    /** Deletes the schedules of a deployment's other versions, unless other nodes lease them. Returns whether any such are left. */
-    public boolean deleteFormer(String deployment, List<ScheduleDefinition> current, UUID node) {
-        Set<String> names = current.stream().map(ScheduleDefinition::name).collect(Collectors.toSet());
-        List<Schedule> former = schedules.declaredBy(deployment).stream().filter(schedule -> !names.contains(schedule.name())).toList();
-        Instant now = schedules.now();
-        former.forEach(schedule -> schedule.lease(node, Duration.ZERO, now));
-        former.stream().filter(schedule -> !schedule.isLeased(now)).forEach(schedules::remove);
-        return former.stream().anyMatch(schedule -> schedule.isLeased(now));
-    }
-
-    /** Ends a node's leases on the schedules of a deployment. The schedules go on running. */
-    public void release(String deployment, UUID node) {
-        Instant now = schedules.now();
-        schedules.declaredBy(deployment).forEach(schedule -> schedule.lease(node, Duration.ZERO, now));
     }
 
     /** Stops the runs of a schedule, or starts them again. @throws Refusal not_found */

@@ -20,7 +20,7 @@ import org.springframework.core.env.Environment;
 final class Declarations implements AutoCloseable {
     private static final Log LOG = LogFactory.getLog(Declarations.class);
     private static final Duration PAUSE = Duration.ofSeconds(2);
-    private static final Duration RENEWAL = Duration.ofSeconds(30);
+    private static final Duration RENEWAL = Duration.ofSeconds(15);
 
     private final LockstepClient client;
     private final ApplicationBeans beans;

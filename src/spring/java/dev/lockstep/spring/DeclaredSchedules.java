@@ -11,7 +11,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +28,8 @@ import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 /**
- * The schedules of the beans with {@link Scheduled}. Two headers of their messages say who has declared them, and a lease keeps other
- * versions of the application from deleting them while this instance runs.
+ * The schedules of the beans with {@link Scheduled}. Two headers of their messages say who has declared them. The server decides whose
+ * definition counts, and a lease keeps other versions of the application from deleting a schedule while this instance runs.
  */
 @NullMarked
 final class DeclaredSchedules {
@@ -37,14 +37,17 @@ final class DeclaredSchedules {
     private static final String APPLICATION = "lockstep.application";
     private static final String DECLARATION = "lockstep.declaration";
     private static final Duration LEASE = Duration.ofMinutes(5);
+    /** How a server before 1.5.0, or a gateway in front of a newer one, answers a route that it does not know. */
+    private static final Set<Integer> UNKNOWN_ROUTE = Set.of(403, 404, 405);
 
     private final LockstepClient client;
     private final ApplicationBeans beans;
     private final AttributeResolver attributes;
     private final Environment environment;
     private final Map<String, Schedule> schedules = new LinkedHashMap<>();
-    private final Set<String> disabled = new HashSet<>();
-    private final Set<String> leased = new HashSet<>();
+    private final Map<String, Class<?>> disabled = new HashMap<>();
+    /** For each declared name, the name on the server. */
+    private final Map<String, String> leased = new HashMap<>();
     private final UUID instance = UUID.randomUUID();
     private boolean mayHaveFormer = true;
 
@@ -68,7 +71,7 @@ final class DeclaredSchedules {
             String given = text(type, "name", declared.name());
             String name = given.isEmpty() ? type.getName() : given;
             if (text(type, "cron", declared.cron()).equals(ScheduledTaskRegistrar.CRON_DISABLED)) {
-                disabled.add(name);
+                disabled.put(name, type);
                 return;
             }
             Collection<LockstepListener> listeners = ApplicationBeans.listenersOf(type).values();
@@ -114,12 +117,23 @@ final class DeclaredSchedules {
     synchronized void declare() {
         schedules.forEach((name, schedule) -> {
             try {
-                client.schedule(name, schedule.when(), schedule.message());
+                declare(name, schedule);
             } catch (CallFailedException e) {
                 throw refusal(schedule.type(), e);
             }
-            renew(name, schedule);
         });
+    }
+
+    private void declare(String name, Schedule schedule) {
+        try {
+            leased.put(name, client.declareSchedule(name, schedule.when(), schedule.message(), instance).name());
+        } catch (CallFailedException e) {
+            if (!UNKNOWN_ROUTE.contains(e.status())) {
+                throw e;
+            }
+            client.schedule(name, schedule.when(), schedule.message());
+            renewOnOlderServer(name, schedule);
+        }
     }
 
     /** Renews the leases, and deletes the schedules of other versions. Returns false when there will be nothing more to do. */
@@ -129,15 +143,29 @@ final class DeclaredSchedules {
         return mayHaveFormer || !schedules.isEmpty();
     }
 
-    /** Recreates a missing schedule: an instance with a starter before 1.2.0 deletes it in spite of the lease. */
     private void renew(String name, Schedule schedule) {
         try {
-            if (!client.leaseSchedule(name, instance, LEASE)) {
+            leased.put(name, client.renewSchedule(name, schedule.when(), schedule.message(), instance).name());
+        } catch (RuntimeException e) {
+            if (e instanceof CallFailedException failed && UNKNOWN_ROUTE.contains(failed.status())) {
+                renewOnOlderServer(name, schedule);
+            } else {
+                // the server is down, which the health indicator reports
+                LOG.debug("The schedule " + name + " cannot be renewed", e);
+            }
+        }
+    }
+
+    /** Recreates a missing schedule: an instance with a starter before 1.2.0 deletes it in spite of the lease. */
+    private void renewOnOlderServer(String name, Schedule schedule) {
+        String stored = leased.getOrDefault(name, name);
+        try {
+            if (!client.leaseSchedule(stored, instance, LEASE) && stored.equals(name)) {
                 client.schedule(name, schedule.when(), schedule.message());
                 client.leaseSchedule(name, instance, LEASE);
                 LOG.warn("The schedule " + name + " was deleted, and is created again because this instance declares it");
             }
-            leased.add(name);
+            leased.put(name, stored);
         } catch (RuntimeException e) {
             // the server is down, which the health indicator reports, or too old for leases
             LOG.debug("The schedule " + name + " cannot be leased", e);
@@ -146,7 +174,7 @@ final class DeclaredSchedules {
 
     synchronized void release() {
         try {
-            leased.forEach(name -> client.leaseSchedule(name, instance, Duration.ZERO));
+            leased.values().forEach(name -> client.leaseSchedule(name, instance, Duration.ZERO));
         } catch (RuntimeException e) {
             LOG.debug("The leases of schedules are left to expire", e);
         }
@@ -161,7 +189,8 @@ final class DeclaredSchedules {
             boolean isDone = true;
             for (ScheduleState stored : application().isEmpty() ? List.<ScheduleState>of() : client.schedules()) {
                 if (isFormer(stored)) {
-                    boolean isDeleted = client.deleteScheduleUnlessLeased(stored.name());
+                    // the instances that run a disabled schedule would create it again without its pause
+                    boolean isDeleted = !(stored.paused() && isDisabled(stored)) && client.deleteScheduleUnlessLeased(stored.name());
                     isDone &= isDeleted;
                     if (isDeleted) {
                         LOG.info("The schedule " + stored.name() + " is deleted, because no instance declares it any more");
@@ -184,7 +213,13 @@ final class DeclaredSchedules {
     private boolean isFormer(ScheduleState stored) {
         Map<String, String> headers = stored.message().headers();
         return application().orElseThrow().equals(headers.get(APPLICATION)) && !schedules.containsKey(stored.name())
-            && (disabled.contains(stored.name()) || !isInTheCode(headers.getOrDefault(DECLARATION, "")));
+            && !leased.containsValue(stored.name()) && (isDisabled(stored) || !isInTheCode(headers.getOrDefault(DECLARATION, "")));
+    }
+
+    /** If another application had its name, the server has added an {@code @} and the name of this one. */
+    private boolean isDisabled(ScheduleState stored) {
+        return disabled.containsKey(stored.name()) || disabled.entrySet().stream().anyMatch(one ->
+            stored.name().startsWith(one.getKey() + "@") && declaration(one.getValue()).equals(stored.message().headers().get(DECLARATION)));
     }
 
     private boolean isInTheCode(String declaration) {

@@ -122,9 +122,29 @@ class SpringSchedulesIT extends OnSharedServer {
         }
     }
 
-    /** Does now what an instance does every 30 seconds. */
-    private List<String> schedulesAfterRenewal(ConfigurableApplicationContext instance) {
+    @SpringTest
+    void aPauseSurvivesAnInstanceThatDisablesTheSchedule() {
+        application.start(Reports.class).close();
+        client.pauseSchedule(name + "-report", true);
+        try (ConfigurableApplicationContext disabled = overriding("cron", "-").start(Reports.class)) {
+            assertEquals(List.of(name + "-report"), schedulesAfterRenewal(disabled));
+            overriding("cron", "").start(Reports.class).close();
+            assertTrue(Broker.ofTestServer().http().get("/api/v1/schedules/" + name + "-report").json().get("paused").asBoolean());
+
+            client.pauseSchedule(name + "-report", false);
+            assertEquals(List.of(), schedulesAfterRenewal(disabled));
+        } finally {
+            schedules().forEach(client::deleteSchedule);
+        }
+    }
+
+    /** Does now what an instance does periodically. */
+    static void renew(ConfigurableApplicationContext instance) {
         ((DeclaredSchedules) ReflectionTestUtils.getField(instance.getBean(Declarations.class), "schedules")).maintain();
+    }
+
+    private List<String> schedulesAfterRenewal(ConfigurableApplicationContext instance) {
+        renew(instance);
         return schedules();
     }
 

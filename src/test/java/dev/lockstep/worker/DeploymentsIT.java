@@ -9,16 +9,19 @@ import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Management;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.worker.beside.BesideHandlers;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.stream.StreamSupport;
 import org.jboss.arquillian.container.test.api.Deployer;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.arquillian.test.api.ArquillianResource;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
@@ -65,6 +68,22 @@ class DeploymentsIT {
     static WebArchive punctual() {
         return BesideArchive.named("punctual.war").addClasses(BesideHandlers.class, PunctualHandler.class).addAsResource(
             new StringAsset("dev.lockstep.worker.PunctualHandler/Scheduled/everySeconds=1\n"), "META-INF/microprofile-config.properties");
+    }
+
+    @Deployment(name = "namesake", managed = false, testable = false)
+    static WebArchive namesake() {
+        return punctualWith("namesake.war", "QueueHandler/queue=punctual-too");
+    }
+
+    @Deployment(name = "canary", managed = false, testable = false)
+    static WebArchive canary() {
+        return punctualWith("canary.war", "Scheduled/everySeconds=7200");
+    }
+
+    private static WebArchive punctualWith(String name, String property) {
+        return ShrinkWrap.create(WebArchive.class, name).addClass(PunctualHandler.class)
+            .addAsWebInfResource(new File("docs/quickstart/src/main/webapp/WEB-INF/jboss-all.xml"))
+            .addAsResource(new StringAsset(PunctualHandler.class.getName() + "/" + property), "META-INF/microprofile-config.properties");
     }
 
     private List<String> rows() {
@@ -125,7 +144,8 @@ class DeploymentsIT {
         // a second schedule of the deployment, which a version on another node declares
         TestDatabase database = TestDatabase.ofTestServer();
         ScriptedMessages.await().until(() ->
-            database.number("select count(leases) from lockstep.schedule where name = ?", PunctualHandler.class.getName()) == 0);
+            database.number("select count(*) from lockstep.schedule, string_to_table(leases, ' ') lease"
+                + " where name = ? and split_part(lease, '=', 2)::timestamptz > now()", PunctualHandler.class.getName()) == 0);
         String leased = "/api/v1/schedules/" + partition;
         broker.http().put(leased, Map.of("cron", "0 0 1 1 *", "queue", partition, "payload", 1));
         broker.http().post(leased + "/lease", Map.of("instance", UUID.randomUUID(), "seconds", 600));
@@ -138,6 +158,27 @@ class DeploymentsIT {
             assertEquals(200, broker.http().delete(leased).status());
         } finally {
             deployer.undeploy("configured");
+        }
+    }
+
+    @Test
+    void keepsAScheduleBesideANamesakeAndAfterACanary() {
+        String first = PunctualHandler.class.getName() + " punctual ";
+        Callable<List<String>> stored = () -> database.texts("select concat_ws(' ', replace(name, '@' || declared_by, '@'), queue_name,"
+            + " every_seconds) from lockstep.schedule where starts_with(name, ?) order by name", PunctualHandler.class.getName());
+        String second = PunctualHandler.class.getName() + "@ punctual-too 86400";
+        deployer.deploy("punctual");
+        try {
+            ScriptedMessages.await().until(stored, List.of(first + 1)::equals);
+            deployer.deploy("namesake");
+            ScriptedMessages.await().until(stored, List.of(first + 1, second)::equals);
+            deployer.deploy("canary");
+            ScriptedMessages.await().until(stored, List.of(first + 7200, second)::equals);
+            deployer.undeploy("canary");
+            ScriptedMessages.await().until(stored, List.of(first + 1, second)::equals);
+        } finally {
+            List.of("canary", "namesake", "punctual").forEach(deployer::undeploy);
+            database.execute("delete from lockstep.schedule where starts_with(name, ?)", PunctualHandler.class.getName());
         }
     }
 

@@ -185,6 +185,11 @@ interface RightsOnQueues {
         assertEquals(200, as(tenant, "read-write:theirs").send("PUT", "/api/v1/schedules/s", schedule("theirs")).status());
         assertLacks("read-write on the queue of this schedule", owner.send("PUT", "/api/v1/schedules/s", schedule("mine")));
         assertLacks("read-write on the queue mine", as(tenant, "read-write:theirs").send("PUT", "/api/v1/schedules/s", schedule("mine")));
+        for (String method : List.of("PUT", "POST")) {
+            String declaration = "/api/v1/schedules/s/declaration?instance=7c9e6679-7425-40de-944b-e07fc1f90ae7";
+            assertLacks("read-write on the queue of this schedule", owner.send(method, declaration, schedule("mine")));
+            assertLacks("read-write on the queue mine", as(tenant, "read-write:theirs").send(method, declaration, schedule("mine")));
+        }
         assertEquals(200, as(tenant, "read-write:theirs", "read-write:mine").send("PUT", "/api/v1/schedules/s", schedule("mine")).status());
 
         List<Object> waiting = List.of(timer("target", "theirs"));

@@ -1,0 +1,143 @@
+package dev.lockstep.schedule;
+
+import dev.lockstep.platform.Names;
+import dev.lockstep.platform.security.CallRights;
+import dev.lockstep.platform.security.Caller;
+import dev.lockstep.platform.security.Right;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Keeps the schedules that the code of applications declares, in the server and outside it. A start saves its definition. A renewal saves
+ * it only if the schedule is missing, or if all instances that had the stored one have gone.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.REQUIRED)
+@NullMarked
+public class DeclarationService {
+    /** An instance declares its schedules this often. */
+    static final Duration RENEWAL = Duration.ofSeconds(15);
+    /** After this silence, other instances may replace its definition. With one renewal of theirs, it is less than a minute. */
+    private static final Duration PRESENCE = Duration.ofSeconds(40);
+    /** After this silence, other versions may delete its schedule. */
+    private static final Duration LEASE = Duration.ofMinutes(5);
+
+    /** @param schedule its name may differ from the declared one */
+    public record Declared(Schedule schedule, List<String> warnings) {
+    }
+
+    @Inject
+    private ScheduleRepository schedules;
+    @Inject
+    private ScheduleService service;
+
+    /** Leases a schedule for an instance, and saves its definition if that is due. */
+    public Declared declare(Caller caller, CallRights rights, Declaration declaration) {
+        ScheduleDefinition definition = declaration.definition();
+        rights.require(Right.OPERATE, definition.message().queue());
+        Instant now = schedules.now();
+        String name = chooseName(caller.tenant(), rights, declaration, now);
+        Optional<Schedule> stored = schedules.lock(caller.tenant(), name);
+        stored.ifPresent(found -> rights.requireStored(Right.OPERATE, found.queueName(), "schedule"));
+
+        boolean hasOtherName = !name.equals(definition.name());
+        List<String> warnings = new ArrayList<>();
+        if (hasOtherName && (declaration.isStart() || stored.isEmpty())) {
+            warnings.add(otherNameWarning(definition.name(), name));
+        } else if (!declaration.isStart() && stored.isEmpty()) {
+            warnings.add("The schedule " + name + " was deleted, and is created again because a running instance declares it");
+        }
+        Schedule schedule = stored.filter(found -> !replaces(declaration, found, now)).orElseGet(() -> save(caller, rights, declaration, name));
+        if (hasOtherName) {
+            schedule.declareAs(definition.name());
+        }
+        schedule.lease(declaration.instance(), LEASE, now);
+        if (schedule.has(definition)) {
+            schedule.noteDeclarer(declaration.instance(), PRESENCE, now);
+        }
+        return new Declared(schedule, warnings);
+    }
+
+    private static boolean replaces(Declaration declaration, Schedule stored, Instant now) {
+        if (declaration.isStart()) {
+            return true;
+        }
+        if (declaration.isAnotherJobThan(stored)) {
+            return !stored.isLeasedBeside(declaration.instance(), now);
+        }
+        // after an outage, the instances that have the stored definition get one round to come back
+        boolean isBackFromOutage = !stored.isLeasedBy(declaration.instance(), now.plus(LEASE).minus(PRESENCE));
+        return !stored.has(declaration.definition()) && stored.hasLostItsDeclarers(now) && !isBackFromOutage;
+    }
+
+    private Schedule save(Caller caller, CallRights rights, Declaration declaration, String name) {
+        ScheduleDefinition named = declaration.definition().named(name);
+        String deployment = declaration.deployment();
+        return deployment == null ? service.put(caller, rights, named, true) : service.save(caller, rights, named, deployment, true);
+    }
+
+    /** The declared name, unless another application has a job of that name. A second name stays once it is given. */
+    private String chooseName(UUID tenant, CallRights rights, Declaration declaration, Instant now) {
+        String declared = declaration.definition().name();
+        Optional<Schedule> first = schedules.lock(tenant, declared);
+        List<Schedule> others = schedules.declaredAs(tenant, declared);
+        Optional<Schedule> own = others.stream().filter(declaration::hasApplicationOf).findFirst()
+            .or(() -> others.stream().filter(declaration::hasQueueOf).findFirst());
+        if (own.isPresent() && first.filter(declaration::hasApplicationOf).filter(declaration::hasQueueOf).isPresent()) {
+            // an older version of the application knows only the declared name, and the job must not run twice
+            rights.requireStored(Right.OPERATE, own.get().queueName(), "schedule");
+            first.get().pause(first.get().isPaused() || own.get().isPaused(), now);
+            schedules.remove(own.get());
+            return declared;
+        }
+        if (own.isPresent()) {
+            return own.get().name();
+        }
+        if (first.filter(declaration::isAnotherJobThan).filter(stored -> stored.isLeasedBeside(declaration.instance(), now)).isPresent()
+                && service.hasRoom(tenant)) {
+            first.get().lease(declaration.instance(), Duration.ZERO, now);
+            return freeName(tenant, declared + "@" + declaration.application().orElseThrow());
+        }
+        return declared;
+    }
+
+    private String freeName(UUID tenant, String wanted) {
+        boolean fits = wanted.getBytes(StandardCharsets.UTF_8).length <= Names.BUDGET_BYTES && schedules.find(tenant, wanted).isEmpty();
+        return fits ? wanted : UUID.randomUUID().toString();
+    }
+
+    private static String otherNameWarning(String declared, String name) {
+        return "The schedule " + declared + " is stored as " + name + ", because another application with another queue has declared that"
+            + " name too. Both run. If that application is gone, or was an earlier version of this one, remove its schedule with"
+            + " DELETE /api/v1/schedules/" + URLEncoder.encode(declared, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /** Deletes the schedules of a deployment's other versions, unless other nodes lease them. Returns whether any such are left. */
+    public boolean deleteFormer(String deployment, Collection<String> currentNames, UUID instance) {
+        List<Schedule> former =
+            schedules.declaredBy(deployment).stream().filter(schedule -> !currentNames.contains(schedule.declaredName())).toList();
+        Instant now = schedules.now();
+        former.forEach(schedule -> schedule.lease(instance, Duration.ZERO, now));
+        former.stream().filter(schedule -> !schedule.isLeased(now)).forEach(schedules::remove);
+        return former.stream().anyMatch(schedule -> schedule.isLeased(now));
+    }
+
+    /** Ends the leases of a deployment's instance. The schedules go on running. */
+    public void release(Collection<String> names, UUID instance) {
+        Instant now = schedules.now();
+        names.stream().sorted().forEach(name ->
+            schedules.lock(Caller.ANONYMOUS.tenant(), name).ifPresent(schedule -> schedule.lease(instance, Duration.ZERO, now)));
+    }
+}

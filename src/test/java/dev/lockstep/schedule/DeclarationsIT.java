@@ -1,0 +1,139 @@
+package dev.lockstep.schedule;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.Http;
+import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.TestDatabase;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Instances that crash, or start at the same time. Time passes by moving the stored leases back. */
+@ArquillianTest
+@RunAsClient
+class DeclarationsIT {
+    private final Http http = Http.ofTestServer();
+    private final TestDatabase database = TestDatabase.ofTestServer();
+    private final String name = Broker.unique("declared");
+
+    private final class Instance {
+        private final String path = "/api/v1/schedules/" + name + "/declaration?instance=" + UUID.randomUUID();
+        private final Map<String, Object> body;
+
+        Instance(String application, int seconds) {
+            body = Map.of("everySeconds", seconds, "from", "2999-01-01T00:00:00Z", "queue", name + application.charAt(0), "payload", 1,
+                "headers", Map.of("lockstep.application", application));
+        }
+
+        JsonNode start() {
+            return checked(http.put(path, body));
+        }
+
+        int renew() {
+            return checked(http.post(path, body)).get("everySeconds").asInt();
+        }
+    }
+
+    @Deployment
+    static WebArchive war() {
+        return LockstepArchive.with();
+    }
+
+    private static JsonNode checked(Http.Response response) {
+        assertEquals(200, response.status(), response.text());
+        return response.json();
+    }
+
+    private void pass(int seconds) {
+        for (String column : List.of("leases", "declarers")) {
+            String text = database.text("select " + column + " from lockstep.schedule where name = ?", name);
+            database.execute("update lockstep.schedule set " + column + " = ? where name = ?", Pattern.compile("(?<==)\\S+").matcher(text)
+                .replaceAll(expiry -> Instant.parse(expiry.group()).minusSeconds(seconds).toString()), name);
+        }
+    }
+
+    @AfterEach
+    void delete() {
+        database.execute("delete from lockstep.schedule where starts_with(queue_name, ?)", name);
+    }
+
+    @Test
+    void theScheduleOfACrashedCanaryIsReplacedWithinThreeRenewals() {
+        Instance stable = new Instance("shop", 1);
+        stable.start();
+        new Instance("shop", 2).start();
+        pass(15);
+        assertEquals(2, stable.renew());
+        pass(15);
+        stable.renew();
+        pass(15);
+        assertEquals(1, stable.renew());
+    }
+
+    @Test
+    void anOutageDoesNotBringAnOlderVersionBack() {
+        Instance older = new Instance("shop", 1);
+        Instance newer = new Instance("shop", 2);
+        older.start();
+        newer.start();
+        pass(120);
+        assertEquals(List.of(2, 2, 2), List.of(older.renew(), newer.renew(), older.renew()));
+    }
+
+    @Test
+    void applicationsThatStartAtOnceGetOneScheduleEach() {
+        List<CompletableFuture<JsonNode>> starts = IntStream.range(0, 6).mapToObj(number -> new Instance(number % 2 == 0 ? "a" : "b", 1))
+            .map(instance -> CompletableFuture.supplyAsync(instance::start, work -> new Thread(work).start())).toList();
+
+        assertEquals(2, starts.stream().map(start -> start.join().get("name").asText()).distinct().count());
+        assertEquals(List.of(name + "a", name + "b"),
+            database.texts("select queue_name from lockstep.schedule where starts_with(name, ?) order by 1", name));
+    }
+
+    @Test
+    void aSecondNameFitsAndOverwritesNothing() {
+        new Instance("shop", 1).start();
+        checked(http.put("/api/v1/schedules/" + name + "@billing", Map.of("cron", "@yearly", "queue", name + "-own", "payload", 1)));
+
+        for (String application : List.of("billing", "x".repeat(500))) {
+            String given = new Instance(application, 1).start().get("name").asText();
+            assertNotEquals(name, given);
+            assertEquals(given, new Instance(application, 2).start().get("name").asText());
+        }
+        assertEquals(name + "-own", http.get("/api/v1/schedules/" + name + "@billing").json().get("queue").asText());
+    }
+
+    @Test
+    void theJobDoesNotRunTwiceAfterAnOlderVersionHasTakenTheFirstName() {
+        new Instance("shop", 1).start();
+        Instance billing = new Instance("billing", 2);
+        checked(http.post("/api/v1/schedules/" + billing.start().get("name").asText() + "/pause", null));
+        checked(http.put("/api/v1/schedules/" + name, billing.body));
+
+        billing.renew();
+        assertEquals(List.of(name + " t"),
+            database.texts("select concat_ws(' ', name, paused) from lockstep.schedule where queue_name = ?", name + "b"));
+    }
+
+    @Test
+    void aDeclarationNeedsItsInstance() {
+        Map<String, Object> body = new Instance("shop", 1).body;
+        assertEquals(400, http.put("/api/v1/schedules/" + name + "/declaration", body).status());
+        assertEquals(400, http.post("/api/v1/schedules/" + name + "/declaration?instance=one", body).status());
+        assertEquals(404, http.get("/api/v1/schedules/" + name).status());
+    }
+}
