@@ -23,6 +23,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TestedLockstepIT extends OnTestedServer {
     private final TestDatabase database = TestDatabase.ofTestServer();
 
+    @Test
+    void showsPayloadsBeyondWhatAListHolds() {
+        TestQueue queue = new TestQueue();
+        List<String> large = IntStream.range(0, 7).mapToObj(digit -> Integer.toString(digit).repeat(900_000)).toList();
+        large.forEach(payload -> queue.push(payload, "transactionId", "a/b " + payload.charAt(0)));
+
+        assertTrue(large.equals(tested.pushed(queue.name()).stream().map(message -> message.payload().asText()).toList()));
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aPushInTheIntakeIsNotSettled(boolean ordered) throws SQLException {

@@ -120,20 +120,31 @@ public final class TestedLockstep {
     }
 
     /**
-     * Returns the last {@value #PAGE} messages of a queue in the order in which they were pushed, read or not; none if the queue does not
-     * exist.
+     * Returns the last {@value #PAGE} messages of a queue, read or not; none if the queue does not exist. The messages of each partition are
+     * in the order of their offsets. Those of different partitions need not be in the order in which they were pushed.
      */
     public List<Pushed> pushed(String queue) {
         awaitIntake(queue);
         List<Pushed> messages = new ArrayList<>();
         for (JsonNode message : get("/api/v1/messages?from=" + Instant.EPOCH + "&limit=" + PAGE + "&queue=" + encoded(queue)).get("messages")) {
             messages.add(new Pushed(message.get("partition").textValue(), message.get("offset").longValue(),
-                message.get("transactionId").textValue(), message.get("producerSub").textValue(), message.get("payload"), headers(message),
+                message.get("transactionId").textValue(), message.get("producerSub").textValue(), payload(message), headers(message),
                 message.path("priority").asInt(USUAL_PRIORITY),
                 message.has("expiresAt") ? Instant.parse(message.get("expiresAt").textValue()) : null));
         }
         Collections.reverse(messages);
         return messages;
+    }
+
+    /** A list leaves out the payloads beyond its first 4 MiB. */
+    private JsonNode payload(JsonNode listed) {
+        if (listed.path("payloadAvailable").asBoolean(true)) {
+            return listed.get("payload");
+        }
+        JsonNode detail = get("/api/v1/messages/" + listed.get("partitionId").asText() + "/" + encoded(listed.get("transactionId").textValue())
+            + "?offset=" + listed.get("offset").longValue());
+        // retention may have deleted the message meanwhile
+        return (detail.has("payload") ? detail : listed).get("payload");
     }
 
     /**
