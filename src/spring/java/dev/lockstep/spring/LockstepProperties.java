@@ -23,9 +23,17 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 public record LockstepProperties(@DefaultValue("http://localhost:6632") List<URI> url, @Nullable String token,
                                  @DefaultValue("lockstep") String schema, @DefaultValue Listener listener,
                                  @DefaultValue("true") boolean enabled) {
-    /** The constructor that Spring Boot binds. */
-    @ConstructorBinding
+    /** Creates properties from all their values. */
     public LockstepProperties {
+    }
+
+    /** The constructor that Spring Boot binds. Its last parameter only makes those properties known: a released record cannot grow. */
+    @ConstructorBinding
+    @SuppressWarnings("UnusedVariable")
+    LockstepProperties(@DefaultValue("http://localhost:6632") List<URI> url, @Nullable String token,
+                       @DefaultValue("lockstep") String schema, @DefaultValue Listener listener, @DefaultValue("true") boolean enabled,
+                       @DefaultValue Recording recording) {
+        this(url, token, schema, listener, enabled);
     }
 
     /** Creates properties with {@code enabled} set to true. */
@@ -57,6 +65,10 @@ public record LockstepProperties(@DefaultValue("http://localhost:6632") List<URI
         public Listener(boolean autoStartup, int concurrency, int leaseSeconds, Duration retryDelay, Duration maxRetryDelay) {
             this(autoStartup, concurrency, leaseSeconds, retryDelay, maxRetryDelay, 1, true);
         }
+    }
+
+    /** {@link LockstepRecording} reads these itself, because a slice test binds no properties. */
+    record Recording(boolean strict) {
     }
 
     /** Omits the token. */

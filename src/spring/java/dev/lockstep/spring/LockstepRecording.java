@@ -8,6 +8,7 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Fallback;
+import org.springframework.core.env.Environment;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
@@ -20,8 +21,9 @@ public final class LockstepRecording {
     private static final Log LOG = LogFactory.getLog(LockstepRecording.class);
 
     @Bean
-    RecordedPushes lockstepRecordedPushes(ListableBeanFactory beans) {
-        return new RecordedPushes(payloads(beans), beans.getBeanNamesForType(PlatformTransactionManager.class).length > 0);
+    RecordedPushes lockstepRecordedPushes(ListableBeanFactory beans, Environment environment) {
+        return new RecordedPushes(payloads(beans), beans.getBeanNamesForType(PlatformTransactionManager.class).length > 0,
+            environment.getProperty("lockstep.recording.strict", Boolean.class, false));
     }
 
     @Bean

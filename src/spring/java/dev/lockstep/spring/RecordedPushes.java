@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -16,13 +18,20 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /**
  * Records the pushes and timers of the {@link LockstepTemplate} in tests with {@code lockstep.enabled=false} or {@link LockstepRecording}.
  * An entry appears immediately, and is removed if its transaction rolls back. The last {@value #MOST} entries are kept.
+ *
+ * <p>What the database would refuse with the server's default limits is recorded with a warning. With
+ * {@code lockstep.recording.strict=true}, it throws as in production instead.
  */
 @NullMarked
 public final class RecordedPushes {
     static final int MOST = 10_000;
 
+    private static final Log LOG = LogFactory.getLog(RecordedPushes.class);
+
     private final PayloadConverter payloads;
     private final boolean hasTransactions;
+    private final boolean isStrict;
+    private String lastWarning = "";
     private final Deque<Recorded> pushes = new ArrayDeque<>();
 
     private final class Recorded implements TransactionSynchronization {
@@ -42,9 +51,10 @@ public final class RecordedPushes {
         }
     }
 
-    RecordedPushes(PayloadConverter payloads, boolean hasTransactions) {
+    RecordedPushes(PayloadConverter payloads, boolean hasTransactions, boolean isStrict) {
         this.payloads = payloads;
         this.hasTransactions = hasTransactions;
+        this.isStrict = isStrict;
     }
 
     /** The pushes to a queue, in their order. */
@@ -88,19 +98,37 @@ public final class RecordedPushes {
     }
 
     synchronized void add(Push message) {
-        keep(new Recorded(message));
+        addAll(List.of(message));
     }
 
     synchronized void addAll(List<Push> messages) {
-        messages.subList(Math.max(0, messages.size() - MOST), messages.size()).forEach(this::add);
+        messages.forEach(message -> check(message.queue(), () -> PushLimits.check(message)));
+        messages.subList(Math.max(0, messages.size() - MOST), messages.size()).forEach(message -> keep(new Recorded(message)));
     }
 
     /** Returns false if there is no timer to cancel. */
     synchronized boolean add(Timer timer) {
+        check(timer.queue(), () -> PushLimits.check(timer));
         boolean isFound = timer instanceof Timer.Schedule
             || timers(timer.queue()).stream().anyMatch(set -> set.timerKey().equals(timer.timerKey()));
         keep(new Recorded(timer));
         return isFound;
+    }
+
+    private void check(String queue, Runnable limits) {
+        try {
+            limits.run();
+        } catch (RuntimeException e) {
+            if (isStrict) {
+                throw e;
+            }
+            String warning = ("The database would refuse this push or timer for the queue " + queue + ": " + e.getMessage()
+                + ". Set lockstep.recording.strict=true to make the test fail").replaceAll("[\\p{Cntrl}\\v]+", " ");
+            if (!warning.equals(lastWarning)) {
+                LOG.warn(warning);
+            }
+            lastWarning = warning;
+        }
     }
 
     private void keep(Recorded recorded) {
