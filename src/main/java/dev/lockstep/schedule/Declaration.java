@@ -1,6 +1,5 @@
 package dev.lockstep.schedule;
 
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -14,15 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public record Declaration(ScheduleDefinition definition, @Nullable String deployment, UUID instance, boolean isStart) {
-    private static final String APPLICATION_HEADER = "lockstep.application";
-
     Optional<String> application() {
-        return applicationOf(definition.message().headers(), deployment);
-    }
-
-    /** An application outside the server gives its name in a header of the schedule's messages. */
-    static Optional<String> applicationOf(Map<String, ?> headers, @Nullable String deployment) {
-        return Optional.ofNullable(headers.get(APPLICATION_HEADER)).map(Object::toString).or(() -> Optional.ofNullable(deployment));
+        return Schedule.applicationOf(definition.message().headers(), deployment);
     }
 
     boolean hasApplicationOf(Schedule stored) {

@@ -14,6 +14,7 @@ import java.io.Serializable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 @IdClass(Schedule.Key.class)
 public class Schedule {
     private static final int SHOWN_RUNS = 10;
+    private static final String APPLICATION_HEADER = "lockstep.application";
 
     @Id
     private UUID tenant;
@@ -150,7 +152,12 @@ public class Schedule {
     }
 
     Optional<String> application() {
-        return Declaration.applicationOf(MessageHeaders.ofText(headers), declaredBy);
+        return applicationOf(MessageHeaders.ofText(headers), declaredBy);
+    }
+
+    /** An application outside the server gives its name in a header of the schedule's messages. */
+    static Optional<String> applicationOf(Map<String, ?> headers, String deployment) {
+        return Optional.ofNullable(headers.get(APPLICATION_HEADER)).map(Object::toString).or(() -> Optional.ofNullable(deployment));
     }
 
     boolean isPaused() {
