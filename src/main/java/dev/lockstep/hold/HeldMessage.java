@@ -103,6 +103,14 @@ public sealed interface HeldMessage {
             this.delivery = delivery;
         }
 
+        public PopRequest request() {
+            return request;
+        }
+
+        public Delivery delivery() {
+            return delivery;
+        }
+
         public List<HeldMessage> messages() {
             return delivery.messages().stream().<HeldMessage>map(message -> new Leased(Taken.of(delivery, message), null, this)).toList();
         }

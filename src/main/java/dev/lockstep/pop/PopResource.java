@@ -241,7 +241,11 @@ public class PopResource {
             return;
         }
         PopRequest waitingRequest = target.isPinned() ? request.waitingFrom(delivery.decision().nextCreatedAt()) : request;
-        park(WaitingPop.ofClient(by, target, waitingRequest, answer), response, connection, () -> answer.accept(delivery));
+        Consumer<RuntimeException> fail = why -> {
+            connection.endWatch();
+            response.resume(why);
+        };
+        park(WaitingPop.ofClient(by, target, waitingRequest, answer, fail), response, connection, () -> answer.accept(delivery));
     }
 
     private void park(WaitingPop pop, AsyncResponse response, ClientConnection connection, Runnable atTimeout) {
@@ -265,7 +269,7 @@ public class PopResource {
                         Delivery delivery, PopMarks marks) {
         boolean sent = false;
         try {
-            boolean present = connection.endWatch();
+            boolean present = delivery.isEmpty() ? connection.endWatch() : connection.endWatchBeforeOk();
             Delivery received = present ? delivery : Delivery.nothing(request);
             received.link(links);
             links.describe(() -> MessagingCall.receiving(target.queue(), request.group(), received.messages().size()));

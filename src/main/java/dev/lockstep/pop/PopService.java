@@ -4,12 +4,12 @@ import dev.lockstep.claim.CandidateRepository;
 import dev.lockstep.claim.ClaimDecision;
 import dev.lockstep.claim.ClaimDecision.Candidates;
 import dev.lockstep.claim.Delivery;
+import dev.lockstep.claim.LostLeaseRepository;
+import dev.lockstep.claim.LostLeaseRepository.Standing;
 import dev.lockstep.claim.MessageSkipper;
 import dev.lockstep.claim.PopRepository;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
-import dev.lockstep.cursor.LeaseId;
-import dev.lockstep.cursor.LeaseRepository;
 import dev.lockstep.group.GrouplessRepository;
 import dev.lockstep.pause.Pauses;
 import dev.lockstep.platform.database.Pipeline;
@@ -80,7 +80,7 @@ public class PopService {
     @Inject
     private Pauses pauses;
     @Inject
-    private LeaseRepository leases;
+    private LostLeaseRepository lostLeases;
 
     /**
      * Claims for each call what it would claim alone. A single call takes this thread's {@link CallMemory}, which its caller must release.
@@ -204,12 +204,13 @@ public class PopService {
         return pops.claim(decisions, together).stream().map(delivery -> handedOut.getOrDefault(delivery.decision(), delivery)).toList();
     }
 
-    /** Releases a lease that may never have been committed. */
-    public void releaseIfLive(UUID tenant, PopRequest request, Delivery delivery) {
-        List<Long> partitionIds = delivery.claims().stream().map(claim -> claim.partitionId()).toList();
-        if (leases.isLive(tenant, new LeaseId(delivery.leaseToken(), partitionIds))) {
+    /** Releases a lease if it exists, and may be repeated. Returns false if its commit may still land. */
+    public boolean releaseIfLeased(PopRequest request, Delivery delivery) {
+        Standing standing = lostLeases.lock(request.group(), delivery);
+        if (standing == Standing.LEASED) {
             release(request, delivery);
         }
+        return standing != Standing.UNDECIDED;
     }
 
     /** Releases what a client did not receive. The attempt does not count. */

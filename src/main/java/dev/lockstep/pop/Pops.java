@@ -6,7 +6,9 @@ import dev.lockstep.claim.PopTarget;
 import dev.lockstep.platform.batch.BatchCommitter;
 import dev.lockstep.platform.batch.Lanes;
 import dev.lockstep.platform.connection.ClientConnection;
+import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.platform.maintenance.Switch;
 import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.platform.security.Caller;
@@ -35,6 +37,8 @@ import java.util.function.Supplier;
  */
 @ApplicationScoped
 public class Pops {
+    private static final FailureLog LOSSES =
+        new FailureLog(System.getLogger(Pops.class.getName()), "a pop with autoAck may have lost messages");
     /** When to look again at partitions after a failed attempt. */
     private static final Duration AFTER_FAILURE = Duration.ofMillis(200);
     /** A pop that finds nothing looks at more and more partitions at once, up to so many. */
@@ -185,15 +189,18 @@ public class Pops {
         }
     }
 
-    /** If the connection is lost during the commit, the lease may exist although no consumer knows of it. */
+    /** If the connection is lost during the commit, the claim may exist although no consumer knows of it. */
     private <T> T releasingOnFailure(PopCall call, Supplier<T> claim) {
         try {
             return claim.get();
         } catch (RuntimeException e) {
-            call.leased().ifPresent(delivery -> releases.runLater(() -> service.releaseIfLive(call.tenant(), call.request(), delivery),
-                delivery.claims().get(0).leaseSeconds()));
-            throw e;
+            call.leased().ifPresent(delivery -> releaseLater(call.request(), delivery));
+            throw call.hasSettled() && DatabaseFailure.of(e) == DatabaseFailure.OUTCOME_UNKNOWN ? new UncertainAckException(e) : e;
         }
+    }
+
+    private void releaseLater(PopRequest request, Delivery leased) {
+        releases.runLater(() -> service.releaseIfLeased(request, leased), leased.claims().get(0).leaseSeconds());
     }
 
     /** A pop of one partition needs no index to find it, only to wait for it. */
@@ -236,8 +243,15 @@ public class Pops {
             .sharing(index.shared(candidates)).under(index.limits(candidates)));
     }
 
-    /** Tells the readiness index what became of the partitions. @param delivery null if the step was not committed */
+    /**
+     * Tells the readiness index what became of the partitions.
+     *
+     * @param delivery null if the step has failed. It may have committed all the same, so what it has leased is released
+     */
     public void learn(StepPop pop, Delivery delivery) {
+        if (delivery == null) {
+            pop.call().leased().ifPresent(leased -> releaseLater(pop.request(), leased));
+        }
         if (pop.index() == null) {
             return;
         }
@@ -250,7 +264,7 @@ public class Pops {
 
     /** Returns what the client receives of the delivery. If the client has gone, that is nothing, and the messages are released. */
     public Delivery received(PopRequest request, Delivery delivery, ClientConnection connection) {
-        if (!delivery.isEmpty() && !connection.endWatch()) {
+        if (!delivery.isEmpty() && !connection.endWatchBeforeOk()) {
             release(request, delivery);
             return Delivery.nothing(request);
         }
@@ -258,11 +272,19 @@ public class Pops {
         return delivery;
     }
 
-    /** Releases what a client did not receive. */
-    void release(PopRequest request, Delivery delivery) {
-        transactions.retry(() -> {
-            service.release(request, delivery);
-            return null;
-        });
+    /** Releases what a client did not receive. Without a lease there is one attempt: a second could move the group back once more. */
+    public void release(PopRequest request, Delivery delivery) {
+        try {
+            transactions.retry(() -> {
+                service.release(request, delivery);
+                return null;
+            });
+        } catch (RuntimeException e) {
+            if (delivery.leaseToken() == null) {
+                LOSSES.add("its client has left, and their release failed", e);
+            } else {
+                releaseLater(request, delivery);
+            }
+        }
     }
 }

@@ -3,21 +3,24 @@ package dev.lockstep.pop;
 import dev.lockstep.platform.OwnThreads;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.error.FailureLog;
-import java.util.Queue;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Repeats the release of a lease until it succeeds. It outlasts an outage of any length, because the release of an expired lease still
  * undoes the delivery attempt. After other failures, it gives up once the lease has expired.
+ *
+ * <p>Releases in the background take turns. One that has to wait for another transaction goes to the end of the line.
  */
 @NullMarked
 @ApplicationScoped
@@ -26,22 +29,37 @@ public class ReleaseRetries {
         new FailureLog(System.getLogger(ReleaseRetries.class.getName()), "a lease was not released");
     private static final Duration PAUSE = Duration.ofMillis(250);
 
-    private record Release(Runnable action, long expiresAt, Runnable afterwards) {
-        /** Returns whether no further attempt is needed. */
-        boolean attempt() {
+    /** How long after the end of its lease a commit is still expected. The database ends an idle transaction after two minutes. */
+    private static final Duration LATEST_COMMIT = Duration.ofMinutes(10);
+
+    private enum Result { DONE, TOO_EARLY, FAILED }
+
+    private record Release(BooleanSupplier action, long expiresAt, Runnable afterwards) {
+        Result attempt() {
+            Result result = act();
+            if (result == Result.DONE) {
+                afterwards.run();
+            }
+            return result;
+        }
+
+        private Result act() {
             try {
-                action.run();
+                return action.getAsBoolean() || hasExpiredFor(LATEST_COMMIT) ? Result.DONE : Result.TOO_EARLY;
             } catch (RuntimeException | Error e) {
                 if (DatabaseFailure.of(e).isOutage()) {
-                    return false;
+                    return Result.FAILED;
                 }
-                if (System.nanoTime() - expiresAt < 0) {
-                    FAILURES.add("it will be tried again", e);
-                    return false;
+                if (hasExpiredFor(Duration.ZERO)) {
+                    return Result.DONE;
                 }
+                FAILURES.add("it will be tried again", e);
+                return Result.FAILED;
             }
-            afterwards.run();
-            return true;
+        }
+
+        private boolean hasExpiredFor(Duration time) {
+            return System.nanoTime() - expiresAt >= time.toNanos();
         }
     }
 
@@ -58,15 +76,33 @@ public class ReleaseRetries {
      * @param afterwards runs once the lease is released or has expired
      */
     public void run(Runnable action, long leaseSeconds, Runnable afterwards) {
-        Release release = new Release(action, expiry(leaseSeconds), afterwards);
-        if (!release.attempt()) {
+        Release release = new Release(() -> {
+            action.run();
+            return true;
+        }, expiry(leaseSeconds), afterwards);
+        if (release.attempt() != Result.DONE) {
             add(release);
         }
     }
 
-    /** Releases a lease in the background. */
-    void runLater(Runnable action, long leaseSeconds) {
-        add(new Release(action, expiry(leaseSeconds), () -> { }));
+    /**
+     * Releases a lease in the background.
+     *
+     * @param action returns false, or gives up a lock, as long as it has to wait for another transaction
+     */
+    void runLater(BooleanSupplier action, long leaseSeconds) {
+        add(new Release(() -> falseIfLocked(action), expiry(leaseSeconds), () -> { }));
+    }
+
+    private static boolean falseIfLocked(BooleanSupplier action) {
+        try {
+            return action.getAsBoolean();
+        } catch (RuntimeException e) {
+            if (DatabaseFailure.isLockTimeout(e)) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     private static long expiry(long leaseSeconds) {
@@ -83,19 +119,28 @@ public class ReleaseRetries {
         }
     }
 
+    /** Pauses after each failure, and once in each round of those that are too early. */
     private void drain() {
+        int tooEarly = 0;
         for (Release release = next(); release != null; release = next()) {
-            boolean isDone;
+            Result result;
             try {
-                isDone = release.attempt();
+                result = release.attempt();
             } catch (OutOfMemoryError whileLogging) {
-                isDone = false;
+                result = Result.FAILED;
             }
-            if (!isDone) {
+            if (result != Result.DONE) {
                 add(release);
-                LockSupport.parkNanos(PAUSE.toNanos());
+                if (result == Result.FAILED || ++tooEarly >= size()) {
+                    tooEarly = 0;
+                    LockSupport.parkNanos(PAUSE.toNanos());
+                }
             }
         }
+    }
+
+    private synchronized int size() {
+        return pending.size();
     }
 
     private synchronized @Nullable Release next() {

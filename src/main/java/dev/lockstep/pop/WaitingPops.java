@@ -241,6 +241,9 @@ public class WaitingPops implements PeriodicJob {
         Delivery delivery;
         try {
             delivery = lockWaits.withoutQueueing(() -> pops.attempt(pop.caller(), pop.target(), pop.request()));
+        } catch (UncertainAckException e) {
+            pop.fail(e);
+            return false;
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "a waiting pop could not be served; it goes on waiting", e);
             enqueue(index(pop), pop);

@@ -1,11 +1,15 @@
 package dev.lockstep.pull;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonRawValue;
+import dev.lockstep.claim.Delivery;
 import dev.lockstep.claim.PoppedMessage;
 import dev.lockstep.cursor.LeaseId;
 import dev.lockstep.cursor.LeaseRepository;
+import dev.lockstep.hold.HeldMessage.LeasedBatch;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.message.PartitionRights;
+import dev.lockstep.platform.connection.ClientConnection;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
@@ -16,10 +20,13 @@ import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CallRights;
 import dev.lockstep.platform.security.CurrentCaller;
+import dev.lockstep.platform.security.CurrentRequest;
 import dev.lockstep.platform.security.QueueFrom;
 import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.platform.security.Right;
+import dev.lockstep.pop.Pops;
+import dev.lockstep.pop.UndeliverablePops;
 import dev.lockstep.pull.LifetimeRepository.Owned;
 import dev.lockstep.queues.Head;
 import dev.lockstep.queues.Peek;
@@ -47,6 +54,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
 @RequiredLevel(AccessLevel.READ_WRITE)
+@UndeliverablePops.Released
 public class PullResource {
     private static final String NO_QUEUE = "queue is required";
 
@@ -55,6 +63,9 @@ public class PullResource {
 
     @Inject
     private Pulls pulls;
+
+    @Inject
+    private Pops pops;
 
     @Inject
     private RequestReader requests;
@@ -106,7 +117,7 @@ public class PullResource {
     public record Peeked(List<PeekedMessage> messages) {
     }
 
-    public record Taken(List<PoppedMessage> messages) {
+    public record Taken(List<PoppedMessage> messages, @JsonIgnore Runnable release) implements UndeliverablePops.WithMessages {
     }
 
     @POST
@@ -181,8 +192,13 @@ public class PullResource {
     public Taken take(byte[] body) {
         TakeBody request = requests.readKnown(body, TakeBody.class);
         caller.rights().require(Right.CONSUME, request.queue());
-        return new Taken(pulls.take(caller.get(), request.queue(), partition(request.partition()), request.offsets(),
-            request.leaseSeconds()).map(lease -> lease.messages().get(0).message()).stream().toList());
+        return pulls.take(caller.get(), request.queue(), partition(request.partition()), request.offsets(), request.leaseSeconds())
+            .map(this::deliver).orElseGet(() -> new Taken(List.of(), () -> { }));
+    }
+
+    private Taken deliver(LeasedBatch lease) {
+        Delivery received = pops.received(lease.request(), lease.delivery(), ClientConnection.of(CurrentRequest.http()));
+        return new Taken(received.messages(), received.isEmpty() ? () -> { } : () -> pops.release(lease.request(), received));
     }
 
     private static PeekedMessage view(Peek.Found found) {

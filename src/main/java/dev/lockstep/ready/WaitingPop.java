@@ -18,31 +18,35 @@ public final class WaitingPop {
     private final PopTarget target;
     private final PopRequest request;
     private final Consumer<Delivery> answer;
+    private final Consumer<RuntimeException> failure;
     private final Kind kind;
     private volatile boolean ended;
     private volatile CompletableFuture<Boolean> latestClaim = CompletableFuture.completedFuture(true);
 
-    private WaitingPop(Caller caller, PopTarget target, PopRequest request, Consumer<Delivery> answer, Kind kind) {
+    private WaitingPop(Caller caller, PopTarget target, PopRequest request, Consumer<Delivery> answer,
+                       Consumer<RuntimeException> failure, Kind kind) {
         this.caller = caller;
         this.target = target;
         this.request = request;
         this.answer = answer;
+        this.failure = failure;
         this.kind = kind;
     }
 
-    /** @param answer gets the delivery, once */
-    public static WaitingPop ofClient(Caller caller, PopTarget target, PopRequest request, Consumer<Delivery> answer) {
-        return new WaitingPop(caller, target, request, answer, Kind.POP);
+    /** Either {@code answer} gets the delivery, or {@code failure} the reason why the pop cannot go on waiting. */
+    public static WaitingPop ofClient(Caller caller, PopTarget target, PopRequest request, Consumer<Delivery> answer,
+                                      Consumer<RuntimeException> failure) {
+        return new WaitingPop(caller, target, request, answer, failure, Kind.POP);
     }
 
     /** @param whenReady starts a thread that claims for itself */
     public static WaitingPop ofWorker(Caller caller, PopTarget target, PopRequest request, Runnable whenReady) {
-        return new WaitingPop(caller, target, request, nothing -> whenReady.run(), Kind.WORKER);
+        return new WaitingPop(caller, target, request, nothing -> whenReady.run(), why -> whenReady.run(), Kind.WORKER);
     }
 
     /** A client that only wants to know when to pop. */
     public static WaitingPop ofWatcher(Caller caller, PopTarget target, PopRequest request, Runnable whenReady) {
-        return new WaitingPop(caller, target, request, nothing -> whenReady.run(), Kind.WATCHER);
+        return new WaitingPop(caller, target, request, nothing -> whenReady.run(), why -> whenReady.run(), Kind.WATCHER);
     }
 
     public Caller caller() {
@@ -94,6 +98,11 @@ public final class WaitingPop {
     public void answer(Delivery delivery) {
         ended = true;
         answer.accept(delivery);
+    }
+
+    public void fail(RuntimeException why) {
+        ended = true;
+        failure.accept(why);
     }
 
     public void answerNothing() {

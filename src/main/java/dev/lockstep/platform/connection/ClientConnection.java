@@ -19,6 +19,11 @@ public interface ClientConnection {
     /** Call this right before responding. Returns false if the client has closed the connection and will not read the response. */
     boolean endWatch();
 
+    /** The same if the status of the response will be 200. Only then can a client of HTTP/1.0 be told from one that has gone. */
+    default boolean endWatchBeforeOk() {
+        return endWatch();
+    }
+
     /** Why the server did not receive the body that the request announced; null if it did. */
     ErrorCode bodyRefusal();
 

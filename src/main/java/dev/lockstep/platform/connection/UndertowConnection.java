@@ -19,11 +19,14 @@ import org.xnio.conduits.StreamSinkConduit;
  *
  * <p>The end of the stream has two meanings: the client has closed the connection, or only its sending side and still reads. To tell them
  * apart, the server sends an interim response (100 Continue), which HTTP/1.1 clients skip, in two parts: a client that has closed the
- * connection rejects the first part, so writing the second one fails. HTTP/1.0 has no interim responses; there the client counts as gone.
+ * connection rejects the first part, so writing the second one fails. HTTP/1.0 has no interim responses. There the probe is the beginning
+ * of the final response if its status is known, and otherwise the client counts as gone.
  */
 final class UndertowConnection implements ClientConnection, ChannelListener<ConduitStreamSourceChannel> {
-    private static final byte[] PROBE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
-    private static final int FIRST_PART = PROBE.length - 2;
+    private static final byte[] INTERIM = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+    /** The status line that Undertow writes next becomes the value of this header. */
+    private static final byte[] BEGINNING_OF_OK = "HTTP/1.0 200 OK\r\nLockstep-Probe: ".getBytes(StandardCharsets.US_ASCII);
+    private static final int SECOND_PART = 2;
     /** How long a rejection may take. A slower one still makes writing the response fail. */
     private static final long PROBE_MILLIS = 50;
 
@@ -32,6 +35,7 @@ final class UndertowConnection implements ClientConnection, ChannelListener<Cond
     private Runnable whenGone;
     private ByteBuffer probe;
     private long probeEnd;
+    private boolean willBeOk;
     private boolean gone;
     private boolean ended;
 
@@ -46,7 +50,7 @@ final class UndertowConnection implements ClientConnection, ChannelListener<Cond
 
     @Override
     public synchronized void watch(Runnable action) {
-        if (isReadable()) {
+        if (isReadable() && exchange.isRequestComplete()) {
             whenGone = action;
             usualListener = source().getReadListener();
             source().setReadListener(this);
@@ -79,7 +83,7 @@ final class UndertowConnection implements ClientConnection, ChannelListener<Cond
         if (ended || action == null) {
             return null;
         }
-        writeProbe(PROBE.length);
+        writeProbe(probe.capacity());
         return gone ? action : null;
     }
 
@@ -98,12 +102,18 @@ final class UndertowConnection implements ClientConnection, ChannelListener<Cond
         if (watching) {
             stopWatching();
         }
-        if (probe != null && !gone && probe.position() < PROBE.length) {
+        if (probe != null && !gone && probe.position() < probe.capacity()) {
             awaitProbeEnd();
-            writeProbe(PROBE.length);
+            writeProbe(probe.capacity());
         }
         ended = true;
         return !gone && exchange.getConnection().isOpen();
+    }
+
+    @Override
+    public synchronized boolean endWatchBeforeOk() {
+        willBeOk = true;
+        return endWatch();
     }
 
     /** Waiting releases the monitor, which the I/O thread may need. */
@@ -117,9 +127,12 @@ final class UndertowConnection implements ClientConnection, ChannelListener<Cond
         }
     }
 
-    /** Whether the next thing to come from the connection is the client's next request or its end. */
+    /**
+     * Whether the next thing to come from the connection is the client's next request or its end. {@link BodyReceiver} has seen to it that
+     * the body has arrived, though Undertow may not count the request as complete.
+     */
     private boolean isReadable() {
-        return !gone && !ended && probe == null && exchange.isRequestComplete()
+        return !gone && !ended && probe == null
             && exchange.getConnection() instanceof HttpServerConnection http && http.getExtraBytes() == null;
     }
 
@@ -142,7 +155,8 @@ final class UndertowConnection implements ClientConnection, ChannelListener<Cond
         PooledByteBuffer bytes = connection().getByteBufferPool().allocate();
         int read = 0;
         try {
-            read = source().read(bytes.getBuffer());
+            // the channel would report the end of the request's body
+            read = connection().getOriginalSourceConduit().read(bytes.getBuffer());
         } catch (IOException reset) {
             gone = true;
         }
@@ -159,10 +173,10 @@ final class UndertowConnection implements ClientConnection, ChannelListener<Cond
     }
 
     private void beginProbe() {
-        probe = ByteBuffer.wrap(PROBE);
+        probe = ByteBuffer.wrap(exchange.isHttp11() ? INTERIM : BEGINNING_OF_OK);
         probeEnd = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PROBE_MILLIS);
-        if (exchange.isHttp11()) {
-            writeProbe(FIRST_PART);
+        if (exchange.isHttp11() || willBeOk) {
+            writeProbe(probe.capacity() - SECOND_PART);
         } else {
             gone = true;
         }

@@ -1,0 +1,13 @@
+package dev.lockstep.pop;
+
+import org.jspecify.annotations.NullMarked;
+
+/** The commit of a pop with {@code autoAck} was not answered, so messages may be settled that its client does not get. */
+@NullMarked
+final class UncertainAckException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    UncertainAckException(RuntimeException commitFailure) {
+        super("a pop with autoAck may have lost messages: " + commitFailure, commitFailure);
+    }
+}
