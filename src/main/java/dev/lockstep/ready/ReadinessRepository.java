@@ -48,7 +48,16 @@ public class ReadinessRepository extends PipelineRepository {
      * @param isLast whether the section has been read to its end
      * @param found the partitions among them that have messages for the group
      */
-    record Page(boolean registered, Instant readAt, String lastName, boolean isLast, List<Found> found) {
+    record Page(boolean registered, Instant readAt, String lastName, boolean isLast, List<Found> found, Effort effort) {
+    }
+
+    /** How many partitions were read, and how long the database has worked on that, without the network, the pool and the commit. */
+    record Effort(long partitions, long nanos) {
+        static final Effort NONE = new Effort(0, 0);
+
+        Effort plus(Effort more) {
+            return new Effort(partitions + more.partitions, nanos + more.nanos);
+        }
     }
 
     /**
@@ -75,7 +84,7 @@ public class ReadinessRepository extends PipelineRepository {
      */
     private static final String PARTITIONS = """
         select a.place, g.queue_id is not null or a.consumer_group = '%s' and %s as registered, clock_timestamp() as now,
-            s.partitions, s.last_name, s.ids, s.waits, s.served, s.shared_id, s.blocking
+            statement_timestamp() as began, s.partitions, s.last_name, s.ids, s.waits, s.served, s.shared_id, s.blocking
         from unnest(?, ?, ?, ?) with ordinality as a (queue_id, consumer_group, from_name, most, place)
         cross join lateral (select * from lockstep.queue where id = a.queue_id offset 0) q
         left join lateral (select * from lockstep.consumer_group where queue_id = a.queue_id and name = a.consumer_group offset 0) g
@@ -137,16 +146,19 @@ public class ReadinessRepository extends PipelineRepository {
     /** Reads at most so many partitions of each section. Returns a page for each, null if the queue is gone. */
     List<Page> read(List<Section> sections, int limit) {
         Page[] pages = new Page[sections.size()];
+        List<Instant> readAt = new ArrayList<>();
         select(PARTITIONS, row -> {
             int place = row.getInt("place") - 1;
-            pages[place] = page(row, Math.min(limit, sections.get(place).limit()));
+            Instant began = readAt.isEmpty() ? Columns.instant(row, "began") : readAt.get(readAt.size() - 1);
+            pages[place] = page(row, Math.min(limit, sections.get(place).limit()), began);
+            readAt.add(pages[place].readAt());
             return null;
         }, SqlArray.bigints(sections, Section::queueId), SqlArray.texts(sections, Section::group), SqlArray.texts(sections, Section::from),
             SqlArray.bigints(sections, section -> (long) section.limit()), limit);
         return Arrays.asList(pages);
     }
 
-    private static Page page(ResultSet row, int limit) throws SQLException {
+    private static Page page(ResultSet row, int limit, Instant began) throws SQLException {
         Long[] ids = longs(row, "ids");
         Long[] waits = longs(row, "waits");
         Long[] served = longs(row, "served");
@@ -156,8 +168,10 @@ public class ReadinessRepository extends PipelineRepository {
             found.add(new Found(ids[i], Duration.ofMillis(waits[i] == null ? 0 : waits[i]),
                 served[i] == null ? null : Duration.ofMillis(served[i]), ids[i] == row.getLong("shared_id"), blocking.contains(ids[i])));
         }
-        return new Page(row.getBoolean("registered"), Columns.instant(row, "now"), row.getString("last_name"),
-            row.getInt("partitions") < limit, found);
+        Instant readAt = Columns.instant(row, "now");
+        int partitions = row.getInt("partitions");
+        return new Page(row.getBoolean("registered"), readAt, row.getString("last_name"), partitions < limit, found,
+            new Effort(partitions, Duration.between(began, readAt).toNanos()));
     }
 
     private static Long[] longs(ResultSet row, String column) throws SQLException {

@@ -2,6 +2,7 @@ package dev.lockstep.ready;
 
 import dev.lockstep.claim.PopTarget;
 import dev.lockstep.platform.wake.GroupDeleted;
+import dev.lockstep.ready.ReadinessRepository.Effort;
 import dev.lockstep.ready.ReadinessRepository.Page;
 import dev.lockstep.ready.ReadinessRepository.Queue;
 import dev.lockstep.ready.ReadinessRepository.Section;
@@ -22,11 +23,15 @@ import java.util.function.LongSupplier;
  * one begins within a second, so that partitions are found of which no event has arrived.
  *
  * <p>Passes take at most a twentieth of the time. So the larger the queue, the longer it takes to find such partitions. The faster
- * of the last two passes counts: one slow statement must not postpone the next pass of a small queue.
+ * of the last two passes counts: one slow statement must not postpone the next pass of a small queue. Nor must a slow database,
+ * which may recover at any moment: a pause is longer than a second only as far as the reading itself explains it.
  */
 public final class Refill {
     private static final int PAUSE_FACTOR = 20;
     private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long UNEXPLAINED_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** A database that needs longer for a partition is slow for other reasons. A healthy one needs a small part of this. */
+    private static final long MAX_NANOS_PER_PARTITION = TimeUnit.MICROSECONDS.toNanos(200);
     private static final long PASS_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
     private final PopTarget target;
@@ -46,7 +51,8 @@ public final class Refill {
     private boolean complete;
     private long beganAt;
     private long tookNanos;
-    private long lastPassNanos;
+    private Effort effort = Effort.NONE;
+    private long lastPauseNanos;
     private long pauseEndsAt;
     private CompletableFuture<Void> step;
 
@@ -132,8 +138,9 @@ public final class Refill {
             tookNanos += nanos;
             if (listed && unread.isEmpty()) {
                 complete = true;
-                pauseEndsAt = clock.getAsLong() + Math.max(MIN_PAUSE_NANOS, PAUSE_FACTOR * Math.min(lastPassNanos, tookNanos));
-                lastPassNanos = tookNanos;
+                long pause = pauseForPass();
+                pauseEndsAt = clock.getAsLong() + Math.max(MIN_PAUSE_NANOS, Math.min(lastPauseNanos, pause));
+                lastPauseNanos = pause;
             }
         }
         if (failure == null) {
@@ -141,6 +148,12 @@ public final class Refill {
         } else {
             ended.completeExceptionally(failure);
         }
+    }
+
+    private long pauseForPass() {
+        // to receive and index the partitions may take as long again
+        long reading = Math.min(2 * effort.nanos(), effort.partitions() * MAX_NANOS_PER_PARTITION);
+        return Math.min(PAUSE_FACTOR * tookNanos, Math.max(UNEXPLAINED_PAUSE_NANOS, PAUSE_FACTOR * reading));
     }
 
     // -- the steps -------------------------------------------------------------------------------------------
@@ -178,6 +191,7 @@ public final class Refill {
     private void beginPass(Collection<Queue> all) {
         beganAt = clock.getAsLong();
         tookNanos = 0;
+        effort = Effort.NONE;
         all.forEach(this::addUnread);
     }
 
@@ -204,6 +218,7 @@ public final class Refill {
             forgetQueues(null);
             return;
         }
+        effort = effort.plus(page.effort());
         if (page.isLast() || target.isPinned()) {
             unread.remove(section.queueId());
         } else {

@@ -26,6 +26,7 @@ import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.wake.PartitionsReady;
 import dev.lockstep.platform.wake.RemotePartitionsReady;
 import dev.lockstep.ready.ReadinessIndex.Selection;
+import dev.lockstep.ready.ReadinessRepository.Effort;
 import dev.lockstep.ready.ReadinessRepository.Found;
 import dev.lockstep.ready.ReadinessRepository.Page;
 import dev.lockstep.ready.ReadinessRepository.Queue;
@@ -76,7 +77,7 @@ class ReadinessIndexTest {
     }
 
     private static Page page(Found... found) {
-        return new Page(true, NOW, "p", true, List.of(found));
+        return new Page(true, NOW, "p", true, List.of(found), Effort.NONE);
     }
 
     private static PartitionsReady event(long queueId, String group, Long... partitionIds) {
@@ -519,7 +520,7 @@ class ReadinessIndexTest {
     // -- waiting pops ----------------------------------------------------------------------------------------
 
     private static WaitingPop waitingPop() {
-        return WaitingPop.ofClient(Caller.ANONYMOUS, PopTarget.queue("q"), request(1, 1), delivery -> { });
+        return WaitingPop.ofClient(Caller.ANONYMOUS, PopTarget.queue("q"), request(1, 1), delivery -> { }, why -> { });
     }
 
     @Test

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.claim.PopTarget;
+import dev.lockstep.ready.ReadinessRepository.Effort;
 import dev.lockstep.ready.ReadinessRepository.Page;
 import dev.lockstep.ready.ReadinessRepository.Queue;
 import dev.lockstep.ready.ReadinessRepository.Section;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RefillTest {
     private static final Queue A = new Queue(1, "a", 3, true, NOW, false, false);
@@ -34,7 +37,7 @@ class RefillTest {
     }
 
     private static Page page(String lastName, boolean isLast) {
-        return new Page(true, NOW, lastName, isLast, List.of());
+        return new Page(true, NOW, lastName, isLast, List.of(), Effort.NONE);
     }
 
     /** Reads everything. @param nanos how long that takes */
@@ -80,6 +83,30 @@ class RefillTest {
         assertTrue(refill.isNeeded(true));
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "a small queue, 10, 1, 5, 100",
+        "much to read, 100000, 700, 1000, 20000",
+        "very much to read, 1000000, 9000, 10000, 200000",
+        "a small queue and slow commits, 10, 1, 2500, 1000",
+        "a small queue and slow statements, 10, 2400, 2500, 1000",
+        "a larger queue and slow commits, 5000, 30, 5000, 1200",
+        "a larger queue and slow statements, 500, 2400, 2500, 2000"})
+    void pausesLongOnlyIfItHasMuchToRead(String situation, long partitions, long readingMillis, long passMillis, long pauseMillis) {
+        list(A);
+        for (int passes = 0; passes < 3; passes++) {
+            assertNull(refill.begin());
+            Effort half = new Effort(partitions / 2, Duration.ofMillis(readingMillis).toNanos() / 2);
+            refill.read(refill.next(1).get(0), new Page(true, NOW, "m", false, List.of(), half));
+            refill.read(refill.next(1).get(0), new Page(true, NOW, "z", true, List.of(), half));
+            refill.end(Duration.ofMillis(passMillis).toNanos(), null);
+        }
+        now += Duration.ofMillis(pauseMillis).toNanos() - 1;
+        assertFalse(refill.isNeeded(true), situation);
+        now++;
+        assertTrue(refill.isNeeded(true), situation);
+    }
+
     @Test
     void pausesNoLongerForASingleSlowPass() {
         list(A);
@@ -102,7 +129,7 @@ class RefillTest {
     @Test
     void findsOutThatTheGroupIsNotRegistered() {
         list(A);
-        refill.read(refill.next(1).get(0), new Page(false, NOW, "z", true, List.of()));
+        refill.read(refill.next(1).get(0), new Page(false, NOW, "z", true, List.of(), Effort.NONE));
         assertTrue(refill.isNeeded(false) && refill.mustList(true));
         assertFalse(refill.mustList(false), "a refill without a pop registers nothing");
     }
@@ -165,7 +192,7 @@ class RefillTest {
         list(A);
         Section section = refill.next(64).get(0);
         assertEquals(new Section(1, G, "p", 1), section);
-        refill.read(section, new Page(false, NOW, "q", false, List.of()));
+        refill.read(section, new Page(false, NOW, "q", false, List.of(), Effort.NONE));
         assertFalse(refill.isNeeded(false), "such pops register no group");
     }
 

@@ -1,0 +1,54 @@
+package dev.lockstep.pop;
+
+import static dev.lockstep.pop.RelayedQueue.assertOutcomeUnknown;
+import static dev.lockstep.pop.RelayedQueue.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.Http.Response;
+import dev.lockstep.testing.relay.AimedCommit;
+import dev.lockstep.testing.relay.Fate;
+import dev.lockstep.testing.relay.RelayedServer;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+/** Scans that a slow database has held up do not put the next one off. */
+class SlowSpellIT {
+    /** Twenty times as long is more than the pop waits. */
+    private static final Duration SLOW = Duration.ofSeconds(2);
+
+    @Test
+    void aWaitingPopGetsAMessageThatOnlyTheScanCanFind() {
+        RelayedQueue queue = new RelayedQueue(true);
+        String group = Broker.unique("group");
+        String query = "subscriptionMode=all&consumerGroup=" + group;
+        CompletableFuture<Response> pop;
+        try (AimedCommit job = aimAtScanOfJob(); AimedCommit push = RelayedServer.relay().aim(Fate.LANDS_AFTER_BREAK, queue.payload)) {
+            job.awaitCaught();
+            try (AimedCommit first = aimAtScan(group).releaseAfter(SLOW); AimedCommit second = aimAtScan(group).releaseAfter(SLOW)) {
+                Awaitility.await("two slow scans").until(() -> {
+                    assertEquals(204, queue.broker.pop(queue.name, query).status());
+                    return first.isCaught() && second.isCaught();
+                });
+            }
+            pop = queue.park("timeout=25000&" + query);
+            assertOutcomeUnknown(queue.broker.push(queue.name, "Default", "late", queue.payload));
+            push.awaitCaught();
+        }
+        queue.assertIsFirstDelivery(await(pop));
+    }
+
+    /** The periodic job scans for many groups at once, and divides the time among them. While it is held, each pop scans for itself. */
+    private static AimedCommit aimAtScanOfJob() {
+        RelayedQueue idle = new RelayedQueue(true);
+        String group = Broker.unique("idle");
+        var unused = idle.park("timeout=15000&consumerGroup=" + group);
+        return aimAtScan(group);
+    }
+
+    private static AimedCommit aimAtScan(String group) {
+        return RelayedServer.relay().aim(Fate.SLOW, "as last_name", group);
+    }
+}
