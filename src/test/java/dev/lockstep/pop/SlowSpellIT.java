@@ -27,6 +27,9 @@ class SlowSpellIT {
         CompletableFuture<Response> pop;
         try (AimedCommit job = aimAtScanOfJob(); AimedCommit push = RelayedServer.relay().aim(Fate.LANDS_AFTER_BREAK, queue.payload)) {
             job.awaitCaught();
+            assertEquals(204, queue.broker.pop(queue.name, query).status());
+            assertOutcomeUnknown(queue.broker.push(queue.name, "Default", "late", queue.payload));
+            push.awaitCaught();
             try (AimedCommit first = aimAtScan(group).releaseAfter(SLOW); AimedCommit second = aimAtScan(group).releaseAfter(SLOW)) {
                 Awaitility.await("two slow scans").until(() -> {
                     assertEquals(204, queue.broker.pop(queue.name, query).status());
@@ -34,8 +37,6 @@ class SlowSpellIT {
                 });
             }
             pop = queue.park("timeout=25000&" + query);
-            assertOutcomeUnknown(queue.broker.push(queue.name, "Default", "late", queue.payload));
-            push.awaitCaught();
         }
         queue.assertIsFirstDelivery(await(pop));
     }
