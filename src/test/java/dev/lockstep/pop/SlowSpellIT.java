@@ -42,10 +42,11 @@ class SlowSpellIT {
     }
 
     /** The periodic job scans for many groups at once, and divides the time among them. While it is held, each pop scans for itself. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the pop only keeps the job scanning
     private static AimedCommit aimAtScanOfJob() {
         RelayedQueue idle = new RelayedQueue(true);
         String group = Broker.unique("idle");
-        var unused = idle.park("timeout=15000&consumerGroup=" + group);
+        idle.park("timeout=15000&consumerGroup=" + group);
         return aimAtScan(group);
     }
 
