@@ -59,7 +59,8 @@ public class DeclarationService {
         } else if (!declaration.isStart() && stored.isEmpty()) {
             warnings.add("The schedule " + name + " was deleted, and is created again because a running instance declares it");
         }
-        Schedule schedule = stored.filter(found -> !replaces(declaration, found, now)).orElseGet(() -> save(caller, rights, declaration, name));
+        Schedule schedule = stored.filter(found -> !replaces(declaration, found, now))
+            .orElseGet(() -> save(caller, rights, declaration, name));
         if (hasOtherName) {
             schedule.declareAs(definition.name());
         }

@@ -218,8 +218,9 @@ final class DeclaredSchedules {
 
     /** If another application had its name, the server has added an {@code @} and the name of this one. */
     private boolean isDisabled(ScheduleState stored) {
-        return disabled.containsKey(stored.name()) || disabled.entrySet().stream().anyMatch(one ->
-            stored.name().startsWith(one.getKey() + "@") && declaration(one.getValue()).equals(stored.message().headers().get(DECLARATION)));
+        String declaration = stored.message().headers().getOrDefault(DECLARATION, "");
+        return disabled.containsKey(stored.name()) || disabled.entrySet().stream()
+            .anyMatch(one -> stored.name().startsWith(one.getKey() + "@") && declaration(one.getValue()).equals(declaration));
     }
 
     private boolean isInTheCode(String declaration) {

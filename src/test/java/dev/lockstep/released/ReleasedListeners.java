@@ -162,8 +162,8 @@ final class ReleasedListeners {
 
     private void assertDoneOnce(String job) {
         assertEquals("settled", stateOf(job), job);
-        assertEquals(ROWS.get(listenerOf(job)), database.texts("select text from " + schema + ".listener_row where job = ? order by id", job),
-            job);
+        assertEquals(ROWS.get(listenerOf(job)),
+            database.texts("select text from " + schema + ".listener_row where job = ? order by id", job), job);
         if (job.matches("(upload|ackedUpload)-.*")) {
             assertEquals(List.of("deleted"), eventsOf(job).stream().filter(event -> event.startsWith("deleted")).toList(), job);
             assertTrue(Files.exists(folder.resolve(job)), job);
