@@ -8,6 +8,10 @@ import org.junit.platform.suite.api.Suite;
 /** The tests of {@link RelayedServer}, whose commits are slow or lost. */
 @Suite
 @SelectClasses(names = {
+    "dev.lockstep.pop.LeavingClientsIT",
+    "dev.lockstep.pop.LostLeasesIT",
+    "dev.lockstep.pop.ParkedClaimsIT",
+    "dev.lockstep.pop.SlowSpellIT",
     "dev.lockstep.testing.relay.CommitRelayIT",
 })
 public class FaultyCommitsIT {
