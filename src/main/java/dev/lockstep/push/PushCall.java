@@ -72,7 +72,7 @@ public record PushCall(UUID tenant, List<NewMessage> messages, Set<PartitionName
     }
 
     Footprint footprint() {
-        return Footprint.of(tenant, List.of(), fitting().stream().map(NewMessage::target).toList());
+        return Footprint.of(tenant, List.of(), fitting().stream().map(NewMessage::target).toList(), List.of());
     }
 
     @Override

@@ -209,12 +209,11 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
         List<Object> overwritten = keysAndTimers();
         step.positions().forEach(position -> overwritten.add(new NamedCursor(position.queue(), position.partition(), position.consumerGroup())));
         List<Object> others = new ArrayList<>();
-        messages.forEach(message -> others.add(message.target()));
         acks.stream().flatMap(OpenAcks::conflicts).forEach(others::add);
         if (pop != null) {
             others.add(List.of(pop.target(), pop.request().group()));
         }
-        return Footprint.of(tenant(), overwritten, others);
+        return Footprint.of(tenant(), overwritten, messages.stream().map(NewMessage::target).toList(), others);
     }
 
     private List<Object> keysAndTimers() {

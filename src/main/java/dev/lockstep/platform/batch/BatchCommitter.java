@@ -1,7 +1,9 @@
 package dev.lockstep.platform.batch;
 
+import dev.lockstep.platform.contention.BatchTurn;
 import dev.lockstep.platform.contention.LockWait;
 import dev.lockstep.platform.database.DatabaseFailure;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -65,8 +67,10 @@ public final class BatchCommitter<C extends BatchedCall, R> {
             return Optional.empty();
         }
         CallQueue<C, R> queue = queues.get(Math.floorMod(call.kind().hashCode(), QUEUES));
-        PendingCall<C, R> own = new PendingCall<>(call, hasOneLane ? List.of() : call.locks());
+        PendingCall<C, R> own =
+            new PendingCall<>(call, hasOneLane ? List.of() : call.locks(), LockWait.awaitBatchTurn(List.of(queue, call.kind())));
         queue.add(own);
+        own.turn().begin();
         if (own.awaitLead()) {
             lead(queue, own);
         }
@@ -116,9 +120,26 @@ public final class BatchCommitter<C extends BatchedCall, R> {
         }
     }
 
-    private void run(CallQueue<C, R> queue, List<PendingCall<C, R>> batch) {
+    /** A call that would overtake an older one gets its own transaction, which waits for that. */
+    private List<PendingCall<C, R>> inTurn(List<PendingCall<C, R>> selected) {
+        List<PendingCall<C, R>> batch = new ArrayList<>();
+        List<BatchTurn> turns = new ArrayList<>();
+        for (PendingCall<C, R> call : selected) {
+            if (call.turn().mayCommitAfter(turns)) {
+                batch.add(call);
+                turns.add(call.turn());
+            } else {
+                call.complete(Optional.empty());
+            }
+        }
+        return batch;
+    }
+
+    private void run(CallQueue<C, R> queue, List<PendingCall<C, R>> selected) {
+        List<PendingCall<C, R>> batch = selected;
         try {
-            List<Optional<R>> results = commit.apply(batch.stream().map(PendingCall::call).toList());
+            batch = inTurn(selected);
+            List<Optional<R>> results = batch.isEmpty() ? List.of() : commit.apply(batch.stream().map(PendingCall::call).toList());
             for (int i = 0; i < results.size(); i++) {
                 batch.get(i).complete(results.get(i));
             }

@@ -1,5 +1,6 @@
 package dev.lockstep.platform.batch;
 
+import dev.lockstep.platform.contention.BatchTurn;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -13,11 +14,17 @@ import org.jspecify.annotations.NullMarked;
 final class PendingCall<C, R> {
     private final C call;
     private final List<Object> locks;
+    private final BatchTurn turn;
     private final CompletableFuture<Optional<R>> result = new CompletableFuture<>();
     private final CompletableFuture<Boolean> lead = result.handle((done, failed) -> false);
 
     /** @param locks see {@link BatchedCall#locks} */
     PendingCall(C call, Collection<?> locks) {
+        this(call, locks, BatchTurn.ANY);
+    }
+
+    PendingCall(C call, Collection<?> locks, BatchTurn turn) {
+        this.turn = turn;
         this.call = call;
         this.locks = List.copyOf(locks);
     }
@@ -28,6 +35,10 @@ final class PendingCall<C, R> {
 
     List<Object> locks() {
         return locks;
+    }
+
+    BatchTurn turn() {
+        return turn;
     }
 
     boolean needsAnyOf(Set<Object> others) {
@@ -49,10 +60,12 @@ final class PendingCall<C, R> {
     }
 
     void complete(Optional<R> value) {
+        value.ifPresent(any -> turn.end());
         result.complete(value);
     }
 
     void fail(RuntimeException failure) {
+        turn.end();
         result.completeExceptionally(failure);
     }
 

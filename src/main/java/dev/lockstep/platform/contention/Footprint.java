@@ -11,22 +11,30 @@ import org.jspecify.annotations.NullMarked;
  * What a call locks, as far as its request says. Equal objects name the same row.
  *
  * @param overwritten the rows in which a later write replaces an earlier one, such as keys
- * @param rows those and all others, such as the partitions that it appends to
+ * @param partitions the rows of the partitions that it appends to
+ * @param rows those of both kinds, and all others
  * @param isExact false if the rows only tell similar calls, which may or may not need the same locks
  */
 @NullMarked
-public record Footprint(Set<Object> overwritten, Set<Object> rows, boolean isExact) {
-    static final Footprint UNKNOWN = new Footprint(Set.of(), Set.of(), false);
+public record Footprint(Set<Object> overwritten, Set<Object> partitions, Set<Object> rows, boolean isExact) {
+    static final Footprint UNKNOWN = new Footprint(Set.of(), Set.of(), Set.of(), false);
 
     private record Row(UUID tenant, Object name) {
     }
 
     public static Footprint of(UUID tenant, Collection<?> overwritten, Collection<?> others) {
+        return of(tenant, overwritten, List.of(), others);
+    }
+
+    public static Footprint of(UUID tenant, Collection<?> overwritten, Collection<?> partitions, Collection<?> others) {
         Set<Object> replaced = new HashSet<>();
         overwritten.forEach(name -> replaced.add(new Row(tenant, name)));
+        Set<Object> appended = new HashSet<>();
+        partitions.forEach(name -> appended.add(new Row(tenant, name)));
         Set<Object> rows = new HashSet<>(replaced);
+        rows.addAll(appended);
         others.forEach(name -> rows.add(new Row(tenant, name)));
-        return new Footprint(replaced, rows, true);
+        return new Footprint(replaced, appended, rows, true);
     }
 
     public static Footprint overwriting(UUID tenant, Collection<?> rows) {
@@ -35,7 +43,7 @@ public record Footprint(Set<Object> overwritten, Set<Object> rows, boolean isExa
 
     /** For a request that names no rows. */
     static Footprint ofPath(String path) {
-        return new Footprint(Set.of(), Set.of(path), false);
+        return new Footprint(Set.of(), Set.of(), Set.of(path), false);
     }
 
     /** Whether a lock that stops the other call stops this one too. */

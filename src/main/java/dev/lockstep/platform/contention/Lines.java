@@ -14,9 +14,11 @@ import org.jspecify.annotations.NullMarked;
  *
  * <ul>
  * <li>Both overwrite the same row. This holds from their arrival on, because the earlier call may yet give up a lock and run again.
- * <li>One of them is held up, and the later call needs all rows of the earlier one. Otherwise calls that append to a partition run side by
- *     side, and a call that waits for one of its rows does not block the others.
+ * <li>One of them is held up, and the later call needs all rows of the earlier one. So a call that waits for one of its rows does not
+ *     block the others.
  * </ul>
+ *
+ * <p>Otherwise calls that append to a partition run side by side, as far as the {@link AppendOrder} allows.
  *
  * <p>Calls that arrive while a line moves again are not held up. They follow those that are, and then go on together. If they followed
  * each other, a busy partition would never return to batches.
@@ -80,6 +82,16 @@ final class Lines {
         return Optional.empty();
     }
 
+    /** The calls that need a row, in the order of their arrival. There must be one. */
+    Iterable<Place> places(Object row) {
+        return line(row).places;
+    }
+
+    /** Whether a call has met a lock since one of these rows was last written. */
+    boolean isHeld(Place place) {
+        return place.footprint.rows().stream().anyMatch(row -> line(row).isHeld);
+    }
+
     void noteQueued(Place place) {
         if (place.waits++ == 0) {
             place.footprint.rows().forEach(row -> line(row).delayed++);
@@ -94,7 +106,7 @@ final class Lines {
 
     /** Counts a waiting call as held up if one of its lines has met a lock, or has not moved since that time. */
     void holdUpIfStuck(Place place, long time) {
-        if (!place.isHeldUp && (isStillSince(place, time) || place.footprint.rows().stream().anyMatch(row -> line(row).isHeld))) {
+        if (!place.isHeldUp && (isStillSince(place, time) || isHeld(place))) {
             holdUp(place);
         }
     }

@@ -74,6 +74,18 @@ public final class LockWait {
         return call == null || call.isInLine ? write.get() : call.runInLine(footprint, write);
     }
 
+    /**
+     * Waits until the write of this thread may join a queue of batches.
+     *
+     * @param batches equal for the calls that this queue stores in the order in which they join it
+     * @throws PostponedException if the whole request has to run again
+     */
+    public static BatchTurn awaitBatchTurn(Object batches) {
+        LockWait call = CURRENT.get();
+        return call == null || !call.isInLine || call.place == null || call.place.footprint.partitions().isEmpty() ? BatchTurn.ANY
+            : new BatchTurn(call.queue, call.takeTurnInOrder(batches));
+    }
+
     /** Says that the request has made its change. What it writes from now on waits in no line. */
     public static void endChange() {
         LockWait call = CURRENT.get();
@@ -269,6 +281,16 @@ public final class LockWait {
         };
     }
 
+    /** Also waits for the older calls of its partitions. */
+    private Place takeTurnInOrder(@Nullable Object batches) {
+        Place own = takeTurn(otherRows);
+        while (!queue.awaitOlder(own, batches)) {
+            waitInQueue(own);
+            own = takeTurn(otherRows);
+        }
+        return own;
+    }
+
     private void waitInQueue(Place own) {
         if (mode == Mode.POSTPONE) {
             throw new PostponedException();
@@ -278,7 +300,7 @@ public final class LockWait {
 
     private <T> T repeat(Supplier<T> transaction) {
         while (true) {
-            Place own = takeTurn(otherRows);
+            Place own = takeTurnInOrder(null);
             try {
                 return attempt(own, transaction);
             } catch (RuntimeException e) {

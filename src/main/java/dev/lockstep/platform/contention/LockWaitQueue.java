@@ -1,5 +1,6 @@
 package dev.lockstep.platform.contention;
 
+import dev.lockstep.platform.contention.Place.Stage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The permits to wait in the database, and the calls that wait for one or for their turn in the {@link Lines}. Of the calls that need a
@@ -43,6 +45,7 @@ final class LockWaitQueue {
     private final LongSupplier clock;
     private final Executor nextTick;
     private final Lines lines = new Lines();
+    private final AppendOrder order = new AppendOrder(lines, USUAL_TIMEOUT);
     private final NavigableSet<Place> queued = new TreeSet<>(Lines.BY_ARRIVAL);
     private final Set<Place> retrying = new HashSet<>();
     /** Calls are woken outside the monitor. */
@@ -109,6 +112,79 @@ final class LockWaitQueue {
         }
     }
 
+    /**
+     * Whether the call may go on in the {@link AppendOrder}; if not, it must be queued. Behind a slow commit it waits in its thread, as the
+     * calls of a batch do, so that no limit of this queue refuses a burst. Behind a held row it does not.
+     *
+     * @param batches names the queue of batches that it is about to join; null for a transaction of its own
+     */
+    boolean awaitOlder(Place place, @Nullable Object batches) {
+        while (!place.footprint.partitions().isEmpty()) {
+            List<CompletableFuture<Boolean>> moved = new ArrayList<>(1);
+            change(() -> {
+                place.keepsOrder = true;
+                place.batches = batches;
+                follow(place).ifPresent(moved::add);
+            });
+            if (moved.isEmpty()) {
+                break;
+            }
+            moved.get(0).copy().completeOnTimeout(false, USUAL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
+        }
+        return place.footprint.partitions().isEmpty() || place.stage != Stage.QUEUED;
+    }
+
+    /** Gives the call its next stage. Returns what it has to wait for in its thread. */
+    private Optional<CompletableFuture<Boolean>> follow(Place place) {
+        place.hadOlder = order.hasOlder(place);
+        Optional<Place> ahead = order.ahead(place);
+        if (ahead.filter(this::isStuck).isPresent()) {
+            move(place, Stage.QUEUED);
+            return Optional.empty();
+        }
+        ahead = ahead.or(() -> order.runningAhead(place, now()));
+        move(place, ahead.isEmpty() && place.batches == null ? Stage.ALONE : Stage.FOLLOWING);
+        return ahead.map(Place::nextMove);
+    }
+
+    /** Says that the call has joined its queue of batches, so that later calls can join behind it. */
+    void noteBatched(Place place) {
+        change(() -> {
+            move(place, Stage.BATCHED);
+            if (!queued.isEmpty() && lines.hasDelayed(place)) {
+                advance();
+            }
+        });
+    }
+
+    private boolean isStuck(Place place) {
+        return AppendOrder.waitsForLock(place, now() - (lines.isHeld(place) ? USUAL_TIMEOUT.toNanos() : STUCK_NANOS));
+    }
+
+    private void move(Place place, Stage stage) {
+        if (place.stage != stage) {
+            place.stage = stage;
+            place.stageSince = now();
+            wakeFollowers(place);
+        }
+    }
+
+    private void wakeFollowers(Place place) {
+        CompletableFuture<Boolean> moved = place.moved;
+        if (moved != null) {
+            place.moved = null;
+            wakeUps.add(() -> moved.complete(true));
+        }
+    }
+
+    synchronized boolean mayCommitAfter(Place place, List<Place> before) {
+        return order.mayCommitAfter(place, before, now());
+    }
+
+    private boolean follows(Place place) {
+        return lines.ahead(place).isPresent() || (place.keepsOrder && order.ahead(place).isPresent());
+    }
+
     /** Whether the call has a permit now. It passes no waiting call, because a permit is free only while none of them may have it. */
     synchronized boolean tryAcquire(Place place) {
         if (!place.hasPermit && mayHavePermit(place)) {
@@ -147,7 +223,8 @@ final class LockWaitQueue {
             place.queuedAt = now();
             place.holdsThread = holdsThread;
             place.bytes = bodyBytes;
-            place.isFollowing = !place.hasMetLock || lines.ahead(place).isPresent();
+            place.isFollowing = !place.hasMetLock || follows(place);
+            move(place, Stage.QUEUED);
             lines.noteQueued(place);
             lines.holdUpIfStuck(place, now() - STUCK_NANOS);
             queued.add(place);
@@ -171,6 +248,7 @@ final class LockWaitQueue {
                 return;
             }
             place.hasLeft = true;
+            wakeFollowers(place);
             dequeue(place);
             retrying.remove(place);
             boolean concernsOthers = takeBack(place, gotLocks) || !queued.isEmpty() && lines.hasDelayed(place);
@@ -235,7 +313,7 @@ final class LockWaitQueue {
     /** Wakes a queued call if it can have a permit, or if its turn has just come. */
     private void advance(Place place) {
         boolean wasFollowing = place.isFollowing;
-        place.isFollowing = wasFollowing && lines.ahead(place).isPresent();
+        place.isFollowing = wasFollowing && follows(place);
         if (place.isFollowing) {
             return;
         }

@@ -2,10 +2,14 @@ package dev.lockstep.platform.contention;
 
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A call's place in the {@link Lines} of its rows, which it keeps over its attempts. The monitor of {@link LockWaitQueue} guards it. */
 @NullMarked
 final class Place {
+    /** Where the call is. {@code FOLLOWING} waits in its thread for an older call, and {@code ALONE} runs its own transaction. */
+    enum Stage { ARRIVED, FOLLOWING, QUEUED, BATCHED, ALONE }
+
     /** In the order of arrival. */
     final long number;
     final long since;
@@ -28,9 +32,30 @@ final class Place {
     boolean isFollowing;
     boolean hasLeft;
 
+    Stage stage = Stage.ARRIVED;
+    long stageSince;
+    /** Completes when the stage changes or the call has left. Null while nobody waits for that. */
+    @Nullable CompletableFuture<Boolean> moved;
+    /** Whether it has asked for its turn in the {@link AppendOrder}. */
+    boolean keepsOrder;
+    /** Names the queue of batches that it is in, or wants to join. Null if it needs a transaction of its own. */
+    @Nullable Object batches;
+    /** Whether there was an older call when it joined that queue. */
+    volatile boolean hadOlder;
+    /** Whether a batch has answered it. */
+    volatile boolean isAnswered;
+
     Place(long number, long since, Footprint footprint) {
         this.number = number;
         this.since = since;
+        this.stageSince = since;
         this.footprint = footprint;
+    }
+
+    CompletableFuture<Boolean> nextMove() {
+        if (moved == null) {
+            moved = new CompletableFuture<>();
+        }
+        return moved;
     }
 }

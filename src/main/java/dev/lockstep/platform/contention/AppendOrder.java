@@ -1,0 +1,90 @@
+package dev.lockstep.platform.contention;
+
+import dev.lockstep.platform.contention.Place.Stage;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Keeps a call from overtaking an <i>older</i> one: a call that appends to one of its partitions, and had waited so long at its arrival
+ * that its client may have given it up. Calls that arrive closer together run side by side.
+ *
+ * <p>A call follows an older one until that has ended, with two exceptions:
+ *
+ * <ul>
+ * <li>It may join the older call's queue of batches, if every lock that drops that call from a batch drops this one too.
+ * <li>An older call that also overwrites rows, and seems to wait for a lock, does not block those that need only its partitions.
+ * </ul>
+ *
+ * <p>Not thread-safe.
+ */
+@NullMarked
+final class AppendOrder {
+    static final Duration SHORTEST_CLIENT_TIMEOUT = Duration.ofMillis(250);
+
+    private final Lines lines;
+    private final Duration usualWait;
+
+    /** @param usualWait a transaction that takes longer seems to wait for a lock */
+    AppendOrder(Lines lines, Duration usualWait) {
+        this.lines = lines;
+        this.usualWait = usualWait;
+    }
+
+    boolean hasOlder(Place place) {
+        return older(place, any -> true).isPresent();
+    }
+
+    /** An older call that has to end first, however long it takes. */
+    Optional<Place> ahead(Place place) {
+        return older(place, older -> !sharesBatches(place, older) && alwaysBlocks(older, place));
+    }
+
+    /** An older call that has to end first, unless it turns out to wait for a lock. */
+    Optional<Place> runningAhead(Place place, long now) {
+        return older(place, older -> !sharesBatches(place, older) && isRunning(older, now));
+    }
+
+    /** Whether a batch may store the call after these calls. */
+    boolean mayCommitAfter(Place place, Collection<Place> before, long now) {
+        return older(place, older -> !before.contains(older) && (alwaysBlocks(older, place) || isRunning(older, now))).isEmpty();
+    }
+
+    /** Whether the call has met a lock, waits behind one that has, or has been in its own transaction since that time. */
+    static boolean waitsForLock(Place place, long time) {
+        return switch (place.stage) {
+            case QUEUED -> true;
+            case ARRIVED, ALONE -> place.hasMetLock || place.stageSince - time <= 0;
+            case FOLLOWING, BATCHED -> false;
+        };
+    }
+
+    private static boolean alwaysBlocks(Place older, Place place) {
+        return older.footprint.overwritten().isEmpty() || place.footprint.covers(older.footprint);
+    }
+
+    private boolean isRunning(Place place, long now) {
+        return !waitsForLock(place, now - usualWait.toNanos());
+    }
+
+    private static boolean sharesBatches(Place place, Place older) {
+        return place.batches != null && older.stage == Stage.BATCHED && place.batches.equals(older.batches)
+            && place.footprint.covers(older.footprint);
+    }
+
+    private Optional<Place> older(Place place, Predicate<Place> wanted) {
+        for (Object partition : place.footprint.partitions()) {
+            for (Place earlier : lines.places(partition)) {
+                if (place.since - earlier.since < SHORTEST_CLIENT_TIMEOUT.toNanos()) {
+                    break;
+                }
+                if (!earlier.isAnswered && wanted.test(earlier)) {
+                    return Optional.of(earlier);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}
