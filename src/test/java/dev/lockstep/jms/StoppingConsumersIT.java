@@ -93,6 +93,26 @@ class StoppingConsumersIT extends MessagingCase {
     }
 
     @Test
+    void aPopThatHangsDelaysOnlyItsOwnQueueAndNotForEver() throws Exception {
+        Relay relay = kept(new Relay());
+        LockstepConnectionFactory slow = relay.factory();
+        send(queue, "a", "b");
+        send(jms.createQueue(name + "-other"), "other");
+        relay.hold("\"a\"");
+        try (JMSContext first = slow.createContext()) {
+            assertNull(first.createConsumer(queue).receive(100));
+            relay.awaitHeld();
+        }
+        JMSContext next = kept(slow.createContext());
+
+        try (JMSConsumer impatient = next.createConsumer(queue)) {
+            assertNull(impatient.receive(1));
+        }
+        assertEquals("other", next.createConsumer(next.createQueue(name + "-other")).receiveBody(String.class, PATIENCE));
+        assertCounted(next.createConsumer(queue), "b:1");
+    }
+
+    @Test
     void receiveNoWaitWaitsForASlowAnswer() throws Exception {
         Relay relay = kept(new Relay());
         MessageConsumer consumer = started(relay.factory()).createSession().createConsumer(queue);

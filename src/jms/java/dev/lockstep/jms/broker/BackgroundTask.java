@@ -3,6 +3,7 @@ package dev.lockstep.jms.broker;
 import dev.lockstep.jms.message.Failures;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
@@ -28,6 +29,10 @@ public final class BackgroundTask {
 
     private volatile List<BackgroundTask> before;
     private volatile long overdueAt = System.nanoTime() + GRACE.toNanos();
+    private volatile boolean isLeftBehind;
+    /** When its last call began, if nobody waited for the task any more. */
+    private OptionalLong lateCallAt = OptionalLong.empty();
+    private volatile long nanosOfLateCall;
 
     /** Creates a task that starts when the given tasks have ended. */
     BackgroundTask(List<BackgroundTask> before) {
@@ -48,6 +53,9 @@ public final class BackgroundTask {
         BackgroundTask current = CURRENT.get();
         if (current != null) {
             current.overdueAt = System.nanoTime() + wait.plus(GRACE).toNanos();
+            if (current.isLeftBehind) {
+                current.lateCallAt = OptionalLong.of(System.nanoTime());
+            }
         }
     }
 
@@ -59,14 +67,26 @@ public final class BackgroundTask {
                 before.forEach(other -> other.done.join());
                 expectAnswer(Duration.ZERO);
                 before = List.of();
+                lateCallAt = OptionalLong.empty();
                 Provider.attempt(work);
             } finally {
+                lateCallAt.ifPresent(since -> nanosOfLateCall = System.nanoTime() - since);
                 // a task that has waited for this one is about to begin
                 expectAnswer(Duration.ZERO);
                 CURRENT.remove();
                 done.complete(true);
             }
         });
+    }
+
+    /** Says that a close has stopped waiting for it. */
+    void leaveBehind() {
+        isLeftBehind = true;
+    }
+
+    /** How long its last call took, if that began after {@link #leaveBehind}. Zero until it has ended. */
+    long nanosOfLateCall() {
+        return nanosOfLateCall;
     }
 
     /** The time until the task is overdue. Each new call extends it. */

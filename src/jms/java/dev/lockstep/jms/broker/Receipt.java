@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A received message, whose lease is renewed until it is settled.
  *
+ * @param source the {@linkplain Source#name name} of its source
  * @param ended is told whether the message went back to its queue
  */
 @NullMarked
-public record Receipt(JmsMessage message, Ack ack, Consumer<Boolean> ended) {
+public record Receipt(JmsMessage message, Ack ack, Object source, Consumer<Boolean> ended) {
     /**
      * Lets messages be delivered again, in their order.
      *

@@ -54,6 +54,10 @@ public final class Receiver {
         return provider.transport().queues();
     }
 
+    public Object sourceName() {
+        return source.name();
+    }
+
     /** Keeps a temporary source from being deleted, because a pop would create it again. */
     public KeepAlive hold() {
         return source.ofMessages().hold();
@@ -149,7 +153,7 @@ public final class Receiver {
         KeepAlive needed = hold();
         Future<?> renewal = provider.repeat(() -> provider.run(queues -> queues.extend(ack.leaseId(), Provider.LEASE_SECONDS)), failures);
         last = List.of(one);
-        return new Receipt(message, ack, isBack -> {
+        return new Receipt(message, ack, source.name(), isBack -> {
             renewal.cancel(false);
             needed.release();
             if (isBack) {

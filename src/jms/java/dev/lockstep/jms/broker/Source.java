@@ -8,6 +8,7 @@ import dev.lockstep.queues.Queues;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.JMSException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -69,6 +70,11 @@ public record Source(JmsDestination destination, String group, MessageSelector s
             provider.tasks().await(provider.tasks().start(this::close));
             throw e;
         }
+    }
+
+    /** Equal for all consumers that compete for its messages. */
+    public Object name() {
+        return List.of(destination.queue(), group);
     }
 
     /** The selector, as far as the console can show it. */

@@ -12,24 +12,30 @@ import org.jspecify.annotations.Nullable;
 /** The running tasks of a connection, a session or a consumer. The tasks of a child group also belong to its parent. */
 @NullMarked
 public final class TaskGroup {
-    private static final Duration MAX_OVERDUE_WAIT = Duration.ofSeconds(5);
+    static final Duration MAX_OVERDUE_WAIT = Duration.ofSeconds(5);
 
     private final Set<BackgroundTask> open = ConcurrentHashMap.newKeySet();
     /** The overdue tasks of all connections of a factory. */
     private final Set<BackgroundTask> late;
+    private final LateMessages lateMessages;
     private final @Nullable TaskGroup parent;
 
     TaskGroup() {
-        this(ConcurrentHashMap.newKeySet(), null);
+        this(ConcurrentHashMap.newKeySet(), new LateMessages(), null);
     }
 
-    private TaskGroup(Set<BackgroundTask> late, @Nullable TaskGroup parent) {
+    private TaskGroup(Set<BackgroundTask> late, LateMessages lateMessages, @Nullable TaskGroup parent) {
         this.late = late;
+        this.lateMessages = lateMessages;
         this.parent = parent;
     }
 
     public TaskGroup child() {
-        return new TaskGroup(late, this);
+        return new TaskGroup(late, lateMessages, this);
+    }
+
+    public LateMessages lateMessages() {
+        return lateMessages;
     }
 
     public BackgroundTask start(Failures.Action work) {
@@ -70,6 +76,7 @@ public final class TaskGroup {
     public void await(BackgroundTask task) {
         if (!task.await(task::nanosLeft)) {
             keep(task, late);
+            lateMessages.noteOverdue(task);
         }
     }
 

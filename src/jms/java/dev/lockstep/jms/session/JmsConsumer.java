@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -98,7 +97,7 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
             if (enter(wait.get())) {
                 try {
                     Optional<Transport.Joined> joined = session.joined();
-                    Optional<Receipt> next = poll(wait.get(), () -> timeout < 0 || left.getAsLong() > 0, timeout < 0);
+                    Optional<Receipt> next = poll(wait.get(), timeout < 0 ? () -> Long.MAX_VALUE : left, timeout < 0);
                     if (next.isPresent()) {
                         return handOver(next.get(), joined, body);
                     }
@@ -116,9 +115,9 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
         return receive(NO_WAIT, null);
     }
 
-    private Optional<Receipt> poll(Duration wait, BooleanSupplier hasTime, boolean needsAnswer) throws JMSException {
+    private Optional<Receipt> poll(Duration wait, LongSupplier millisLeft, boolean needsAnswer) throws JMSException {
         try {
-            return poller.next(wait, hasTime, needsAnswer);
+            return poller.next(wait, millisLeft, needsAnswer);
         } catch (JMSException e) {
             if (Failures.isOutage(e)) {
                 session.connection.reportRecoverable(e);
@@ -204,7 +203,7 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
 
     private void takeTurn() throws JMSException {
         try {
-            Optional<Receipt> next = poller.next(POLL_TIMEOUT, () -> true, false);
+            Optional<Receipt> next = poller.next(POLL_TIMEOUT, () -> Long.MAX_VALUE, false);
             if (next.isPresent()) {
                 deliver(next.get());
             }

@@ -9,10 +9,13 @@ import dev.lockstep.jms.broker.TaskGroup;
 import dev.lockstep.jms.message.Failures;
 import jakarta.jms.JMSException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class MessagePoller {
     private static final Duration KEEP = Duration.ofSeconds(Provider.LEASE_SECONDS);
+    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** @param givenBack how often the session had given messages back when the pop began */
     private record Arrival(Receipt receipt, long givenBack) {
@@ -54,16 +58,16 @@ final class MessagePoller {
     /**
      * The next message. Waits for it so long, and for the server's answer at most {@link BackgroundTask#GRACE} longer.
      *
-     * @param hasTime asked after each message that is not for this consumer
+     * @param millisLeft of the whole receive, of which this wait may be a part
      * @param needsAnswer whether it waits until the server has answered or the call has failed, so that nothing means an empty queue
      */
-    synchronized Optional<Receipt> next(Duration wait, BooleanSupplier hasTime, boolean needsAnswer) throws JMSException {
+    synchronized Optional<Receipt> next(Duration wait, LongSupplier millisLeft, boolean needsAnswer) throws JMSException {
         if (arrived != null && isOutdated(arrived)) {
             take().ifPresent(this::release);
         }
         isAwaited = true;
         try {
-            await(System.nanoTime() + wait.toNanos(), hasTime, needsAnswer);
+            await(System.nanoTime() + wait.toNanos(), millisLeft, needsAnswer);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -90,14 +94,14 @@ final class MessagePoller {
         return kept.givenBack() != session.timesGivenBack() || (expiration > 0 && expiration <= System.currentTimeMillis());
     }
 
-    private void await(long end, BooleanSupplier hasTime, boolean needsAnswer) throws InterruptedException {
+    private void await(long end, LongSupplier millisLeft, boolean needsAnswer) throws InterruptedException {
         // a pop that was taken over may have looked before this call
         boolean hasLooked = false;
         while (mayDeliver.getAsBoolean() && arrived == null && failure == null && (pop != null || !hasLooked)) {
             long left = end - System.nanoTime();
             if (pop == null) {
                 hasLooked = true;
-                pop = start(Duration.ofNanos(Math.max(0, left)), hasTime);
+                pop = start(Duration.ofNanos(Math.max(0, left)), millisLeft);
             }
             long patience = needsAnswer ? Long.MAX_VALUE : Math.max(left, Math.min(pop.nanosLeft(), left + BackgroundTask.GRACE.toNanos()));
             if (patience <= 0) {
@@ -108,13 +112,17 @@ final class MessagePoller {
     }
 
     /** Starts a pop after the pending acks of the session, because an ack may unblock the next message of a group. */
-    private BackgroundTask start(Duration wait, BooleanSupplier hasTime) {
+    private BackgroundTask start(Duration wait, LongSupplier millisLeft) {
         KeepAlive needed = receiver.hold();
         long givenBack = session.timesGivenBack();
         long start = System.nanoTime();
-        return tasks.startAfter(() -> {
+        List<BackgroundTask> overdue = tasks.lateMessages().of(receiver.sourceName());
+        BackgroundTask task = tasks.startAfter(() -> {
             try {
-                receiver.next(wait, () -> isAwaited && hasTime.getAsBoolean())
+                if (!overdue.isEmpty() && !awaitTurn(overdue, millisLeft)) {
+                    return;
+                }
+                receiver.next(overdue.isEmpty() ? wait : Duration.ZERO, () -> isAwaited && millisLeft.getAsLong() > 0)
                     .filter(receipt -> !offer(new Arrival(receipt, givenBack), Duration.ofNanos(System.nanoTime() - start)))
                     .ifPresent(receiver::release);
             } catch (JMSException | RuntimeException e) {
@@ -124,6 +132,20 @@ final class MessagePoller {
                 needed.release();
             }
         }, session.settlements);
+        return tasks.lateMessages().watch(task, List.of(receiver.sourceName()));
+    }
+
+    /**
+     * Waits for the messages that other consumers have yet to give back, and returns whether to pop. A receive whose time is too short for
+     * another commit as slow as theirs ends without a pop. That would be overdue as well, and so would the pop of each later receive.
+     */
+    private boolean awaitTurn(List<BackgroundTask> overdue, LongSupplier millisLeft) {
+        Duration commit = tasks.lateMessages().await(overdue, mayDeliver);
+        boolean isTooLate = commit.compareTo(BackgroundTask.GRACE) > 0 && millisLeft.getAsLong() < commit.toMillis();
+        while (isTooLate && millisLeft.getAsLong() > 0 && mayDeliver.getAsBoolean()) {
+            LockSupport.parkNanos(LOOK_NANOS);
+        }
+        return !isTooLate && mayDeliver.getAsBoolean();
     }
 
     /** @param age of the pop. The lease is no older */
@@ -178,7 +200,7 @@ final class MessagePoller {
 
     /** Releases the message of the last {@link #next} if it is not delivered after all. */
     BackgroundTask release(Receipt receipt) {
-        return session.settlements.start(() -> receiver.release(receipt));
+        return tasks.lateMessages().watch(session.settlements.start(() -> receiver.release(receipt)), List.of(receipt.source()));
     }
 
     /** Lets the thread that waits see that the consumer may not deliver any more. If so, a message that was kept is released. */

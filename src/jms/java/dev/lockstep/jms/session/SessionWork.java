@@ -190,7 +190,8 @@ final class SessionWork {
             return Optional.empty();
         }
         timesGivenBack.incrementAndGet();
-        return Optional.of(settlements.start(() -> Receipt.giveBack(provider, receipts, failure)));
+        return Optional.of(tasks.lateMessages().watch(settlements.start(() -> Receipt.giveBack(provider, receipts, failure)),
+            receipts.stream().map(Receipt::source).distinct().toList()));
     }
 
     /** How often received messages have gone back to their queues. */

@@ -1,0 +1,64 @@
+package dev.lockstep.jms.broker;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The tasks of a factory that may yet give messages back: pops, releases and rollbacks. If a close has stopped waiting for one, a new pop
+ * of its queue or subscription would overtake those messages.
+ */
+@NullMarked
+public final class LateMessages {
+    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private final Map<BackgroundTask, Collection<?>> running = new ConcurrentHashMap<>();
+    private final Set<BackgroundTask> overdue = ConcurrentHashMap.newKeySet();
+
+    /** Notes that a task may give messages back to these {@linkplain Source#name sources}. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    public BackgroundTask watch(BackgroundTask task, Collection<?> sources) {
+        running.put(task, sources);
+        task.done.thenRun(() -> running.remove(task));
+        return task;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored")
+    void noteOverdue(BackgroundTask task) {
+        if (running.containsKey(task) && overdue.add(task)) {
+            task.leaveBehind();
+            task.done.thenRun(() -> overdue.remove(task));
+        }
+    }
+
+    /** The overdue tasks that a pop has to wait for. */
+    public List<BackgroundTask> of(Object source) {
+        return overdue.stream().filter(task -> running.getOrDefault(task, List.of()).contains(source)).toList();
+    }
+
+    /**
+     * Waits for those tasks while the pop is wanted, but not for long. A task that outlasts this delays no further pop.
+     *
+     * @return how long it took to release the message of an overdue pop; zero if there was none
+     */
+    public Duration await(List<BackgroundTask> tasks, BooleanSupplier isWanted) {
+        long end = System.nanoTime() + TaskGroup.MAX_OVERDUE_WAIT.toNanos();
+        long release = 0;
+        for (BackgroundTask task : tasks) {
+            while (!task.done.isDone() && overdue.contains(task) && isWanted.getAsBoolean()) {
+                long look = System.nanoTime() + LOOK_NANOS;
+                if (!task.await(() -> look - System.nanoTime()) && end - System.nanoTime() <= 0) {
+                    tasks.forEach(overdue::remove);
+                }
+            }
+            release = Math.max(release, task.nanosOfLateCall());
+        }
+        return Duration.ofNanos(release);
+    }
+}
