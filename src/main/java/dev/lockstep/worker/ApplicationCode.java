@@ -1,6 +1,7 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.internal.NoObservers;
+import dev.lockstep.platform.database.ApplicationCaches;
 import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.worker.spi.DeployedHandler;
 import dev.lockstep.worker.spi.FailureClassifier;
@@ -64,6 +65,11 @@ final class ApplicationCode {
             failures.add("a request of " + handler.type().getName(), e);
             return result.isEmpty() ? failed.apply(e) : result.get(0);
         }
+    }
+
+    /** Empties the application's second-level caches. */
+    void evictCaches() {
+        ApplicationCaches.evict(handler.type());
     }
 
     /** Calls the observers of an event. Their failure is only logged. */

@@ -4,6 +4,8 @@ import dev.lockstep.append.Arrival;
 import dev.lockstep.append.Detours;
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.platform.database.BeforeCommit;
+import dev.lockstep.platform.database.DatabaseFailure;
+import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.RollbackException;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,6 +47,9 @@ final class HandlerTransaction {
     private volatile Optional<Disposition> rollingBack = Optional.empty();
     private final AtomicBoolean hasSettler = new AtomicBoolean();
     private boolean isFlushing;
+    /** From the end of the step until the commit has succeeded. */
+    private volatile boolean isCommitting;
+    private volatile boolean isUnanswered;
     private Optional<Disposition> failureOfStep = Optional.empty();
 
     /** For the transaction with this key, which the current thread has. */
@@ -57,7 +62,8 @@ final class HandlerTransaction {
 
     /** Calls the handler and ends the transaction. */
     Attempt run(ApplicationCode application) {
-        Disposition disposition = application.inRequest(this::callAndEnd, failure -> rollBack(call.dispositionOf(failure)));
+        Disposition disposition =
+            application.inRequest(() -> callAndEnd(application), failure -> rollBack(call.dispositionOf(failure)));
         if (!call.state().finish() || hasSettler.getAndSet(true)) {
             return new Attempt(Outcome.TAKEN_OVER, disposition);
         }
@@ -68,6 +74,11 @@ final class HandlerTransaction {
     /** If the thread is in a rollback, returns its reason. The caller must then settle the messages. */
     Optional<Disposition> takeOverRollback() {
         return rollingBack.filter(any -> !hasSettler.getAndSet(true));
+    }
+
+    /** Whether the commit was sent, and the connection broke before its answer. Only the database knows what has become of it. */
+    boolean isUnanswered() {
+        return isUnanswered || (isCommitting && UnansweredCommitRepository.hasLostConnection(call.held()));
     }
 
     /** After the commit, the arrival of the pushes that took a detour. */
@@ -81,12 +92,12 @@ final class HandlerTransaction {
         Objects.requireNonNull(call.held().session()).disconnect();
     }
 
-    private Disposition callAndEnd() {
+    private Disposition callAndEnd(ApplicationCode application) {
         Disposition returned = call.run();
         if (!returned.keepsWork() || call.state().isAbandoned()) {
             return rollBack(returned);
         }
-        return transaction.isActive(key) ? commit(returned) : rollBack(call.spoilt(whyNotActive()));
+        return transaction.isActive(key) ? commit(returned, application) : rollBack(call.spoilt(whyNotActive()));
     }
 
     private String whyNotActive() {
@@ -98,15 +109,23 @@ final class HandlerTransaction {
             + " ms: it timed out, or the handler ended it";
     }
 
-    private Disposition commit(Disposition returned) {
+    private Disposition commit(Disposition returned, ApplicationCode application) {
         try {
             appended = services.detours().allowForWorker();
             Runnable step = services.settlements().completion(call, returned);
             services.beforeCommit().runAfterFlush(() -> apply(step));
             isFlushing = true;
             transaction.commit();
+            isCommitting = false;
             return returned;
         } catch (RuntimeException e) {
+            // WildFly closes the connection after a refusal too
+            isUnanswered = (isUnanswered() && !DatabaseFailure.hasAnswer(e)) || e.getCause() instanceof HeuristicMixedException;
+            isCommitting = false;
+            if (isUnanswered) {
+                // the server has had to guess the outcome, and the caches have believed it
+                application.evictCaches();
+            }
             return failureOfStep.orElseGet(() -> rollBack(ofFlush(e).orElseGet(() -> call.dispositionOfStep(e))));
         }
     }
@@ -126,6 +145,7 @@ final class HandlerTransaction {
         isFlushing = false;
         try {
             step.run();
+            isCommitting = true;
         } catch (RuntimeException e) {
             failureOfStep = Optional.of(prepareRollback(call.dispositionOfStep(e)));
             transaction.markForRollback();

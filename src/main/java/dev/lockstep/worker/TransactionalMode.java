@@ -46,6 +46,8 @@ public class TransactionalMode {
     private Detours detours;
     @Inject
     private BeforeCommit beforeCommit;
+    @Inject
+    private UnansweredCommitRepository unanswered;
 
     /**
      * Calls the handler, ends the transaction that the source has begun, and settles.
@@ -65,12 +67,15 @@ public class TransactionalMode {
                 new Deadline.Takeover(call::timeOut, work::disconnect, late -> undoAndEnd(releases, taken, call, late)));
             transaction.register(deadline);
             watch.accept(deadline);
-            deadline.watchEnd(() -> rescue(releases, taken, call, work));
+            deadline.watchEnd(() -> rescue(worker, releases, taken, call, work));
             Attempt attempt;
             try {
                 attempt = work.run(worker.application());
             } finally {
                 deadline.endWatch();
+            }
+            if (work.isUnanswered()) {
+                evictAfterEnd(worker, call);
             }
             isTakenOver = attempt.outcome() == HandlerTransaction.Outcome.TAKEN_OVER;
             ending = switch (attempt.outcome()) {
@@ -94,9 +99,31 @@ public class TransactionalMode {
         }
     }
 
+    /** Empties the caches once more: a reader may have filled them with what a commit that was still on its way has changed since. */
+    private void evictAfterEnd(RunningHandler worker, HandlerCall call) {
+        for (int tries = 1; tries <= MAX_TRIES; tries++) {
+            try {
+                transaction.begin(Duration.ZERO);
+                unanswered.awaitEnd(call.held());
+                break;
+            } catch (RuntimeException e) {
+                LOG.log(System.Logger.Level.DEBUG, "the end of a commit that got no answer was not seen", e);
+                if (!DatabaseFailure.of(e).isOutage()) {
+                    break;
+                }
+            } finally {
+                transaction.rollBack();
+            }
+        }
+        worker.application().evictCaches();
+    }
+
     /** Frees what waits for a thread that hangs in a callback. That thread keeps its slot, and an interrupt could lose its callback. */
-    private void rescue(LeaseReleases releases, Assignment taken, HandlerCall call, HandlerTransaction work) {
+    private void rescue(RunningHandler worker, LeaseReleases releases, Assignment taken, HandlerCall call, HandlerTransaction work) {
         call.reportStuck();
+        if (work.isUnanswered()) {
+            worker.application().evictCaches();
+        }
         Optional<Disposition> undone = work.takeOverRollback();
         if (undone.isPresent()) {
             undoAndEnd(releases, taken, call, undone.get());

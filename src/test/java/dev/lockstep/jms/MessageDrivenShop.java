@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.jms.shop.ShopServlet;
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.FailingCommit;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.till.Till;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -30,8 +32,16 @@ public record MessageDrivenShop(Broker lockstep, Http applications, TestDatabase
         select trim('"' from m.payload) from lockstep.message m join lockstep.partition p on p.id = m.partition_id
         join lockstep.queue q on q.id = p.queue_id where q.name = 'shop_out' and trim('"' from m.payload) ~ ? order by 1""";
 
+    private static final String UNIT = """
+        <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+          <persistence-unit name="shop">
+            <jta-data-source>jdbc/lockstep</jta-data-source><shared-cache-mode>ALL</shared-cache-mode>
+          </persistence-unit>
+        </persistence>""";
+
     public static WebArchive archive() {
-        return ShrinkWrap.create(WebArchive.class, "mdb.war").addPackage(ShopServlet.class.getPackage())
+        return ShrinkWrap.create(WebArchive.class, "mdb.war").addPackage(ShopServlet.class.getPackage()).addClass(Till.class)
+            .addAsResource(new StringAsset(UNIT), "META-INF/persistence.xml")
             .addAsWebInfResource(new StringAsset(""), "beans.xml");
     }
 
@@ -43,6 +53,7 @@ public record MessageDrivenShop(Broker lockstep, Http applications, TestDatabase
         joinsTheCallersTransaction();
         countsTheTimeToLiveFromTheSend();
         selects();
+        forgetsTheCacheOfALostCommit();
         outlastsACrash(kill9, start);
     }
 
@@ -54,6 +65,20 @@ public record MessageDrivenShop(Broker lockstep, Http applications, TestDatabase
         assertEquals(List.of("plain", "rollback", "throw"), database.texts(SENT, "^[^m]"));
         assertEquals(1, database.number("select count(*) from public.shop_call c join lockstep.message m on m.xmin = c.xmin"
             + " where c.body = 'plain'"), "the row and the message are of one transaction");
+    }
+
+    /** The row is changed behind the cache, as it is by a commit whose answer is lost. */
+    private void forgetsTheCacheOfALostCommit() {
+        database.execute(Till.TABLE + "; insert into till values ('shop')");
+        push("shop_coins", null, "shop", "red");
+        await().until(() -> database.number("select coins from till where name = 'shop'") == 1);
+        database.execute("update till set coins = 10 where name = 'shop'");
+        FailingCommit.BREAK.once(database, "till", "shop");
+
+        push("shop_coins", null, "shop", "red");
+
+        await().until(() -> database.number("select coins from till where name = 'shop'") != 10);
+        assertEquals(11, database.number("select coins from till where name = 'shop'"));
     }
 
     private void joinsTheCallersTransaction() {

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
+import dev.lockstep.testing.relay.AimedCommit;
+import dev.lockstep.testing.relay.CommitRelay;
+import dev.lockstep.testing.relay.Fate;
 import dev.lockstep.till.Till;
 import dev.lockstep.worker.spi.Message;
 import jakarta.persistence.EntityManager;
@@ -22,6 +25,7 @@ import org.hibernate.cache.spi.support.RegionFactoryTemplate;
 import org.hibernate.cache.spi.support.StorageAccess;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
+import org.junit.jupiter.api.Tag;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -103,9 +107,7 @@ class SpringCacheIT extends OnSharedServer {
     @SpringTest
     void aSecondLevelCacheLosesNoBulkUpdate() {
         database.execute(Till.TABLE + "; insert into till values (?)", queue.name());
-        try (ConfigurableApplicationContext context = new Application().withJpa().with("queue", queue.name())
-                .with("spring.jpa.properties.hibernate.cache.region.factory_class", MapCache.class.getName())
-                .with("spring.jpa.properties.jakarta.persistence.sharedCache.mode", "ALL").start(Cashier.class)) {
+        try (ConfigurableApplicationContext context = withCache().start(Cashier.class)) {
             for (int round = 0; round < 10; round++) {
                 handle(List.of(false));
                 assertTrue(context.getBean(EntityManagerFactory.class).getCache().contains(Till.class, queue.name()));
@@ -113,6 +115,31 @@ class SpringCacheIT extends OnSharedServer {
             }
         }
         assertEquals(30, database.number("select coins from till where name = ?", queue.name()));
+    }
+
+    @SpringTest
+    @Tag("release")
+    void aSecondLevelCacheAgreesWithTheDatabaseAfterACommitWithoutAnAnswer() throws Exception {
+        database.execute(Till.TABLE + "; insert into till values (?)", queue.name());
+        try (CommitRelay relay = CommitRelay.to(database.port());
+             ConfigurableApplicationContext context = withCache()
+                 .with("spring.datasource.url", database.url().replace(":" + database.port(), ":" + relay.port())).start(Cashier.class)) {
+            handle(List.of(false));
+            for (Fate fate : List.of(Fate.LOST, Fate.ANSWER_LOST)) {
+                try (AimedCommit commit = relay.aim(fate, "update till")) {
+                    handle(List.of(false));
+                    commit.awaitCaught();
+                }
+                handle(List.of(false));
+            }
+        }
+        assertEquals(5, database.number("select coins from till where name = ?", queue.name()));
+    }
+
+    private Application withCache() {
+        return new Application().withJpa().with("queue", queue.name())
+            .with("spring.jpa.properties.hibernate.cache.region.factory_class", MapCache.class.getName())
+            .with("spring.jpa.properties.jakarta.persistence.sharedCache.mode", "ALL");
     }
 
     private void handle(List<?> payloads) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.FailingCommit;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.worker.bank.Debit;
@@ -76,6 +77,23 @@ class UndoneWorkIT {
     void onlyCompletedWorkIsSeenAnywhere(String endings, int times, String observed) {
         push(endings.split(" "));
         assertTaken(times, observed);
+    }
+
+    /** The other account is changed behind the cache, so the application sees its new balance only after an eviction. */
+    @ParameterizedTest
+    @CsvSource({"BREAK, completed, 50", "REFUSE, completed, 100", "NONE, throw completed, 100"})
+    void onlyACommitWithoutAnAnswerEmptiesTheCache(FailingCommit failure, String endings, String seen) {
+        String other = bank.open(100);
+        ScriptedMessages.await().untilAsserted(() -> assertEquals("100 cached", bank.ask("balance", other)));
+        database.execute("update bank_account set balance = 50 where name = ?", other);
+        failure.once(database, "bank_account", account);
+
+        broker.push("debits", account, null, new Debit(account, account, 10, List.of(endings.split(" ")), false));
+
+        ScriptedMessages.await().until(() -> Long.valueOf(1).equals(broker.position("bank", "debits", account)));
+        assertEquals(2, bank.ask("observed", account).split(",").length, "calls");
+        bank.assertBalance(90, account);
+        assertEquals(seen, bank.ask("balance", other).split(" ")[0]);
     }
 
     @Test

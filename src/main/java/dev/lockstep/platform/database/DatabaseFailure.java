@@ -7,7 +7,9 @@ import jakarta.transaction.RollbackException;
 import jakarta.transaction.SystemException;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What a failure of the database, or of the connection to it, means for the caller. */
 public enum DatabaseFailure {
@@ -31,6 +33,7 @@ public enum DatabaseFailure {
 
     /** An SQLSTATE of Lockstep's own. */
     static final String TOO_MANY_WAITS = "LK429";
+    private static final int MAX_CAUSES = 20;
     private static final String INTEGRITY_CLASS = "23";
     /** WildFly's pool and Payara's report this only in their messages. */
     private static final List<String> NO_FREE_CONNECTION = List.of("IJ000655", "In-use connections equal max-pool-size");
@@ -128,6 +131,16 @@ public enum DatabaseFailure {
             }
         }
         return false;
+    }
+
+    /** Whether the database has refused a commit, and not ended its connection. WildFly attaches the refusal as a suppressed exception. */
+    public static boolean hasAnswer(Throwable ofCommit) {
+        return causes(ofCommit).flatMap(t -> Stream.concat(Stream.of(t), Stream.of(t.getSuppressed()).flatMap(DatabaseFailure::causes)))
+            .anyMatch(t -> t instanceof SQLException e && !isConnectionFailure(e) && ofReport(e) != DISCONNECTED);
+    }
+
+    private static Stream<Throwable> causes(Throwable thrown) {
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
     }
 
     /** An SQL exception without a state comes from the driver or the pool, not from the database. */

@@ -1,0 +1,127 @@
+package dev.lockstep.platform.database;
+
+import jakarta.persistence.Cache;
+import jakarta.persistence.EntityManagerFactory;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Empties the second-level caches of an application's persistence units. Jakarta EE has no list of those units, so this asks the server,
+ * through public methods. By reflection, because each server lacks the classes of the other.
+ */
+@NullMarked
+public final class ApplicationCaches {
+    private static final System.Logger LOG = System.getLogger(ApplicationCaches.class.getName());
+    /** Its group is the WAR, JAR or EAR that was deployed. */
+    private static final Pattern WILDFLY_UNIT = Pattern.compile("jboss\\.persistenceunit\\.\"([^/#]+)[^\"]*\"");
+
+    private ApplicationCaches() {
+    }
+
+    /** For the application that has this class. A failure is only logged. */
+    public static void evict(Class<?> ofApplication) {
+        try {
+            for (EntityManagerFactory unit : units(ofApplication.getClassLoader())) {
+                evict(unit, ofApplication);
+            }
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+            warn(ofApplication, e);
+        }
+    }
+
+    private static void evict(EntityManagerFactory unit, Class<?> ofApplication) {
+        try {
+            Cache cache = unit.isOpen() ? unit.getCache() : null;
+            if (cache != null) {
+                cache.evictAll();
+                // with Hibernate that leaves collections, natural ids and the results of queries
+                Optional<Method> ofHibernate =
+                    Stream.of(cache.getClass().getMethods()).filter(method -> method.getName().equals("evictAllRegions")).findAny();
+                if (ofHibernate.isPresent()) {
+                    ofHibernate.get().invoke(cache);
+                }
+            }
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            warn(ofApplication, e);
+        }
+    }
+
+    private static void warn(Class<?> ofApplication, Throwable failure) {
+        LOG.log(System.Logger.Level.WARNING, "A commit of " + ofApplication.getName() + " got no answer, and the second-level caches of its"
+            + " application could not be emptied. They may differ from the database until it is restarted", failure);
+    }
+
+    private static List<EntityManagerFactory> units(ClassLoader application) throws ReflectiveOperationException {
+        Class<?> wildFly;
+        try {
+            wildFly = Class.forName("org.jboss.as.server.CurrentServiceContainer");
+        } catch (ClassNotFoundException onAnotherServer) {
+            return onPayara(application);
+        }
+        return onWildFly(wildFly.getMethod("getServiceContainer").invoke(null), application.getName() + ".");
+    }
+
+    /** @param module such as {@code deployment.shop.ear.web.war.} */
+    private static List<EntityManagerFactory> onWildFly(Object services, String module) throws ReflectiveOperationException {
+        Class<?> names = Class.forName("org.jboss.msc.service.ServiceName");
+        Class<?> registry = Class.forName("org.jboss.msc.service.ServiceRegistry");
+        Class<?> controllers = Class.forName("org.jboss.msc.service.ServiceController");
+        Method canonical = names.getMethod("getCanonicalName");
+        List<EntityManagerFactory> units = new ArrayList<>();
+        for (Object name : (List<?>) registry.getMethod("getServiceNames").invoke(services)) {
+            Matcher unit = WILDFLY_UNIT.matcher((String) canonical.invoke(name));
+            // a class of a shared module may work for any application
+            boolean isOwn = unit.matches() && (!module.startsWith("deployment.") || module.startsWith("deployment." + unit.group(1) + "."));
+            Object service = isOwn ? registry.getMethod("getService", names).invoke(services, name) : null;
+            if (service != null && controllers.getMethod("getState").invoke(service).toString().equals("UP")
+                && get(controllers.getMethod("getValue").invoke(service), "getEntityManagerFactory") instanceof EntityManagerFactory own) {
+                units.add(own);
+            }
+        }
+        return units;
+    }
+
+    private static List<EntityManagerFactory> onPayara(ClassLoader application) throws ReflectiveOperationException {
+        Class<?> registries = Class.forName("org.glassfish.internal.data.ApplicationRegistry");
+        Class<?> descriptors = Class.forName("com.sun.enterprise.deployment.Application");
+        Object registry = Class.forName("org.glassfish.internal.api.Globals").getMethod("get", Class.class).invoke(null, registries);
+        List<ClassLoader> loaders = Stream.iterate(application, Objects::nonNull, ClassLoader::getParent).toList();
+        List<Object> owners = new ArrayList<>();
+        for (Object name : all(registry, "getAllApplicationNames")) {
+            Object deployed = registries.getMethod("get", String.class).invoke(registry, name);
+            Object loader = deployed == null ? null : get(deployed, "getAppClassLoader");
+            // the class loader of an EAR is a child of that of its libraries, and a parent of those of its WARs
+            boolean isOwn = deployed != null && loader instanceof ClassLoader own
+                && (loaders.contains(own) || application.equals(own.getParent()) || all(deployed, "getClassLoaders").contains(application));
+            if (isOwn && deployed != null) {
+                Object descriptor = deployed.getClass().getMethod("getMetaData", Class.class).invoke(deployed, descriptors);
+                if (descriptor != null) {
+                    owners.add(descriptor);
+                    owners.addAll(all(descriptor, "getBundleDescriptors"));
+                }
+            }
+        }
+        List<EntityManagerFactory> units = new ArrayList<>();
+        for (Object owner : owners) {
+            all(owner, "getEntityManagerFactories").forEach(unit -> units.add((EntityManagerFactory) unit));
+        }
+        return units;
+    }
+
+    private static List<Object> all(Object owner, String getter) throws ReflectiveOperationException {
+        return get(owner, getter) instanceof Collection<?> some ? new ArrayList<>(some) : List.of();
+    }
+
+    private static @Nullable Object get(Object owner, String getter) throws ReflectiveOperationException {
+        return owner.getClass().getMethod(getter).invoke(owner);
+    }
+}
