@@ -66,7 +66,8 @@ class UnansweredCommitsIT {
     }
 
     private static void awaitBalance(String account, int debits) {
-        ScriptedMessages.await().until(() -> server.database().number("select count(*) from bank_entry where account = ?", account) == debits);
+        ScriptedMessages.await()
+            .until(() -> server.database().number("select count(*) from bank_entry where account = ?", account) == debits);
         assertEquals(100 - 10L * debits, server.database().number("select balance from bank_account where name = ?", account));
         ScriptedMessages.await().untilAsserted(() -> bank.assertBalance(100 - 10L * debits, account));
     }
