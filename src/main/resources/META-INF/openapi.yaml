@@ -808,6 +808,7 @@ paths:
         - {name: partition, in: query, description: This partition only, schema: {type: string}}
         - {name: from, in: query, description: Created at or after, schema: {type: string, format: date-time}}
         - {name: after, in: query, description: The `next` of the call before}
+        - {name: states, in: query, description: Adds the field of this name, schema: {type: boolean, default: false}, example: true}
       responses:
         '200': {$ref: '#/components/responses/MessagesFound'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -997,6 +998,7 @@ paths:
       summary: Shows what each group does with a partition and what blocks it
       parameters:
         - {name: excluded, in: query, description: Adds the field of this name, schema: {type: boolean, default: false}, example: true}
+        - {name: dead, in: query, description: Adds the field of this name, schema: {type: boolean, default: false}, example: true}
       responses:
         '200': {$ref: '#/components/responses/PartitionView'}
         '404': {$ref: '#/components/responses/NotFound'}
@@ -1139,7 +1141,7 @@ paths:
         The most urgent items first, 200 at most. The verdict is `attention` if one of them is urgent: work stands still, or is lost, until
         somebody acts. Kinds: stuck, retrying, behind, unread, paused, dead_letters, timers_overdue, maintenance, statistics_old, old_snapshot,
         job_failed, unreadable_payload, unopened_data, older_nodes, stalled, storage_full, storage_low, keeps_settled, cannot_start,
-        second_data_source, plain_text, schedule_stalled, lock_held.
+        second_data_source, plain_text, schedule_stalled, lock_held, blocks_retention.
       parameters:
         - {name: queue, in: query, description: What concerns this queue only, schema: {type: string}}
         - {name: limit, in: query, description: Items, schema: {type: integer, default: 200, minimum: 1, maximum: 200}, example: 10}
@@ -3071,6 +3073,10 @@ components:
               encrypted: {type: integer, description: Those of them that could not be searched}
               until: {type: [string, 'null'], format: date-time, description: When the last of them was created}
               next: {type: [string, 'null'], description: What the next call sends as `after`; null if all are searched}
+              states:
+                type: array
+                description: As in the list of messages
+                items: {$ref: '#/components/schemas/MessageState'}
     MessageDetail:
       description: The message
       content: {application/json: {schema: {$ref: '#/components/schemas/BrowsedMessage'}}}
@@ -3977,6 +3983,10 @@ components:
         excluded:
           type: object
           description: By filtered group, the offsets within 60 of the slowest position that it does not get
+          additionalProperties: {type: array, items: {type: integer}}
+        dead:
+          type: object
+          description: By group, the offsets within 60 of the slowest position that it has given up, with or without a dead letter
           additionalProperties: {type: array, items: {type: integer}}
     MessageState: {type: string, enum: [dead, running, retrying, waiting, settled, earlier, excluded]}
     Standing:

@@ -38,11 +38,23 @@ public record DeliveryStatus(String consumerGroup, DeliveryStatus.State state, S
         /** The group began after it was pushed, and is past it. */
         @JsonProperty("earlier") EARLIER,
         /** The group's filter does not match it, it was replayed for another group, or it was cancelled. */
-        @JsonProperty("excluded") EXCLUDED
+        @JsonProperty("excluded") EXCLUDED;
+
+        /** A dead letter keeps a message or a job dead as a whole, even if its group has gone back to it or was deleted. */
+        public State overall(boolean hasDeadLetter) {
+            return hasDeadLetter ? DEAD : this;
+        }
     }
 
-    /** The same for a group that has given the message up. */
-    public DeliveryStatus dead(@Nullable LastError error) {
+    /**
+     * The same for a group that has a dead letter or a mark of the message. That makes it dead, unless the group will get it again.
+     *
+     * @param error of the dead letter
+     */
+    DeliveryStatus givenUp(@Nullable LastError error) {
+        if (state == State.RUNNING || state == State.RETRYING || state == State.WAITING) {
+            return this;
+        }
         return new DeliveryStatus(consumerGroup, State.DEAD, partitionId, partition, offset, transactionId, createdAt, priority, 0,
             null, null, error, expired, inOrder, false, conflation, where);
     }

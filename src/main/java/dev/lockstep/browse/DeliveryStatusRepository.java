@@ -3,6 +3,7 @@ package dev.lockstep.browse;
 import dev.lockstep.browse.DeliveryStatus.State;
 import dev.lockstep.browse.MessageViews.MessageView;
 import dev.lockstep.browse.PartitionViews.GroupView;
+import dev.lockstep.browse.PartitionViews.LastError;
 import dev.lockstep.browse.PartitionViews.PartitionView;
 import dev.lockstep.group.Backlog;
 import dev.lockstep.group.ExpiryRepository;
@@ -11,6 +12,7 @@ import dev.lockstep.group.MatchRepository;
 import dev.lockstep.group.Retries;
 import dev.lockstep.group.SharedCursors;
 import dev.lockstep.group.SubscriptionStart;
+import dev.lockstep.message.CancellationRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -31,6 +33,7 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 @ApplicationScoped
 public class DeliveryStatusRepository extends PipelineRepository {
-    /** How far from the slowest position {@link #excluded} looks, to both sides. */
+    /** How far from the slowest position {@link #excluded} and {@link #dead} look, to both sides. */
     private static final int AROUND = 60;
     /** The most pairs of a message and a group that {@link #states} looks at. */
     private static final int MAX_PAIRS = 5000;
@@ -61,8 +64,9 @@ public class DeliveryStatusRepository extends PipelineRepository {
             as is_in_order,
           x.is_past, x.is_next, x.is_retry, x.leased_until, o.partition_id is not null as is_open,
           %s as is_earlier,
-          exists (select from lockstep.dead_letter d where d.partition_id = p.id and d.message_offset = m.message_offset
-            and d.message_offset >= 0 and d.consumer_group = a.consumer_group offset 0) as is_dead,
+          d.failed_at is not null or %s and exists (select from lockstep.dead_mark k
+            where k.partition_id = p.id and k.message_offset = m.message_offset and k.consumer_group = a.consumer_group offset 0)
+            as is_given_up, d.error as dead_error, d.retry_count, d.failed_at as dead_at,
           coalesce(o.attempts, case when x.is_next and c.attempt_offset = m.message_offset then c.attempt_count
             when x.leased_until is not null then 1 end, 0) as deliveries,
           (select h.until from (select greatest(o.due_at, case when x.is_next then c.not_before end, %s) as until) h
@@ -80,6 +84,8 @@ public class DeliveryStatusRepository extends PipelineRepository {
           where partition_id = p.id and consumer_group = a.consumer_group and message_offset = m.message_offset offset 0) o on true
         left join lateral (select * from lockstep.failed_attempt where partition_id = p.id and consumer_group = a.consumer_group
           and message_offset = m.message_offset and message_offset > c.committed offset 0) f on true
+        left join lateral (select error, retry_count, failed_at from lockstep.dead_letter where partition_id = p.id
+          and message_offset = m.message_offset and message_offset >= 0 and consumer_group = a.consumer_group offset 0) d on true
         cross join lateral (select %s as next_read offset 0) n
         cross join lateral (
           select coalesce(%s, m.message_offset < n.next_read) as is_past, %s as leased_until,
@@ -87,11 +93,15 @@ public class DeliveryStatusRepository extends PipelineRepository {
             coalesce(%s, false) or m.message_offset = n.next_read and %s as is_retry offset 0) x
         order by a.place""".formatted(Push.DEFAULT_PRIORITY,
             ExpiryRepository.hasExpired("clock_timestamp()", ExpiryRepository.headerOn("m.partition_id", "a.consumer_group")),
-            SubscriptionStart.isAfter("g", "c", "m"), PartitionBrowseRepository.HELD_UNTIL,
+            SubscriptionStart.isAfter("g", "c", "m"), CancellationRepository.isNotCancelled("m"), PartitionBrowseRepository.HELD_UNTIL,
             Newest.of("lockstep.partition", "id", "a.partition_id"),
             Newest.narrow("lockstep.cursor", "partition_id, consumer_group", "p.id, a.consumer_group", "*", "xmax"), Backlog.NEXT_READ,
             SharedCursors.hasSettled("c", "m"), SharedCursors.leasedUntil("c", "m", "clock_timestamp()"), Retries.OF_OPEN_MESSAGE,
             Retries.OF_NEXT_MESSAGE);
+
+    private static final String MARKED = """
+        select consumer_group, message_offset from lockstep.dead_mark
+        where partition_id = ? and message_offset >= ? and message_offset < ? order by message_offset, consumer_group limit ?""";
 
     @Inject
     private MatchRepository matches;
@@ -100,8 +110,12 @@ public class DeliveryStatusRepository extends PipelineRepository {
     record Pair(long partitionId, String group, long offset) {
     }
 
-    /** A standing if all messages matched, and the filter that has still to judge it. */
-    private record Row(DeliveryStatus standing, @Nullable FilteredPartition filtered) {
+    /** A standing by the cursor alone, the filter that has still to judge it, and the error of its dead letter. */
+    private record Row(DeliveryStatus standing, @Nullable FilteredPartition filtered, boolean isGivenUp, @Nullable LastError deadOf) {
+        DeliveryStatus judged(boolean isExcluded) {
+            DeliveryStatus judged = isExcluded ? standing.excluded() : standing;
+            return isGivenUp ? judged.givenUp(deadOf) : judged;
+        }
     }
 
     /** In the order of the pairs, without messages that do not exist. The caller has checked the tenant. */
@@ -115,8 +129,8 @@ public class DeliveryStatusRepository extends PipelineRepository {
             }
         }
         excluded.forEach((place, offsets) -> matches.judge(place).matching(offsets).forEach(offsets::remove));
-        return rows.list().stream().map(row -> excluded.getOrDefault(row.filtered(), Set.of()).contains(row.standing().offset())
-            ? row.standing().excluded() : row.standing()).toList();
+        return rows.list().stream()
+            .map(row -> row.judged(excluded.getOrDefault(row.filtered(), Set.of()).contains(row.standing().offset()))).toList();
     }
 
     /** For each group that reads the partition or is registered on its queue. */
@@ -146,16 +160,36 @@ public class DeliveryStatusRepository extends PipelineRepository {
         Map<String, State> first = of(pairs).stream().collect(Collectors.toMap(one -> one.partitionId() + "/" + one.offset(),
             DeliveryStatus::state, BinaryOperator.minBy(Comparator.<State>naturalOrder())));
         return messages.stream().map(message -> first.getOrDefault(message.partitionId() + "/" + message.offset(),
-            message.status().equals(MessageRowRepository.CANCELLED) ? State.EXCLUDED : State.WAITING)).toList();
+            message.status().equals(MessageRowRepository.CANCELLED) ? State.EXCLUDED : State.WAITING)
+            .overall(message.status().equals(MessageStatus.DEAD_LETTER.wireName()))).toList();
     }
 
     /** By filtered group that reads in order, the offsets near the slowest position that it does not get. */
     Map<String, List<Long>> excluded(PartitionView partition) {
         long id = Long.parseLong(partition.partitionId());
-        long slowest = partition.groups().stream().mapToLong(GroupView::position).min().orElse(0);
-        return of(partition.groups().stream().filter(group -> group.where() != null && group.work() == null)
+        long slowest = slowest(partition);
+        return offsets(State.EXCLUDED, partition.groups().stream().filter(group -> group.where() != null && group.work() == null)
             .flatMap(group -> LongStream.range(slowest - AROUND, slowest + AROUND).mapToObj(at -> new Pair(id, group.consumerGroup(), at)))
-            .toList()).stream().filter(one -> one.state() == State.EXCLUDED)
+            .toList());
+    }
+
+    /** By group, the offsets near the slowest position that it has given up, with or without a dead letter. */
+    Map<String, List<Long>> dead(PartitionView partition) {
+        long id = Long.parseLong(partition.partitionId());
+        long slowest = slowest(partition);
+        List<Pair> marked = select(MARKED, row -> new Pair(id, row.getString("consumer_group"), row.getLong("message_offset")), id,
+            slowest - AROUND, slowest + AROUND, MAX_PAIRS).list();
+        Stream<Pair> filed = partition.groups().stream().flatMap(group -> group.deadLetterOffsets().stream()
+            .filter(at -> at >= slowest - AROUND && at < slowest + AROUND).map(at -> new Pair(id, group.consumerGroup(), at)));
+        return offsets(State.DEAD, Stream.concat(marked.stream(), filed).distinct().limit(MAX_PAIRS).toList());
+    }
+
+    private static long slowest(PartitionView partition) {
+        return partition.groups().stream().mapToLong(GroupView::position).min().orElse(0);
+    }
+
+    private Map<String, List<Long>> offsets(State state, List<Pair> pairs) {
+        return of(pairs).stream().filter(one -> one.state() == state)
             .collect(Collectors.groupingBy(DeliveryStatus::consumerGroup, Collectors.mapping(DeliveryStatus::offset, Collectors.toList())));
     }
 
@@ -179,19 +213,23 @@ public class DeliveryStatusRepository extends PipelineRepository {
             isUnsettled && state != State.RUNNING ? micros(row, "next_attempt_at") : null, PartitionBrowseRepository.lastError(row),
             row.getBoolean("is_expired"), row.getBoolean("is_in_order"), row.getBoolean("is_in_order") && row.getBoolean("is_next"),
             row.getBoolean("conflation"), PartitionBrowseRepository.where(row));
-        if (state != State.DEAD && row.getBoolean("is_for_another")) {
-            return new Row(standing.excluded(), null);
+        boolean isGivenUp = row.getBoolean("is_given_up");
+        String deadAt = micros(row, "dead_at");
+        LastError deadOf = deadAt == null ? null
+            : LastError.ofDeadLetter(row.getString("dead_error"), standing.offset(), row.getLong("retry_count"), deadAt);
+        if (row.getBoolean("is_for_another")) {
+            return new Row(standing.excluded(), null, isGivenUp, deadOf);
         }
         String filter = row.getString("message_filter");
         // a delivery does not judge again what it has handed out
-        return new Row(standing, filter == null || state == State.DEAD || row.getBoolean("is_open") ? null
+        return new Row(standing, filter == null || (isGivenUp && !isUnsettled) || row.getBoolean("is_open") ? null
             : new FilteredPartition(Columns.uuid(row, "tenant"), row.getLong("queue_id"), row.getString("queue"),
-                row.getLong("partition_id"), row.getString("partition"), group, filter));
+                row.getLong("partition_id"), row.getString("partition"), group, filter), isGivenUp, deadOf);
     }
 
     private static State state(ResultSet row) throws SQLException {
         if (row.getBoolean("is_past")) {
-            return row.getBoolean("is_dead") ? State.DEAD : row.getBoolean("is_earlier") ? State.EARLIER : State.SETTLED;
+            return row.getBoolean("is_earlier") ? State.EARLIER : State.SETTLED;
         }
         return row.getObject("leased_until") != null ? State.RUNNING : row.getBoolean("is_retry") ? State.RETRYING : State.WAITING;
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.browse;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.lockstep.browse.MessageBrowseRepository.Filter;
 import dev.lockstep.browse.MessageSearchRepository.Looked;
 import dev.lockstep.browse.MessageViews.MessageView;
@@ -48,6 +49,8 @@ public class MessageSearchResource {
     @Inject
     private MessageSearchRepository messages;
     @Inject
+    private DeliveryStatusRepository standings;
+    @Inject
     private CurrentCaller caller;
     @Inject
     private Transactions transactions;
@@ -60,8 +63,10 @@ public class MessageSearchResource {
      * @param encrypted how many of them it could not search, because they are stored encrypted
      * @param until when the last of them was created; null if there was none
      * @param next what the next call sends as {@code after}; null if all are searched
+     * @param states of each message over all groups; absent unless they were asked for
      */
-    public record Found(List<MessageView> messages, long searched, long encrypted, String until, String next) {
+    public record Found(List<MessageView> messages, long searched, long encrypted, String until, String next,
+                        @JsonInclude(JsonInclude.Include.NON_NULL) List<DeliveryStatus.State> states) {
     }
 
     /**
@@ -102,14 +107,16 @@ public class MessageSearchResource {
     @GET
     @QueueFrom(Source.QUERY)
     public Found search(@QueryParam("queue") String queue, @QueryParam("partition") String partition, @QueryParam("text") String text,
-                        @QueryParam("from") String from, @QueryParam("after") String after) {
+                        @QueryParam("from") String from, @QueryParam("after") String after, @QueryParam("states") String states) {
         caller.requirePayloads();
+        boolean withStates = Flags.isSet("states", states);
         String sought = Parameters.name(text);
         if (sought == null || sought.isBlank() || Parameters.name(queue) == null) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "queue and text are required");
         }
         Instant since = from == null || from.isEmpty() ? Instant.EPOCH : Parameters.instant("from", from);
-        return new Search(new Filter(Parameters.name(queue), Parameters.name(partition), null, null, null, since, null), sought, Place.of(after)).run();
+        Filter filter = new Filter(Parameters.name(queue), Parameters.name(partition), null, null, null, since, null);
+        return new Search(filter, sought, Place.of(after)).run(withStates);
     }
 
     private final class Search {
@@ -128,7 +135,7 @@ public class MessageSearchResource {
             this.place = start;
         }
 
-        Found run() {
+        Found run(boolean withStates) {
             boolean isComplete = false;
             long most = Math.max(1, Math.min(MAX_STEP, MAX_STEP_BYTES / Math.max(1, transactions.call(() -> messages.largestMessage(tenant, filter)))));
             long step = Math.min(FIRST_STEP, most);
@@ -144,8 +151,9 @@ public class MessageSearchResource {
                 }
                 left = Duration.ofNanos(endsAt - System.nanoTime()).toMillis();
             }
-            return new Found(found.isEmpty() ? List.of() : transactions.call(() -> messages.show(tenant, found)), searched, encrypted,
-                searched == 0 ? null : WireTime.millis(place.createdAt()), isComplete ? null : place.text());
+            List<MessageView> shown = found.isEmpty() ? List.of() : transactions.call(() -> messages.show(tenant, found));
+            return new Found(shown, searched, encrypted, searched == 0 ? null : WireTime.millis(place.createdAt()),
+                isComplete ? null : place.text(), withStates ? transactions.call(() -> standings.states(shown)) : null);
         }
 
         /** Looks at the next messages. @return whether these were the last ones */

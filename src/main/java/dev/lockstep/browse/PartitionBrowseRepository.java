@@ -127,7 +127,7 @@ public class PartitionBrowseRepository extends PipelineRepository {
         Rows<GroupView> groups = pipeline.query(GROUPS, row -> row.getBoolean("is_work") ? workers(row, open) : group(row), partitionId);
         Rows<PartitionView> partition = pipeline.query(PARTITION, row -> new PartitionView(row.getString("id"), row.getString("queue"),
             row.getString("partition"), row.getLong("log_start"), row.getLong("next_offset"),
-            WireTime.micros(Columns.instant(row, "pushed_at")), groups.list(), null), partitionId, tenant);
+            WireTime.micros(Columns.instant(row, "pushed_at")), groups.list(), null, null), partitionId, tenant);
         run(pipeline);
         return partition.first();
     }

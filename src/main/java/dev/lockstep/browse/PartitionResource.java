@@ -105,11 +105,14 @@ public class PartitionResource {
     @GET
     @Path("{partitionId}")
     @QueueFrom(Source.CODE)
-    public PartitionView detail(@PathParam("partitionId") String partitionId, @QueryParam("excluded") String excluded) {
+    public PartitionView detail(@PathParam("partitionId") String partitionId, @QueryParam("excluded") String excluded,
+                                @QueryParam("dead") String dead) {
         long id = id(Right.READ, partitionId);
         boolean withExcluded = Flags.isSet("excluded", excluded);
+        boolean withDead = Flags.isSet("dead", dead);
         return transactions.call(() -> partitions.find(caller.get().tenant(), id)
-            .map(found -> withExcluded ? found.with(standings.excluded(found)) : found)).orElseThrow(PartitionResource::notFound);
+            .map(found -> found.with(withExcluded ? standings.excluded(found) : null, withDead ? standings.dead(found) : null)))
+            .orElseThrow(PartitionResource::notFound);
     }
 
     /** Ends the lease of a group, so that its messages are delivered again. */

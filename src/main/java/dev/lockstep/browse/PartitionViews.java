@@ -33,12 +33,14 @@ public final class PartitionViews {
      * @param logStart the first offset that retention has left
      * @param lastPushedAt null before the first push
      * @param excluded by filtered group, the offsets near the slowest position that it does not get; absent unless it was asked for
+     * @param dead the same for the offsets that a group has given up
      */
     public record PartitionView(String partitionId, String queue, String partition, long logStart, long nextOffset,
             @Nullable String lastPushedAt, List<GroupView> groups,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, List<Long>> excluded) {
-        PartitionView with(Map<String, List<Long>> offsets) {
-            return new PartitionView(partitionId, queue, partition, logStart, nextOffset, lastPushedAt, groups, offsets);
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, List<Long>> excluded,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, List<Long>> dead) {
+        PartitionView with(@Nullable Map<String, List<Long>> notFor, @Nullable Map<String, List<Long>> givenUp) {
+            return new PartitionView(partitionId, queue, partition, logStart, nextOffset, lastPushedAt, groups, notFor, givenUp);
         }
     }
 
@@ -129,6 +131,11 @@ public final class PartitionViews {
     public record LastError(String error, long offset, long attempt, String at, @Nullable String detail) {
         static @Nullable LastError of(@Nullable String error, long offset, long attempt, @Nullable String at, @Nullable String detail) {
             return at == null ? null : new LastError(error == null ? "no reason given" : error, offset, attempt, at, detail);
+        }
+
+        /** The one that a dead letter has stored. */
+        public static LastError ofDeadLetter(String error, long offset, long retries, String at) {
+            return new LastError(error, offset, retries + 1, at, null);
         }
     }
 }

@@ -5,17 +5,16 @@ import dev.lockstep.browse.DeliveryStatus.State;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * What a group does with a job: its standing on the newest of the job's messages that it gets.
  *
- * @param isDead also true if the group has gone back to that message, and still has its dead letter
+ * @param hasLetter whether it has a dead letter of that message
  */
 @NullMarked
-record GroupStanding(DeliveryStatus status, boolean isDead) {
+record GroupStanding(DeliveryStatus status, boolean hasLetter) {
 
     /**
      * One for each group.
@@ -27,7 +26,7 @@ record GroupStanding(DeliveryStatus status, boolean isDead) {
         for (JobMessage message : job.messages()) {
             Map<String, GroupStanding> own = new HashMap<>();
             deliveries.stream().filter(one -> one.offset() == message.offset())
-                .forEach(one -> own.put(one.consumerGroup(), of(message, one)));
+                .forEach(one -> own.put(one.consumerGroup(), new GroupStanding(one, message.hasLetterOf(one.consumerGroup()))));
             // a dead letter outlives its message and its group
             message.letters().forEach(letter -> own.putIfAbsent(letter.consumerGroup(), new GroupStanding(letter, true)));
             own.forEach((group, standing) -> newest.merge(group, standing, (older, newer) -> newer.counts() ? newer : older));
@@ -35,15 +34,9 @@ record GroupStanding(DeliveryStatus status, boolean isDead) {
         return List.copyOf(newest.values());
     }
 
-    private static GroupStanding of(JobMessage message, DeliveryStatus delivery) {
-        Optional<DeliveryStatus> letter = message.letterOf(delivery.consumerGroup());
-        boolean isGivenUp = switch (delivery.state()) {
-            case RUNNING, RETRYING, WAITING -> false;
-            case DEAD -> true;
-            case SETTLED, EARLIER, EXCLUDED -> letter.isPresent() || message.givenUpBy().contains(delivery.consumerGroup());
-        };
-        return isGivenUp ? new GroupStanding(delivery.dead(letter.map(DeliveryStatus::lastError).orElse(null)), true)
-            : new GroupStanding(delivery, letter.isPresent());
+    /** What the group makes of the job as a whole. */
+    State state() {
+        return status.state().overall(hasLetter);
     }
 
     private boolean counts() {

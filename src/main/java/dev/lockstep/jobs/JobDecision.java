@@ -90,7 +90,7 @@ record JobDecision(Job job, List<DeliveryStatus> deliveries, List<GroupStanding>
     }
 
     private boolean isDead() {
-        return job instanceof Job.DeadLetter || groups.stream().anyMatch(GroupStanding::isDead);
+        return job instanceof Job.DeadLetter || groups.stream().anyMatch(group -> group.state() == State.DEAD);
     }
 
     private boolean has(State state) {

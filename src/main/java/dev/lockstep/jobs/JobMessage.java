@@ -17,12 +17,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param origin the id of the earliest message that it is known to continue, or its own; null for a copy of which nothing was recorded
  * @param isStored false if only dead letters are left
- * @param givenUpBy the groups that have marked it
  * @param letters its dead letters, each as the standing of its group
  */
 @NullMarked
-record JobMessage(long offset, UUID id, @Nullable UUID origin, boolean isCopy, boolean isStored, List<String> givenUpBy,
-                  List<DeliveryStatus> letters) {
+record JobMessage(long offset, UUID id, @Nullable UUID origin, boolean isCopy, boolean isStored, List<DeliveryStatus> letters) {
 
     /**
      * Leaves out the copies of other jobs with the same name: of an earlier push, or of another partition.
@@ -60,7 +58,7 @@ record JobMessage(long offset, UUID id, @Nullable UUID origin, boolean isCopy, b
         return isStored && !isCopy;
     }
 
-    Optional<DeliveryStatus> letterOf(String group) {
-        return letters.stream().filter(letter -> letter.consumerGroup().equals(group)).findFirst();
+    boolean hasLetterOf(String group) {
+        return letters.stream().anyMatch(letter -> letter.consumerGroup().equals(group));
     }
 }

@@ -73,8 +73,6 @@ public class JobRepository extends PipelineRepository {
         pushed as materialized (
             select * from named where not is_copy order by pushed_at desc, message_offset desc, message_id desc limit 1)
         select j.*, j.due_at <= statement_timestamp() as is_due, case when j.is_copy then j.job_id else j.message_id end as origin,
-            array(select k.consumer_group from lockstep.dead_mark k
-                  where k.partition_id = j.partition_id and k.message_offset = j.message_offset order by 1) as given_up_by,
             d.consumer_group, d.transaction_id, d.message_created_at, coalesce(d.priority, %d) as priority, d.error, d.retry_count,
             d.failed_at
         from (select * from pushed
@@ -135,7 +133,7 @@ public class JobRepository extends PipelineRepository {
 
     private static void collect(ResultSet row, Map<Long, JobMessage> messages) throws SQLException {
         JobMessage read = new JobMessage(row.getLong("message_offset"), Columns.uuid(row, "message_id"), Columns.uuid(row, "origin"),
-            row.getBoolean("is_copy"), row.getString("kind").equals("stored"), Columns.texts(row, "given_up_by"), new ArrayList<>());
+            row.getBoolean("is_copy"), row.getString("kind").equals("stored"), new ArrayList<>());
         JobMessage message = messages.computeIfAbsent(read.offset(), any -> read);
         if (row.getString("consumer_group") != null) {
             message.letters().add(letter(row));
@@ -144,8 +142,8 @@ public class JobRepository extends PipelineRepository {
 
     private static DeliveryStatus letter(ResultSet row) throws SQLException {
         long offset = row.getLong("message_offset");
-        LastError error = new LastError(row.getString("error"), offset, row.getLong("retry_count") + 1,
-            WireTime.micros(Columns.instant(row, "failed_at")), null);
+        LastError error = LastError.ofDeadLetter(row.getString("error"), offset, row.getLong("retry_count"),
+            WireTime.micros(Columns.instant(row, "failed_at")));
         return new DeliveryStatus(row.getString("consumer_group"), DeliveryStatus.State.DEAD, row.getString("partition_id"),
             row.getString("partition"), offset, row.getString("transaction_id"),
             WireTime.micros(Columns.instant(row, "message_created_at")), row.getInt("priority"), 0, null, null, error, false,

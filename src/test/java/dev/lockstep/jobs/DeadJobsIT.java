@@ -110,6 +110,58 @@ class DeadJobsIT {
         assertStatus("absent");
     }
 
+    /** The {@code status} and the state of the oldest message in a list, and then the state of each group in its details. */
+    private void assertListed(String... expected) {
+        JsonNode list = ok(http.get("/api/v1/messages?states=true&queue=" + jobs.queue()));
+        int oldest = list.get("messages").size() - 1;
+        JsonNode message = list.get("messages").get(oldest);
+        List<String> all = new ArrayList<>(List.of(message.get("status").asText(), list.get("states").get(oldest).asText()));
+        ok(http.get("/api/v1/messages/" + message.get("partitionId").asText() + "/a?offset=0")).get("standings")
+            .forEach(one -> all.add(one.get("consumerGroup").asText() + " " + one.get("state").asText()));
+        assertEquals(List.of(expected), all);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void isDeadInListsWhileItsStatusKeepsItsMeaning(boolean ordered) {
+        create(ordered).push("a");
+        fail("g");
+        complete("h");
+        assertListed("dead_letter", "dead", "g dead", "h settled");
+        deleteLetters();
+
+        assertListed("completed", "dead", "g dead", "h settled");
+        assertEquals(1, ok(http.get("/api/v1/messages?status=completed&queue=" + jobs.queue())).get("total").asInt());
+        assertEquals("[\"dead\"]",
+            ok(http.get("/api/v1/messages/search?states=true&text=a&queue=" + jobs.queue())).path("states").toString());
+        seek(Map.of("timestamp", "2000-01-01T00:00:00Z"));
+        assertListed("pending", "waiting", "g waiting", "h settled");
+    }
+
+    @Test
+    void isDeadInListsWhileADeadLetterOutlivesASeekOrItsGroup() {
+        create(true).push("a");
+        fail("g");
+        complete("h");
+        seek(Map.of("timestamp", "2000-01-01T00:00:00Z"));
+        assertListed("dead_letter", "dead", "g waiting", "h settled");
+        ok(http.delete("/api/v1/consumer-groups/g/queues/" + jobs.queue()));
+
+        assertListed("dead_letter", "dead", "h settled");
+        assertEquals("dead", jobs.state("a"));
+    }
+
+    @Test
+    void isNotDeadInListsOnceItIsCancelled() {
+        create(true).push("a");
+        fail("g");
+        replay("g", true);
+        assertListed("completed", "dead", "g dead");
+        assertEquals("cancelled", jobs.cancel("a"));
+
+        assertListed("cancelled", "excluded", "g excluded");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void isDeadOnAQueueThatKeepsNoDeadLetters(boolean ordered) {
