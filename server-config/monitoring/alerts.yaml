@@ -14,6 +14,18 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} does not answer. See its log."
+      - alert: LockstepDatabaseDown
+        expr: lockstep_database_up == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The database does not answer {{ $labels.instance }}, or accepts no writes. Its /health and its log have the reason."
+      - alert: LockstepNeedsAttention
+        expr: max by (cell, kind) (lockstep_attention_items{severity="urgent"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "An urgent problem of the kind {{ $labels.kind }} needs a person. The console and GET /api/v1/attention describe it."
       - alert: LockstepCallsFail
         expr: sum by (instance) (rate(lockstep_requests_total{status=~"5.."}[5m])) / sum by (instance) (rate(lockstep_requests_total[5m])) > 0.05
         for: 5m
@@ -51,13 +63,19 @@ groups:
         annotations:
           summary: "At this growth the storage budget is used up within a week."
       - alert: LockstepOverloaded
-        expr: sum by (instance) (rate(lockstep_requests_total{status="429"}[5m])) > 0.1
+        expr: sum by (instance) (rate(lockstep_requests_refused_total{reason="overloaded"}[5m])) > 0.1
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} refuses calls as too many. See the load of the database."
+      - alert: LockstepQueueFull
+        expr: sum by (cell) (rate(lockstep_requests_refused_total{reason="queue_full"}[5m])) > 0.1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A queue has reached its maxBacklog, and refuses pushes. The console shows the largest backlogs: add consumers there."
       - alert: LockstepBacklogIsOld
-        expr: max by (cell, queue, group) (lockstep_backlog_oldest_seconds) > 900
+        expr: max by (cell, queue, group) (lockstep_backlog_overdue_seconds) > 900
         for: 5m
         labels: {severity: warning}
         annotations:

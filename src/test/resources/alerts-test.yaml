@@ -10,7 +10,12 @@ tests:
       - {series: 'lockstep_requests_total{instance="a", status="200"}', values: 0+100x60}
       - {series: 'lockstep_requests_total{instance="a", status="429"}', values: 0x30 0+10x30}
       - {series: 'lockstep_requests_total{instance="a", status="507"}', values: 0x30 0+10x30}
-      - {series: 'lockstep_backlog_oldest_seconds{queue="q", group="g"}', values: 900x30 901x30}
+      - {series: 'lockstep_requests_refused_total{instance="a", reason="overloaded"}', values: 0x30 0+10x30}
+      - {series: 'lockstep_requests_refused_total{instance="a", reason="queue_full"}', values: 0x30 0+10x30}
+      - {series: 'lockstep_backlog_overdue_seconds{queue="q", group="g"}', values: 900x30 901x30}
+      - {series: 'lockstep_attention_items{kind="schedule_stalled", severity="urgent"}', values: 0x30 1x30}
+      - {series: 'lockstep_attention_items{kind="behind", severity="notice"}', values: 1x60}
+      - {series: 'lockstep_database_up{instance="a"}', values: 1x30 0x30}
       - {series: lockstep_messages_dead_lettered_total, values: 3x30 3+1x30}
       - {series: lockstep_timers_overdue_seconds, values: 60x30 61x30}
       - {series: 'lockstep_schedule_runs_total{outcome="failed"}', values: 0x30 0+1x30}
@@ -23,5 +28,16 @@ tests:
       - {series: lockstep_storage_daily_growth_bytes, values: 2x30 3x30}
     promql_expr_test:
       - {eval_time: 30m, expr: ALERTS, exp_samples: []}
-      - {eval_time: 55m, expr: 'count(ALERTS{alertstate="firing"})', exp_samples: [{value: 14}]}
+      - {eval_time: 55m, expr: 'count(ALERTS{alertstate="firing"})', exp_samples: [{value: 17}]}
       - {eval_time: 75m, expr: 'count(ALERTS{alertstate="firing", alertname="LockstepDown"})', exp_samples: [{value: 1}]}
+  # A queue is full, and holds its messages back on purpose.
+  - interval: 1m
+    input_series:
+      - {series: 'lockstep_pops_parked{instance="a"}', values: 0x30}
+      - {series: 'lockstep_requests_total{instance="a", status="429"}', values: 0+10x30}
+      - {series: 'lockstep_requests_refused_total{instance="a", reason="queue_full"}', values: 0+10x30}
+      - {series: 'lockstep_requests_refused_total{instance="a", reason="overloaded"}', values: 0x30}
+      - {series: 'lockstep_backlog_oldest_seconds{queue="q", group="g"}', values: 3600x30}
+      - {series: 'lockstep_backlog_overdue_seconds{queue="q", group="g"}', values: 0x30}
+    promql_expr_test:
+      - {eval_time: 30m, expr: 'group by (alertname) (ALERTS)', exp_samples: [{labels: '{alertname="LockstepQueueFull"}', value: 1}]}

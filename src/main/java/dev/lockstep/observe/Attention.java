@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The rules that say what needs a person. Everything that shows the state of a queue or a group uses them. */
 final class Attention {
@@ -68,13 +69,21 @@ final class Attention {
         SCHEDULE_STALLED(true), DEAD_LETTERS(true),
         JOB_FAILED(true), UNOPENED_DATA(true), STORAGE_LOW(false), STALLED(false),
         BEHIND(false), UNREAD(false), PAUSED(false), MAINTENANCE(false), OLDER_NODES(false),
-        OLD_SNAPSHOT(false), KEEPS_SETTLED(false);
+        OLD_SNAPSHOT(false), BLOCKS_RETENTION(false), KEEPS_SETTLED(false);
 
         private final boolean isUrgent;
 
         Kind(boolean isUrgent) {
             this.isUrgent = isUrgent;
         }
+
+        String wireName() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    static String severity(boolean isUrgent) {
+        return isUrgent ? "urgent" : "notice";
     }
 
     /**
@@ -150,7 +159,7 @@ final class Attention {
      * as long as its queue's lease.
      */
     static Place stuckAt(QueueRow queue, GroupRow group, Instant now) {
-        Duration patience = Duration.ofSeconds(Math.max(LATE.toSeconds(), queue.leaseSeconds()));
+        Duration patience = patience(queue);
         Place held = group.held();
         if (held != null && held.at().plus(patience).isBefore(now)) {
             return held;
@@ -163,6 +172,11 @@ final class Attention {
         return since.plus(patience).isBefore(now) ? new Place(since, first.partitionId(), first.partition(), null) : null;
     }
 
+    /** How long a group may take for a message. */
+    static Duration patience(QueueRow queue) {
+        return Duration.ofSeconds(Math.max(LATE.toSeconds(), queue.leaseSeconds()));
+    }
+
     /** When the message of a place could be delivered: queues may hold messages back on purpose. */
     private static Instant due(QueueRow queue, Place place) {
         return place.at().plusSeconds(queue.delaySeconds());
@@ -173,6 +187,7 @@ final class Attention {
         List<Item> items = new ArrayList<>();
         for (Queue queue : tenant.queues()) {
             queue.counting().forEach(group -> add(items, queue, group, now));
+            queue.holds().forEach(hold -> hold.notice(queue, now).ifPresent(items::add));
             DeadLetterRow letters = queue.deadLetters();
             if (letters != null && letters.lastAt() != null && letters.lastAt().plus(RECENT).isAfter(now)) {
                 items.add(new Item(Kind.DEAD_LETTERS, true, queue.row().name(), letters.group(), null, letters.since(), letters.recent(),
@@ -189,16 +204,17 @@ final class Attention {
 
     /** Empty while the schedule's group has a lease on the queue: then it is long work, until the group is stuck. */
     static Optional<Item> of(StalledSchedule schedule, Figures.Tenant tenant, Instant now) {
-        Optional<GroupRow> reader = tenant.queues().stream().filter(queue -> queue.row().name().equals(schedule.queue()))
-            .flatMap(queue -> queue.groups().stream()).map(Group::row).filter(row -> schedule.consumerGroup().equals(row.group())).findAny();
+        List<Queue> queues = tenant.queues().stream().filter(queue -> queue.row().name().equals(schedule.queue())).toList();
+        Predicate<Group> isOwn = group -> schedule.consumerGroup().equals(group.row().group());
+        boolean isUnread = queues.stream().flatMap(queue -> queue.counting().stream()).noneMatch(isOwn);
         boolean fails = schedule.error() != null;
-        if (!fails && reader.filter(row -> row.leased() > 0).isPresent()) {
+        if (!fails && queues.stream().flatMap(queue -> queue.groups().stream()).filter(isOwn).anyMatch(one -> one.row().leased() > 0)) {
             return Optional.empty();
         }
         String who = Ack.QUEUE_MODE.equals(schedule.consumerGroup()) ? "a consumer without a group" : schedule.consumerGroup();
         String why = fails ? "its run keeps failing" : "it waits until " + who + " settles its last message"
-            + (reader.isEmpty() ? ", but no such consumer reads the queue. Check the schedule's consumerGroup" : "");
-        return Optional.of(new Item(Kind.SCHEDULE_STALLED, fails || reader.isEmpty(), schedule.queue(), null, null, schedule.since(), null,
+            + (isUnread ? ", but no such consumer reads the queue. Check the schedule's consumerGroup" : "");
+        return Optional.of(new Item(Kind.SCHEDULE_STALLED, fails || isUnread, schedule.queue(), null, null, schedule.since(), null,
             null, null, schedule.error(), "The schedule " + schedule.name() + " has pushed nothing to " + schedule.queue() + " for "
             + span(schedule.since(), now) + ": " + why, schedule.name()));
     }
@@ -224,7 +240,7 @@ final class Attention {
             return;
         }
         String name = queue.row().name();
-        String who = Ack.QUEUE_MODE.equals(row.group()) ? "The default group" : row.group();
+        String who = who(row.group());
         String message = switch (state) {
             case STUCK -> who + (row.held() == null ? " has consumed nothing from" : " has not settled the next message on") + " partition "
                 + place.partition() + " of " + name + " for " + span(place.at(), now);
@@ -239,6 +255,11 @@ final class Attention {
         items.add(new Item(kind, kind.isUrgent || blocks, name, row.group(), place, place == null ? row.pausedAt() : place.at(), row.unsettled(),
             row.first() == null ? null : row.first().at(), state == State.BEHIND ? secondsToCatchUp(queue, group, now) : null,
             place == null ? null : place.error(), message + "; " + count(row.unsettled(), "message") + " waiting"));
+    }
+
+    /** A group at the start of a sentence. */
+    static String who(String group) {
+        return Ack.QUEUE_MODE.equals(group) ? "The default group" : group;
     }
 
     /** Null if more messages come than the group settles. */

@@ -34,10 +34,12 @@ record Figures(Instant capturedAt, Map<UUID, Tenant> tenants) {
      *     because many queues are tried out by such a pop
      * @param deadLetters null if there are none
      * @param settled by each of the groups that count, on average: as many as {@code pushed} if all keep up
+     * @param holds the groups that retention waits for, including those that do not count
      */
-    record Queue(QueueRow row, List<Group> groups, List<Group> counting, DeadLetterRow deadLetters, Series pushed, Series settled) {
+    record Queue(QueueRow row, List<Group> groups, List<Group> counting, DeadLetterRow deadLetters, Series pushed, Series settled,
+                 List<RetentionHold> holds) {
         Queue(QueueRow row, List<Group> groups, DeadLetterRow deadLetters, Series pushed, Series settled) {
-            this(row, groups, counting(groups), deadLetters, pushed, settled);
+            this(row, groups, counting(groups), deadLetters, pushed, settled, List.of());
         }
 
         private static List<Group> counting(List<Group> groups) {
@@ -55,7 +57,9 @@ record Figures(Instant capturedAt, Map<UUID, Tenant> tenants) {
     }
 
     /** Puts rows together. */
-    static Figures of(Instant capturedAt, Backlogs backlogs, Throughput throughput, List<TimerRow> timers, List<DeadLetterRow> deadLetters) {
+    static Figures of(Instant capturedAt, Backlogs backlogs, Throughput throughput, List<TimerRow> timers, List<DeadLetterRow> deadLetters,
+                      List<RetentionHold> holds) {
+        Map<Long, List<RetentionHold>> held = holds.stream().collect(Collectors.groupingBy(RetentionHold::queueId));
         Map<Long, List<GroupRow>> groups = backlogs.groups().stream().collect(Collectors.groupingBy(GroupRow::queueId));
         Map<Long, DeadLetterRow> letters = deadLetters.stream()
             .collect(Collectors.toMap(DeadLetterRow::queueId, Function.identity()));
@@ -67,7 +71,8 @@ record Figures(Instant capturedAt, Map<UUID, Tenant> tenants) {
             Series settled = counting.stream().map(Group::settled).reduce(throughput.settledBeforeStart(row.id()), Series::plus)
                 .dividedBy(counting.size());
             queues.computeIfAbsent(row.tenant(), tenant -> new ArrayList<>())
-                .add(new Queue(row, ofQueue, counting, letters.get(row.id()), throughput.pushed(row.id()), settled));
+                .add(new Queue(row, ofQueue, counting, letters.get(row.id()), throughput.pushed(row.id()), settled,
+                    held.getOrDefault(row.id(), List.of())));
         }
         Map<UUID, Tenant> tenants = new HashMap<>();
         queues.forEach((tenant, some) -> tenants.put(tenant, new Tenant(some, TimerRow.NONE)));

@@ -73,9 +73,9 @@ public class LatestFigures implements ContainerRequestFilter, ContainerResponseF
         return latest().figures();
     }
 
-    /** Those of the caller's tenant. */
+    /** Of all tenants. */
     List<StalledSchedule> stalledSchedules() {
-        return latest().stalled().stream().filter(schedule -> schedule.tenant().equals(caller.get().tenant())).toList();
+        return latest().stalled();
     }
 
     /** Not one of the figures, which cannot be read while the pool is full. Only the default tenant learns of them. */

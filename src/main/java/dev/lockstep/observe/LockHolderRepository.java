@@ -74,6 +74,11 @@ public class LockHolderRepository {
         return latest;
     }
 
+    /** What {@link #holders} returned last. */
+    List<Holder> lastKnown() {
+        return latest;
+    }
+
     private static List<Holder> read(Connection connection) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(HOLDERS); ResultSet row = statement.executeQuery()) {
             List<Holder> holders = new ArrayList<>();

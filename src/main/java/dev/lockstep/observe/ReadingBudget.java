@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ReadingBudget {
     /** What is read with statements of its own. */
-    enum Part { BACKLOGS, TIMERS, DEAD_LETTERS, SCHEDULES }
+    enum Part { BACKLOGS, HOLDS, TIMERS, DEAD_LETTERS, SCHEDULES }
 
     private final LongSupplier nanos;
     private final Map<Part, Long> lastTook = new EnumMap<>(Part.class);

@@ -4,6 +4,7 @@ import dev.lockstep.observe.ReadingBudget.Part;
 import dev.lockstep.observe.StatisticsRepository.Activity;
 import dev.lockstep.observe.StatisticsRepository.Backlogs;
 import dev.lockstep.observe.StatisticsRepository.DeadLetterRow;
+import dev.lockstep.observe.StatisticsRepository.QueueRow;
 import dev.lockstep.observe.StatisticsRepository.TimerRow;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
@@ -34,11 +35,14 @@ public class StatisticsJob implements PeriodicJob {
     private Settings settings;
     @Inject
     private ScheduleRepository schedules;
+    @Inject
+    private RetentionHoldRepository retention;
 
     private final ReadingBudget budget = new ReadingBudget(System::nanoTime);
     private Activity seen;
     private volatile Backlogs backlogs;
     private Throughput throughput;
+    private List<RetentionHold> holds;
     private List<TimerRow> timers;
     private List<DeadLetterRow> deadLetters;
     private List<StalledSchedule> stalled = List.of();
@@ -114,6 +118,7 @@ public class StatisticsJob implements PeriodicJob {
     private Figures read(Activity now, boolean all) {
         if (all || now.backlogs() != seen.backlogs()) {
             Backlogs read = read(Part.BACKLOGS, repository::backlogs);
+            holds = read.queues().stream().anyMatch(QueueRow::deletesSettled) ? read(Part.HOLDS, retention::all) : List.of();
             // also null if an earlier run failed behind this place
             throughput = latest == null ? Throughput.of(read, transactions.call(repository::lastHour))
                 : throughput.next(read, latest.figures().capturedAt(), now.now());
@@ -129,7 +134,7 @@ public class StatisticsJob implements PeriodicJob {
             stalled = read(Part.SCHEDULES, schedules::stalled);
         }
         seen = now;
-        return Figures.of(now.now(), backlogs, throughput, timers, deadLetters);
+        return Figures.of(now.now(), backlogs, throughput, timers, deadLetters, holds);
     }
 
     private <T> T read(Part part, Supplier<T> statements) {

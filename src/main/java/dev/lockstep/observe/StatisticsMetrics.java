@@ -34,6 +34,7 @@ class StatisticsMetrics {
     private final Metrics metrics;
     private GaugeRows messages;
     private GaugeRows oldest;
+    private GaugeRows overdue;
     private GaugeRows deadLetters;
     private GaugeRows delayed;
     private volatile Statistics statistics;
@@ -83,12 +84,21 @@ class StatisticsMetrics {
      *
      * @param queue null, like the group, for the sum of several backlogs
      * @param oldestSeconds the age of the first message; 0 without one
+     * @param overdueSeconds how long the queue's options have let the group have a message; negative while they hold all back
      */
-    record GroupBacklog(String queue, String group, long messages, double oldestSeconds) {
+    record GroupBacklog(String queue, String group, long messages, double oldestSeconds, double overdueSeconds) {
         /** A queue that nobody has read counts as read in queue mode. */
         private static Stream<GroupBacklog> of(Queue queue, Instant now) {
             return queue.groups().stream().map(Group::row).map(row -> new GroupBacklog(queue.row().name(),
-                row.group() == null ? Ack.QUEUE_MODE : row.group(), row.unsettled(), oldest(row, now)));
+                row.group() == null ? Ack.QUEUE_MODE : row.group(), row.unsettled(), oldest(row, now), overdue(queue, row, now)));
+        }
+
+        private static double overdue(Queue queue, GroupRow row, Instant now) {
+            if (row.first() == null) {
+                return Double.NEGATIVE_INFINITY;
+            }
+            Instant released = row.releasedAt() != null ? row.releasedAt() : row.first().at().plusSeconds(queue.row().delaySeconds());
+            return Statistics.seconds(released, now);
         }
 
         private static double oldest(GroupRow row, Instant now) {
@@ -96,11 +106,12 @@ class StatisticsMetrics {
         }
 
         private GroupBacklog unnamed() {
-            return new GroupBacklog(null, null, messages, oldestSeconds);
+            return new GroupBacklog(null, null, messages, oldestSeconds, overdueSeconds);
         }
 
         GroupBacklog plus(GroupBacklog other) {
-            return new GroupBacklog(queue, group, messages + other.messages, Math.max(oldestSeconds, other.oldestSeconds));
+            return new GroupBacklog(queue, group, messages + other.messages, Math.max(oldestSeconds, other.oldestSeconds),
+                Math.max(overdueSeconds, other.overdueSeconds));
         }
     }
 
@@ -129,6 +140,7 @@ class StatisticsMetrics {
     void register() {
         messages = metrics.gauges("lockstep.backlog.messages", "Messages that a group has not settled yet, leased ones included");
         oldest = metrics.gauges("lockstep.backlog.oldest.seconds", "Age of the first of these messages");
+        overdue = metrics.gauges("lockstep.backlog.overdue.seconds", "The same without the time that the queue holds it back on purpose");
         deadLetters = metrics.gauges("lockstep.queue.dead.letters", "Dead letters kept, by queue");
         delayed = metrics.gauges("lockstep.queue.delayed.messages", "Messages that wait for the end of their delay, by queue");
         gauge("lockstep.timers.pending", "Timers that have not fired", Statistics::pendingTimers);
@@ -159,10 +171,17 @@ class StatisticsMetrics {
         read.backlogs().forEach(backlog -> byLabels.merge(Labels.of(backlog), backlog, GroupBacklog::plus));
         List<Row<?>> counts = new ArrayList<>();
         List<Row<?>> ages = new ArrayList<>();
+        List<Row<?>> waits = new ArrayList<>();
         byLabels.forEach((labels, backlog) -> {
+            waits.add(Row.of(labels.tags(), read, now -> Math.max(0, backlog.overdueSeconds() + secondsSince(now))));
             counts.add(Row.of(labels.tags(), backlog.messages()));
             ages.add(Row.of(labels.tags(), read, now -> backlog.messages() == 0 ? 0 : backlog.oldestSeconds() + secondsSince(now)));
         });
+        if (waits.isEmpty()) {
+            // so that an operator can tell a node without backlogs from one that lacks the metric of an alert
+            waits.add(Row.of(new Labels(OTHER, OTHER).tags(), 0));
+        }
+        overdue.replace(waits);
         messages.replace(counts);
         oldest.replace(ages);
         statistics = read;

@@ -35,7 +35,7 @@ public class StatisticsRepository extends PipelineRepository {
         select clock_timestamp() as now, %s as backlogs, %s as timers, %s as dead_letters, %s as schedules,
                %s""".formatted(
         written("'lockstep.queue', 'lockstep.partition', 'lockstep.cursor', 'lockstep.consumer_group', 'lockstep.pause', "
-            + "'lockstep.open_message', 'lockstep.delayed_message', 'lockstep.intake'"),
+            + "'lockstep.open_message', 'lockstep.delayed_message', 'lockstep.intake', 'lockstep.groupless_queue'"),
         written("'lockstep.timer'"),
         written("'lockstep.dead_letter'"), written("'lockstep.schedule'"), OldestSnapshotRepository.COLUMNS);
 
@@ -43,6 +43,7 @@ public class StatisticsRepository extends PipelineRepository {
         select q.id, q.tenant, q.name, q.namespace, q.task, least(q.lease_time, 3155760000) as lease_time,
             least(q.delayed_processing, 3155760000) + least(q.window_buffer, 3155760000) as delay,
                coalesce(p.pushed, 0) as pushed, q.ordered, q.keep_without_readers, q.encryption_enabled,
+               q.retention_enabled and q.completed_retention_seconds > 0 as deletes_settled,
                case when p.has_delayed then %s else 0 end as delayed
         from lockstep.queue q
         left join (select queue_id, sum(next_offset)::bigint as pushed, bool_or(has_delayed) as has_delayed
@@ -57,9 +58,10 @@ public class StatisticsRepository extends PipelineRepository {
      *
      * <p>In a work queue no message holds another back. {@code due} is like {@code first}, but there a message that was delivered counts
      * from the end of its back-off, or from the last pop while it is leased.
-     * On other partitions it counts from the end of the back-off too.
+     * On other partitions it counts from the end of the back-off too. It is late enough that the queue's delay, once added,
+     * covers the {@link QueueHolds}.
      */
-    private static final String GROUPS = Backlog.of("true") + """
+    private static final String GROUPS = Backlog.of("true") + QueueHolds.RELEASED + """
         , paused as materialized (
             select r.queue_id, r.name as consumer_group, z.partition_id, min(z.created_at) as since
             from lockstep.pause z
@@ -92,8 +94,9 @@ public class StatisticsRepository extends PipelineRepository {
                            )) * 1000000)::bigint
                        from lockstep.open_message o
                        where o.partition_id = b.partition_id and o.consumer_group = b.consumer_group and o.message_offset >= b.next_read)
-                   else (extract(epoch from b.not_before) * 1000000)::bigint end as due
+                   else (extract(epoch from b.not_before) * 1000000)::bigint end as due, e.released, e.released - e.delay as undelayed
             from backlog b
+            left join released e on e.partition_id = b.partition_id and e.consumer_group = b.consumer_group
             left join paused k on k.partition_id = b.partition_id and k.consumer_group = b.consumer_group
             left join failed f on f.partition_id = b.partition_id and f.consumer_group = b.consumer_group
         ), summed as (
@@ -105,12 +108,13 @@ public class StatisticsRepository extends PipelineRepository {
                    min(array[case when a.behind > 0 then 0 else 1 end, -a.attempt, greatest(a.oldest, a.settled_at), a.partition_id, a.behind])
                        filter (where a.waits and a.attempt > 1) as failing,
                    min(a.paused_at) filter (where a.unsettled > 0) as paused_at,
-                   min(array[greatest(a.due, a.oldest), a.partition_id]) filter (where a.waits) as due, sum(a.retrying)::bigint as retrying
+                   min(array[greatest(a.due, a.oldest, a.undelayed), a.partition_id]) filter (where a.waits) as due,
+                   sum(a.retrying)::bigint as retrying, min(coalesce(a.released, a.oldest)) filter (where a.waits) as released
             from aged a
             group by a.queue_id, a.consumer_group
             union all
             select u.queue_id, null, sum(u.unsettled)::bigint, 0, 0, null, min(array[u.oldest, u.id]) filter (where u.unsettled > 0), null,
-                   null, null, null, 0
+                   null, null, null, 0, null
             from (select p.queue_id, p.id, p.stored as unsettled, (extract(epoch from coalesce((
                              select m.created_at from lockstep.message m where m.partition_id = p.id and m.message_offset = p.log_start
                          ), p.incoming_since)) * 1000000)::bigint as oldest
@@ -119,7 +123,7 @@ public class StatisticsRepository extends PipelineRepository {
             group by u.queue_id
         )
         select s.queue_id, s.consumer_group, s.unsettled, s.leased, coalesce(s.settled, 0) as settled, s.settled_at, r.message_filter,
-          s.retrying, v.removed,
+          s.retrying, v.removed, s.released,
                s.first[1] as first_at, s.first[2] as first_id, f.name as first_name,
                s.due[1] as due_at, s.due[2] as due_id, w.name as due_name,
                s.held[1] as held_at, s.held[2] as held_id, h.name as held_name, e.error as held_error,
@@ -220,7 +224,7 @@ public class StatisticsRepository extends PipelineRepository {
      * @param delayed messages; at most {@value DelayedBrowseRepository#MAX_COUNTED} are counted
      */
     record QueueRow(long id, UUID tenant, String name, String namespace, String task, long leaseSeconds, long delaySeconds, long pushed,
-            boolean ordered, long delayed, boolean keepWithoutReaders, boolean wantsEncryption) {
+            boolean ordered, long delayed, boolean keepWithoutReaders, boolean wantsEncryption, boolean deletesSettled) {
     }
 
     /**
@@ -238,9 +242,11 @@ public class StatisticsRepository extends PipelineRepository {
      * @param pausedAt since when nothing is delivered to the group because an operator has paused it; null if it is not paused
      * @param due the message that has waited longest for a consumer, and since when; null if that is {@code first}
      * @param retrying unsettled messages that wait for another attempt
+     * @param releasedAt since when the queue's options have let the group have one of its messages; null without any, or without a group
      */
     record GroupRow(long queueId, String group, long unsettled, long leased, long settled, Instant settledAt, Place first, Place held,
-                    Place failing, long attempts, long behind, Instant pausedAt, Place due, String filter, long retrying) {
+                    Place failing, long attempts, long behind, Instant pausedAt, Place due, String filter, long retrying,
+                    Instant releasedAt) {
         GroupRow {
             due = due == null ? first : due;
         }
@@ -250,7 +256,7 @@ public class StatisticsRepository extends PipelineRepository {
                 row.getLong("settled"), Columns.instant(row, "settled_at"), Place.of(row, "first", null),
                 Place.of(row, "held", row.getString("held_error")), Place.of(row, "failing", row.getString("failing_error")),
                 row.getLong("attempts"), row.getLong("behind"), Columns.instant(row, "paused_at"), Place.of(row, "due", null),
-                row.getString("message_filter"), row.getLong("retrying"));
+                row.getString("message_filter"), row.getLong("retrying"), ofMicros(Columns.longOrNull(row, "released")));
         }
     }
 
@@ -258,8 +264,7 @@ public class StatisticsRepository extends PipelineRepository {
     record Place(Instant at, long partitionId, String partition, String error) {
         private static Place of(ResultSet row, String column, String error) throws SQLException {
             Long micros = Columns.longOrNull(row, column + "_at");
-            return micros == null ? null : new Place(Instant.EPOCH.plus(micros, ChronoUnit.MICROS), row.getLong(column + "_id"),
-                row.getString(column + "_name"), error);
+            return micros == null ? null : new Place(ofMicros(micros), row.getLong(column + "_id"), row.getString(column + "_name"), error);
         }
     }
 
@@ -294,6 +299,10 @@ public class StatisticsRepository extends PipelineRepository {
     record Backlogs(List<QueueRow> queues, List<GroupRow> groups, Map<Long, Long> removed) {
     }
 
+    private static Instant ofMicros(Long micros) {
+        return micros == null ? null : Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
+    }
+
     /** The clock stands in for the count if there is none, or if the parameter says that the tables are on another machine. */
     private static String written(String tables) {
         return """
@@ -313,7 +322,7 @@ public class StatisticsRepository extends PipelineRepository {
         Rows<QueueRow> queues = searchQueues(QUEUES, row -> new QueueRow(row.getLong("id"), Columns.uuid(row, "tenant"),
             row.getString("name"), row.getString("namespace"), row.getString("task"), row.getLong("lease_time"), row.getLong("delay"),
             row.getLong("pushed"), row.getBoolean("ordered"), row.getLong("delayed"), row.getBoolean("keep_without_readers"),
-            row.getBoolean("encryption_enabled")));
+            row.getBoolean("encryption_enabled"), row.getBoolean("deletes_settled")));
         Map<Long, Long> removed = new HashMap<>();
         Rows<GroupRow> groups = searchQueues(GROUPS, row -> {
             removed.put(row.getLong("queue_id"), row.getLong("removed"));

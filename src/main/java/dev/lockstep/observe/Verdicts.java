@@ -3,7 +3,8 @@ package dev.lockstep.observe;
 import dev.lockstep.application.ShownFaults;
 import dev.lockstep.observe.Attention.Item;
 import dev.lockstep.observe.Attention.Kind;
-import dev.lockstep.platform.job.PeriodicJobs;
+import dev.lockstep.observe.LockHolderRepository.Holder;
+import dev.lockstep.platform.job.JobLoops;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.maintenance.Switch;
 import dev.lockstep.platform.maintenance.Switches;
@@ -20,8 +21,10 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +42,7 @@ public class Verdicts {
     @Inject
     private Switches switches;
     @Inject
-    private PeriodicJobs jobs;
+    private JobLoops jobs;
     @Inject
     private PayloadCipher cipher;
     @Inject
@@ -77,7 +80,7 @@ public class Verdicts {
             @Nullable String partition, @Nullable String partitionId, @Nullable String since, @Nullable Long waiting,
             @Nullable String oldestAt, @Nullable Long secondsToCatchUp, @Nullable String error, String message, @Nullable String name) {
         private static AttentionItem of(Item item) {
-            return new AttentionItem(item.kind().name().toLowerCase(Locale.ROOT), item.isUrgent() ? "urgent" : "notice", item.queue(),
+            return new AttentionItem(item.kind().wireName(), Attention.severity(item.isUrgent()), item.queue(),
                 item.consumerGroup(), item.place() == null ? null : item.place().partition(),
                 item.place() == null ? null : Long.toString(item.place().partitionId()), WireTime.millis(item.since()), item.waiting(),
                 WireTime.millis(item.oldestAt()), item.secondsToCatchUp(), item.error(), item.message(), item.name());
@@ -88,15 +91,7 @@ public class Verdicts {
         String ofQueue = Parameters.name(queue);
         Page page = Page.of(limit, null, MAX_ITEMS, MAX_ITEMS);
         Figures figures = latest.get();
-        Figures.Tenant tenant = figures.of(caller.get().tenant());
-        List<Item> items = new ArrayList<>(Attention.items(tenant, figures.capturedAt()));
-        latest.stalledSchedules().forEach(schedule -> Attention.of(schedule, tenant, figures.capturedAt()).ifPresent(items::add));
-        tenant.queues().stream().map(Figures.Queue::row).filter(row -> row.wantsEncryption() && !cipher.isActive())
-            .forEach(row -> items.add(Item.ofQueue(Kind.PLAIN_TEXT, row.name(), "The queue " + row.name() + " has encryption enabled, but "
-                + "this node has no valid LOCKSTEP_ENCRYPTION_KEY and stores its payloads as plain text")));
-        items.addAll(ofServer(figures.capturedAt()));
-        cipher.unreadable(caller.get().tenant()).forEach((name, text) -> items.add(Item.ofQueue(Kind.UNREADABLE_PAYLOAD, name, text)));
-        storage.hoards(caller.get().tenant()).forEach((name, text) -> items.add(Item.ofQueue(Kind.KEEPS_SETTLED, name, text)));
+        List<Item> items = visibleTo(caller.get().tenant(), figures, latest.lockHolders());
         if (ofQueue != null) {
             items.removeIf(item -> !ofQueue.equals(item.queue()));
         }
@@ -105,8 +100,38 @@ public class Verdicts {
             Attention.inOrder(items).stream().limit(page.limit()).map(AttentionItem::of).toList());
     }
 
+    /** Each item that some tenant sees, once. */
+    List<Item> ofAllTenants(List<Holder> lockHolders) {
+        Figures figures = latest.get();
+        Set<UUID> others = new HashSet<>(figures.tenants().keySet());
+        latest.stalledSchedules().forEach(schedule -> others.add(schedule.tenant()));
+        others.remove(Caller.DEFAULT_TENANT);
+        List<Item> items = visibleTo(Caller.DEFAULT_TENANT, figures, lockHolders);
+        others.forEach(tenant -> items.addAll(ofQueues(tenant, figures)));
+        return items;
+    }
+
+    private List<Item> visibleTo(UUID tenant, Figures figures, List<Holder> lockHolders) {
+        List<Item> items = ofQueues(tenant, figures);
+        items.addAll(ofServer(tenant, figures.capturedAt(), lockHolders));
+        return items;
+    }
+
+    private List<Item> ofQueues(UUID id, Figures figures) {
+        Figures.Tenant tenant = figures.of(id);
+        List<Item> items = new ArrayList<>(Attention.items(tenant, figures.capturedAt()));
+        latest.stalledSchedules().stream().filter(schedule -> schedule.tenant().equals(id))
+            .forEach(schedule -> Attention.of(schedule, tenant, figures.capturedAt()).ifPresent(items::add));
+        tenant.queues().stream().map(Figures.Queue::row).filter(row -> row.wantsEncryption() && !cipher.isActive())
+            .forEach(row -> items.add(Item.ofQueue(Kind.PLAIN_TEXT, row.name(), "The queue " + row.name() + " has encryption enabled, but "
+                + "this node has no valid LOCKSTEP_ENCRYPTION_KEY and stores its payloads as plain text")));
+        cipher.unreadable(id).forEach((name, text) -> items.add(Item.ofQueue(Kind.UNREADABLE_PAYLOAD, name, text)));
+        storage.hoards(id).forEach((name, text) -> items.add(Item.ofQueue(Kind.KEEPS_SETTLED, name, text)));
+        return items;
+    }
+
     /** What concerns the whole server. Only the default tenant learns about its jobs, its applications and its database. */
-    private List<Item> ofServer(Instant now) {
+    private List<Item> ofServer(UUID tenant, Instant now, List<Holder> lockHolders) {
         List<Item> items = new ArrayList<>();
         if (latest.isOld()) {
             items.add(Item.ofServer(Kind.STATISTICS_OLD, now, "Statistics are stale: the database has not responded for a minute"));
@@ -117,8 +142,8 @@ public class Verdicts {
         maintenance(items, Switch.KV, false, "KV is paused");
         maintenance(items, Switch.TIMERS_SCHEDULE, false, "The scheduling of timers is paused");
         maintenance(items, Switch.TIMERS_FIRE, false, "The firing of timers is paused");
-        if (caller.get().tenant().equals(Caller.DEFAULT_TENANT)) {
-            latest.lockHolders().forEach(holder -> items.add(Item.of(holder)));
+        if (tenant.equals(Caller.DEFAULT_TENANT)) {
+            lockHolders.forEach(holder -> items.add(Item.of(holder)));
             faults.all().forEach(fault -> items.add(Item.of(fault)));
             storage.warning().ifPresent(text -> items.add(Item.ofServer(Kind.STORAGE_LOW, null, text)));
             unopened.advice().ifPresent(advice -> items.add(Item.ofServer(Kind.UNOPENED_DATA, null, advice)));

@@ -35,12 +35,12 @@ class AttentionTest {
     /** A group whose first message is so old, and that has settled one so many seconds ago; -1 for never. */
     private static Group group(String name, int firstAge, int settledAge) {
         return new Group(new GroupRow(1, name, 14, 0, 1, settledAge < 0 ? null : ago(settledAge), place(firstAge), null, null, 0,
-            0, null, null, null, 0), Series.NONE);
+            0, null, null, null, 0, null), Series.NONE);
     }
 
     private static Group holding(int firstAge, int settledAge, int heldAge) {
         return new Group(new GroupRow(1, "billing", 14, 0, 1, ago(settledAge), place(firstAge),
-            new Place(ago(heldAge), 7, "order-7", "no such customer"), null, 0, 0, null, null, null, 0), Series.NONE);
+            new Place(ago(heldAge), 7, "order-7", "no such customer"), null, 0, 0, null, null, null, 0, null), Series.NONE);
     }
 
     private static Place place(int age) {
@@ -52,7 +52,7 @@ class AttentionTest {
     }
 
     private static Queue queue(long leaseSeconds, long delaySeconds, DeadLetterRow letters, Group... groups) {
-        return new Queue(new QueueRow(1, UUID.randomUUID(), "orders", "", "", leaseSeconds, delaySeconds, 9, true, 0, true, false),
+        return new Queue(new QueueRow(1, UUID.randomUUID(), "orders", "", "", leaseSeconds, delaySeconds, 9, true, 0, true, false, false),
             List.of(groups), letters, Series.NONE, Series.NONE);
     }
 
@@ -104,7 +104,8 @@ class AttentionTest {
 
     private static Group failing(int age, int behind) {
         Place order = new Place(ago(age), 7, "order-7", "no such customer");
-        return new Group(new GroupRow(1, "billing", 14, 0, 1, ago(10), place(20), null, order, 3, behind, null, null, null, 0), Series.NONE);
+        return new Group(new GroupRow(1, "billing", 14, 0, 1, ago(10), place(20), null, order, 3, behind, null, null, null, 0, null),
+            Series.NONE);
     }
 
     @Test
@@ -118,7 +119,7 @@ class AttentionTest {
     @Test
     void aPausedGroupIsNotStuck() {
         Group paused = new Group(new GroupRow(1, "billing", 14, 0, 1, ago(9000), place(9000), place(9000), null, 0, 0,
-                ago(600), null, null, 0),
+                ago(600), null, null, 0, null),
                 Series.NONE);
         Item item = items(queue(60, 0, paused)).get(0);
 
@@ -151,7 +152,7 @@ class AttentionTest {
 
     @Test
     void popsWithoutAGroupCountBesideAGroupOnceTheyHaveSettledSomething() {
-        Group tried = new Group(new GroupRow(1, Ack.QUEUE_MODE, 14, 0, 0, null, place(9000), null, null, 0, 0, null, null, null, 0),
+        Group tried = new Group(new GroupRow(1, Ack.QUEUE_MODE, 14, 0, 0, null, place(9000), null, null, 0, 0, null, null, null, 0, null),
             Series.NONE);
 
         assertEquals(State.STUCK, state(queue(60, 0, tried)));
@@ -161,12 +162,23 @@ class AttentionTest {
 
     @Test
     void aStalledScheduleIsUrgentIfItFailsOrNobodyReadsForIt() {
-        Group atWork = new Group(new GroupRow(1, "billing", 1, 1, 0, null, place(40), null, null, 0, 0, null, null, null, 0), Series.NONE);
+        Group atWork = new Group(new GroupRow(1, "billing", 1, 1, 0, null, place(40), null, null, 0, 0, null, null, null, 0, null),
+            Series.NONE);
 
         assertEquals(List.of(true), urgencyOfSchedule(null, group("audit", 40, 5)));
         assertEquals(List.of(false), urgencyOfSchedule(null, group("billing", 40, 50)));
         assertEquals(List.of(), urgencyOfSchedule(null, atWork));
         assertEquals(List.of(true), urgencyOfSchedule("the queue is full", atWork));
+    }
+
+    @Test
+    void aTrialPopDoesNotReadForASchedule() {
+        Group tried = new Group(new GroupRow(1, Ack.QUEUE_MODE, 14, 0, 0, null, place(9000), null, null, 0, 0, null, null, null, 0, null),
+            Series.NONE);
+        StalledSchedule schedule = new StalledSchedule(UUID.randomUUID(), "nightly", "orders", Ack.QUEUE_MODE, ago(40), null);
+        Tenant tenant = new Tenant(List.of(queue(60, 0, tried, group("billing", 5, 5))), NO_TIMERS);
+
+        assertTrue(Attention.of(schedule, tenant, NOW).orElseThrow().isUrgent());
     }
 
     private static List<Boolean> urgencyOfSchedule(String error, Group reader) {
@@ -176,7 +188,8 @@ class AttentionTest {
 
     @Test
     void aQueueWithoutMessagesIsIdle() {
-        Group settled = new Group(new GroupRow(1, "billing", 0, 0, 9, ago(9000), null, null, null, 0, 0, null, null, null, 0), Series.NONE);
+        Group settled = new Group(new GroupRow(1, "billing", 0, 0, 9, ago(9000), null, null, null, 0, 0, null, null, null, 0, null),
+            Series.NONE);
 
         assertEquals(State.IDLE, state(queue(60, 0)));
         assertEquals(State.IDLE, state(queue(60, 0, settled)));
@@ -235,7 +248,7 @@ class AttentionTest {
     }
 
     private static Queue leasedFor(int age) {
-        return queue(300, 0, new Group(new GroupRow(1, "billing", 14, 1, 1, null, place(age), null, null, 0, 0, null, null, null, 0),
+        return queue(300, 0, new Group(new GroupRow(1, "billing", 14, 1, 1, null, place(age), null, null, 0, 0, null, null, null, 0, null),
             Series.NONE));
     }
 }

@@ -3,10 +3,12 @@ package dev.lockstep.observe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
+import dev.lockstep.testing.Programs;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.StepRequest;
 import java.io.IOException;
@@ -19,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +34,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -42,6 +46,7 @@ class MonitoringIT {
     private static final String STATISTICS_AGE = "lockstep_job_success_age_seconds{job=\"statistics\",periodic_job=\"statistics\"}";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int NAMED_BACKLOGS = 20;
+    private static final int WAITING_POPS = 4;
     private static final String SPAN = "b7ad6b7169203331";
 
     private static SpanSink spans;
@@ -56,6 +61,7 @@ class MonitoringIT {
             .with("OTEL_EXPORTER_OTLP_HEADERS", "authorization=Basic%20a+b==,x-team=queues").with("OTEL_BSP_SCHEDULE_DELAY", "200")
             .with("LOCKSTEP_POOL_MAX", "20").with("LOCKSTEP_ENTRY_MAX_BYTES", "1024").with("LOCKSTEP_METRICS_MAX_LOAD_PERCENT", "25")
             .with("LOCKSTEP_METRICS_INTERVAL_S", "1").with("LOCKSTEP_METRICS_MAX_BACKLOGS", Integer.toString(NAMED_BACKLOGS))
+            .with("LOCKSTEP_POP_MAX_WAITING", Integer.toString(WAITING_POPS))
             .with("LOCKSTEP_TIMERS_BACKOFF_MIN_MS", "50").with("LOCKSTEP_TIMERS_BACKOFF_MAX_MS", "50").start();
         broker = new Broker(server.http());
         execute("""
@@ -75,7 +81,26 @@ class MonitoringIT {
         }
     }
 
-    /** The first test, because the exporter drops spans when there are many. */
+    /** Before any queue exists. */
+    @Test
+    @Order(0)
+    void aHealthyNodeHasTheMetricOfEachRuleAndRaisesNoAlert(@TempDir Path folder) throws IOException {
+        await(() -> !scrape().seriesOf("lockstep_requests_total").isEmpty());
+        Scrape healthy = scrape();
+
+        assertEquals(List.of(), AlertRules.metrics().stream()
+            .filter(name -> !healthy.series().containsKey(name) && healthy.seriesOf(name).isEmpty()).toList());
+        assertEquals(0, healthy.series().get(attention("schedule_stalled", "urgent")));
+        assertEquals(List.of(), healthy.seriesOf("lockstep_attention_items").stream().filter(one -> healthy.value(one) != 0).toList());
+        assumeTrue(Programs.isInstalled("promtool"), "promtool is not installed");
+        AlertRules.assertRaised(folder, healthy, "");
+    }
+
+    private static String attention(String kind, String severity) {
+        return "lockstep_attention_items{kind=\"" + kind + "\",severity=\"" + severity + "\"}";
+    }
+
+    /** An early test, because the exporter drops spans when there are many. */
     @Test
     @Order(1)
     void linksAPopToTheTracesOfItsMessages() {
@@ -303,6 +328,95 @@ class MonitoringIT {
         assertEquals(0, scrape().value("lockstep_backlog_messages" + labels));
     }
 
+    /** Pushes messages so many seconds ago to a queue that the group {@code g} reads, and returns its name. */
+    private static String heldBy(String option, int seconds, int... ages) throws SQLException {
+        String queue = Broker.unique("held");
+        broker.http().post("/api/v1/configure", Map.of("queue", queue, "options", Map.of(option, seconds)));
+        broker.pop(queue, "consumerGroup=g&subscriptionMode=all");
+        broker.push(IntStream.of(ages).mapToObj(age -> Broker.item(queue, "p", null, age)).toList());
+        String partition =
+            "(select p.id from lockstep.partition p join lockstep.queue q on q.id = p.queue_id where q.name = '" + queue + "')";
+        execute("update lockstep.message set created_at = now() - payload::int * interval '1 second' where partition_id = " + partition
+            + "; update lockstep.partition set last_created_at = now() - interval '" + ages[ages.length - 1] + " s'"
+            + " where id = " + partition);
+        return queue;
+    }
+
+    private static double backlog(String metric, String queue) {
+        return scrape().series().getOrDefault("lockstep_backlog_" + metric + "{group=\"g\",queue=\"" + queue + "\"}", Double.NaN);
+    }
+
+    @Test
+    @Order(6)
+    void aBacklogIsOverdueOnlyOnceItsQueueHasReleasedIt() throws SQLException {
+        String delayed = heldBy("delayedProcessing", 7200, 3600);
+        String neverQuiet = heldBy("windowBuffer", 1000, 3600, 2700, 1800, 900, 0);
+        String delayEnded = heldBy("delayedProcessing", 600, 3600);
+        String quiet = heldBy("windowBuffer", 600, 3600, 3500);
+        String onceQuiet = heldBy("windowBuffer", 600, 3600, 3100, 2600, 0);
+
+        await(() -> backlog("oldest_seconds", onceQuiet) >= 3600);
+        assertEquals(3600, backlog("oldest_seconds", delayed), 90);
+        assertEquals(List.of(0.0, 0.0), List.of(backlog("overdue_seconds", delayed), backlog("overdue_seconds", neverQuiet)));
+        assertEquals(3000, backlog("overdue_seconds", delayEnded), 90);
+        assertEquals(2900, backlog("overdue_seconds", quiet), 90);
+        assertEquals(2000, backlog("overdue_seconds", onceQuiet), 90);
+        await(() -> item(onceQuiet) != null);
+        assertEquals(List.of(), Stream.of(delayed, neverQuiet).map(MonitoringIT::item).filter(Objects::nonNull).toList());
+        Stream.of(delayed, neverQuiet, delayEnded, quiet, onceQuiet)
+            .forEach(one -> broker.http().delete("/api/v1/resources/queues/" + one));
+    }
+
+    @Test
+    void tellsAFullQueueFromAnOverloadedNode() {
+        String queue = Broker.unique("full");
+        String full = "lockstep_requests_refused_total{reason=\"queue_full\"}";
+        broker.http().post("/api/v1/configure", Map.of("queue", queue, "options", Map.of("maxBacklog", 1)));
+        Scrape before = scrape();
+        await(() -> broker.push(queue, "p", null, 1).status() == 429);
+        Http.Response step = broker.http().post("/api/v1/transaction",
+            Map.of("operations", List.of(Map.of("type", "push", "items", List.of(Broker.item(queue, "p", "t", 1))))));
+
+        assertEquals("429 1", step.status() + " " + step.header("Retry-After"));
+        assertMoved(before, 2, full);
+        assertMoved(before, 0, "lockstep_requests_refused_total{reason=\"overloaded\"}");
+        broker.http().delete("/api/v1/resources/queues/" + queue);
+    }
+
+    @Test
+    void countsThePopThatIsOneTooManyAsOverload() {
+        String queue = Broker.unique("crowded");
+        Scrape before = scrape();
+        List<CompletableFuture<Http.Response>> pops =
+            IntStream.rangeClosed(0, WAITING_POPS).mapToObj(i -> broker.popAsync(queue, "wait=true&timeout=60000&batch=1")).toList();
+        assertEquals(429, ((Http.Response) CompletableFuture.anyOf(pops.toArray(CompletableFuture[]::new)).join()).status());
+        broker.push(IntStream.range(0, WAITING_POPS).mapToObj(i -> Broker.item(queue, "p" + i, null, i)).toList());
+        pops.forEach(CompletableFuture::join);
+
+        assertMoved(before, 1, "lockstep_requests_refused_total{reason=\"overloaded\"}");
+        assertMoved(before, 0, "lockstep_requests_refused_total{reason=\"queue_full\"}");
+    }
+
+    /** The schedule names no group, and the only pop without one was a trial. */
+    @Test
+    void exportsAScheduleThatSkipsEveryRunAsUrgent(@TempDir Path folder) throws SQLException, IOException {
+        String name = Broker.unique("skipping");
+        String stalled = attention("schedule_stalled", "urgent");
+        broker.push(name, "Default", null, 1);
+        broker.ack(Broker.messages(broker.pop(name, "batch=1")).get(0), "retry");
+        broker.pop(name, "consumerGroup=billing&subscriptionMode=all&autoAck=true");
+        broker.http().put("/api/v1/schedules/" + name, Map.of("everySeconds", 1, "queue", name, "payload", 1, "overlap", false));
+        await(() -> broker.http().get("/api/v1/schedules/" + name).json().hasNonNull("leftOutSince"));
+        execute("update lockstep.schedule set last_run_at = last_run_at - interval '1 minute' where name = '" + name + "'");
+
+        await(() -> scrape().value(stalled) == 1);
+        Scrape skipping = scrape();
+        broker.http().delete("/api/v1/schedules/" + name);
+        await(() -> scrape().value(stalled) == 0);
+        assumeTrue(Programs.isInstalled("promtool"), "promtool is not installed");
+        AlertRules.assertRaised(folder, skipping, "kind=\"schedule_stalled\"", "LockstepNeedsAttention");
+    }
+
     @Test
     void saysWhichPartitionAGroupIsStuckOn() throws SQLException {
         String queue = Broker.unique("stuck");
@@ -445,7 +559,7 @@ class MonitoringIT {
         assertEquals(NAMED_BACKLOGS + 1, scrape.seriesOf("lockstep_queue_dead_letters").size());
         assertFalse(scrape.toString().contains("of another tenant"));
         assertEquals(Set.of("call", "event", "group", "handler", "job", "kind", "le", "outcome", "periodic_job", "queue",
-            "reason", "result", "state", "status", "verdict"),
+            "reason", "result", "severity", "state", "status", "verdict"),
             scrape.labels());
     }
 
@@ -491,15 +605,20 @@ class MonitoringIT {
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void isLiveAndShowsMetricsButIsNotReadyWithoutADatabase() {
+    void isLiveAndShowsMetricsButIsNotReadyWithoutADatabase(@TempDir Path folder) throws IOException {
         server.postgres().close();
 
+        // before any call that could tell the node
+        await(() -> scrape().series().getOrDefault("lockstep_database_up", 1.0) == 0);
+        Scrape lost = scrape();
         await(() -> server.management().get("/health/ready").status() == 503);
         assertEquals(200, server.management().get("/health/live").status());
         assertEquals(200, server.management().get("/health/started").status());
         assertEquals(503, server.http().get("/health").status());
         double age = scrape().value(STATISTICS_AGE);
         await(() -> scrape().value(STATISTICS_AGE) > age + 2);
+        assumeTrue(Programs.isInstalled("promtool"), "promtool is not installed");
+        AlertRules.assertRaised(folder, lost, "severity=\"critical\"", "LockstepDatabaseDown");
     }
 
     private static Scrape scrape() {

@@ -30,7 +30,7 @@ class StatisticsMetricsTest {
 
     @Test
     void showsASeriesForEachBacklogAndOneForTheRest() {
-        metrics.show(statistics(new GroupBacklog("q", "g", 5, 1.5), new GroupBacklog(null, null, 70, 30)));
+        metrics.show(statistics(backlog("q", "g", 5, 1.5), backlog(null, null, 70, 30)));
 
         assertEquals(5, meters.value("lockstep_backlog_messages{group=\"g\",queue=\"q\"}"));
         assertEquals(1.5, meters.value("lockstep_backlog_oldest_seconds{group=\"g\",queue=\"q\"}"), 1);
@@ -42,8 +42,8 @@ class StatisticsMetricsTest {
 
     @Test
     void sumsUpBacklogsWithTheSameLabels() {
-        metrics.show(statistics(new GroupBacklog("q\n", "g", 5, 1.5), new GroupBacklog("q\r", "g", 6, 1), new GroupBacklog("other", "other", 1, 1),
-            new GroupBacklog(null, null, 2, 9)));
+        metrics.show(statistics(backlog("q\n", "g", 5, 1.5), backlog("q\r", "g", 6, 1), backlog("other", "other", 1, 1),
+            backlog(null, null, 2, 9)));
 
         assertEquals(11, meters.value("lockstep_backlog_messages{group=\"g\",queue=\"q\uFFFD\"}"));
         assertEquals(1.5, meters.value("lockstep_backlog_oldest_seconds{group=\"g\",queue=\"q\uFFFD\"}"), 1);
@@ -53,7 +53,7 @@ class StatisticsMetricsTest {
     @Test
     void aScrapeBesideARenewalHasEachSeriesOnce() {
         Statistics read =
-            statistics(IntStream.range(0, 200).mapToObj(n -> new GroupBacklog("q" + n, "g", n, 1)).toArray(GroupBacklog[]::new));
+            statistics(IntStream.range(0, 200).mapToObj(n -> backlog("q" + n, "g", n, 1)).toArray(GroupBacklog[]::new));
         metrics.show(read);
 
         CompletableFuture<Void> renewals = CompletableFuture.runAsync(() -> IntStream.range(0, 100).forEach(n -> metrics.show(read)));
@@ -65,9 +65,9 @@ class StatisticsMetricsTest {
 
     @Test
     void removesTheSeriesOfAGoneQueue() {
-        metrics.show(statistics(new GroupBacklog("gone", "g", 5, 1)));
-        metrics.show(statistics(new GroupBacklog("q", "g", 6, 1)));
-        metrics.show(statistics(new GroupBacklog("q", "g", 7, 1)));
+        metrics.show(statistics(backlog("gone", "g", 5, 1)));
+        metrics.show(statistics(backlog("q", "g", 6, 1)));
+        metrics.show(statistics(backlog("q", "g", 7, 1)));
 
         assertEquals(List.of("lockstep_backlog_messages{group=\"g\",queue=\"q\"} 7.0"), meters.lines("lockstep_backlog_messages"));
     }
@@ -75,7 +75,7 @@ class StatisticsMetricsTest {
     @Test
     void agesGrowBetweenReadings() {
         long anHourAgo = System.nanoTime() - TimeUnit.HOURS.toNanos(1);
-        metrics.show(new Statistics(List.of(new GroupBacklog("q", "g", 5, 10), new GroupBacklog("read", "g", 0, 0)), 1, -600, 0, anHourAgo));
+        metrics.show(new Statistics(List.of(backlog("q", "g", 5, 10), backlog("read", "g", 0, 0)), 1, -600, 0, anHourAgo));
 
         assertEquals(3610, meters.value("lockstep_backlog_oldest_seconds{group=\"g\",queue=\"q\"}"), 60);
         assertEquals(0, meters.value("lockstep_backlog_oldest_seconds{group=\"g\",queue=\"read\"}"));
@@ -88,6 +88,20 @@ class StatisticsMetricsTest {
         assertEquals(0, meters.value("lockstep_timers_overdue_seconds"));
         metrics.show(new Statistics(List.of(), 0, Double.NEGATIVE_INFINITY, 0, System.nanoTime()));
         assertEquals(0, meters.value("lockstep_timers_overdue_seconds"));
+    }
+
+    @Test
+    void aBacklogThatIsHeldBackBecomesOverdueBetweenReadings() {
+        long anHourAgo = System.nanoTime() - TimeUnit.HOURS.toNanos(1);
+        metrics.show(new Statistics(List.of(new GroupBacklog("released", "g", 5, 10, -600), new GroupBacklog("held", "g", 5, 10, -7200)),
+            0, 0, 0, anHourAgo));
+
+        assertEquals(3000, meters.value("lockstep_backlog_overdue_seconds{group=\"g\",queue=\"released\"}"), 60);
+        assertEquals(0, meters.value("lockstep_backlog_overdue_seconds{group=\"g\",queue=\"held\"}"));
+    }
+
+    private static GroupBacklog backlog(String queue, String group, long messages, double oldestSeconds) {
+        return new GroupBacklog(queue, group, messages, oldestSeconds, oldestSeconds);
     }
 
     private static Statistics statistics(GroupBacklog... backlogs) {

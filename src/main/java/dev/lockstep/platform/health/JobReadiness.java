@@ -1,7 +1,7 @@
 package dev.lockstep.platform.health;
 
 import dev.lockstep.platform.cell.ServerWide;
-import dev.lockstep.platform.job.PeriodicJobs;
+import dev.lockstep.platform.job.JobLoops;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.eclipse.microprofile.health.Readiness;
 @ApplicationScoped
 public class JobReadiness implements HealthCheck {
     @Inject
-    private PeriodicJobs jobs;
+    private JobLoops jobs;
     @Inject
     private ServerPhase phase;
 

@@ -40,6 +40,8 @@ public class PeriodicJobs {
     private Instance<PeriodicJob> jobs;
     @Inject
     private Metrics metrics;
+    @Inject
+    private JobLoops started;
     @Resource
     private ManagedThreadFactory threads;
 
@@ -64,6 +66,7 @@ public class PeriodicJobs {
             running.add(thread);
         });
         loops.putAll(own);
+        started.addAll(own);
     }
 
     private JobLoop loop(PeriodicJob job) {
@@ -89,16 +92,5 @@ public class PeriodicJobs {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    /** The names of jobs whose last run failed, and that have not succeeded for five minutes. */
-    public List<String> failing() {
-        return loops.entrySet().stream().filter(job -> job.getValue().isFailing()).map(Map.Entry::getKey).toList();
-    }
-
-    /** The names of jobs that have given no sign for five minutes although they should have. */
-    public List<String> stuck() {
-        long now = System.nanoTime();
-        return loops.entrySet().stream().filter(job -> job.getValue().isStuck(now)).map(Map.Entry::getKey).toList();
     }
 }

@@ -4,16 +4,22 @@ import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.contention.LockWait;
 import dev.lockstep.platform.contention.PostponedException;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.RetryAfter;
+import dev.lockstep.platform.metrics.Metrics.EnumCounter;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Timer;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.container.PreMatching;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.ext.Provider;
 import java.time.Duration;
 import java.util.Map;
@@ -38,11 +44,20 @@ public class RequestMetrics implements ContainerRequestFilter, ContainerResponse
     private record Key(String cell, String call, int status) {
     }
 
+    /** Why a call got 429. */
+    private enum Refused { OVERLOADED, QUEUE_FULL }
+
     private final Map<Key, Counter> responses = new ConcurrentHashMap<>();
+    private final Map<String, EnumCounter<Refused>> refused = new ConcurrentHashMap<>();
     private final Map<Key, Timer> times = new ConcurrentHashMap<>();
 
     @Inject
     private Metrics metrics;
+
+    /** Prometheus sees no increase in the first value of a series. */
+    void start(@Observes @Initialized(ApplicationScoped.class) Object started) {
+        Cell.all().forEach(cell -> cell.run(this::refusals));
+    }
 
     @Override
     public void filter(ContainerRequestContext request) {
@@ -59,7 +74,17 @@ public class RequestMetrics implements ContainerRequestFilter, ContainerResponse
             String call = CallNames.of(request);
             responses.computeIfAbsent(new Key(Cell.label(), call, response.getStatus()), this::counter).increment();
             times.computeIfAbsent(new Key(Cell.label(), call, 0), this::histogram).record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
+            if (response.getStatus() == ErrorCode.OVERLOADED.status()) {
+                boolean isFull = response.getHeaders().getFirst(HttpHeaders.RETRY_AFTER) instanceof RetryAfter retry
+                    && retry.why() == ErrorCode.QUEUE_FULL;
+                refusals().add(isFull ? Refused.QUEUE_FULL : Refused.OVERLOADED);
+            }
         }
+    }
+
+    private EnumCounter<Refused> refusals() {
+        return refused.computeIfAbsent(Cell.label(), cell -> metrics.counter("lockstep.requests.refused",
+            "Requests answered with status 429", "reason", Refused.class));
     }
 
     private Counter counter(Key key) {

@@ -2,6 +2,7 @@ package dev.lockstep.platform.rest;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.RetryAfter;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -24,7 +25,7 @@ public record ErrorResponse(String error, String code, String path) {
     public static Response response(ErrorCode code, Object body) {
         Response.ResponseBuilder response = Response.status(code.status()).type(MediaType.APPLICATION_JSON).entity(body);
         if (code.retryable() && code.status() >= 400) {
-            response.header(HttpHeaders.RETRY_AFTER, RETRY_AFTER_SECONDS);
+            response.header(HttpHeaders.RETRY_AFTER, new RetryAfter(RETRY_AFTER_SECONDS, code));
         }
         return response.build();
     }

@@ -1,0 +1,60 @@
+package dev.lockstep.observe;
+
+import dev.lockstep.observe.Attention.Item;
+import dev.lockstep.observe.Attention.Kind;
+import dev.lockstep.platform.cell.Cell;
+import dev.lockstep.platform.job.PeriodicJob;
+import dev.lockstep.platform.metrics.Metrics;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** Counts for the metrics what needs a person, over all tenants. It reads no database, so it goes on while that hangs. */
+@NullMarked
+@ApplicationScoped
+public class AttentionJob implements PeriodicJob {
+    private record Labels(Kind kind, boolean isUrgent) {
+    }
+
+    @Inject
+    private Verdicts verdicts;
+    @Inject
+    private StatisticsJob statistics;
+    @Inject
+    private LockHolderRepository locks;
+    @Inject
+    private Metrics metrics;
+    private volatile Map<Labels, Long> counts = Map.of();
+
+    @Override
+    public String name() {
+        return "attention";
+    }
+
+    @Override
+    public Duration pause() {
+        return statistics.pause();
+    }
+
+    @Override
+    public void beforeFirstRequest() {
+        for (Kind kind : Kind.values()) {
+            for (Labels labels : List.of(new Labels(kind, true), new Labels(kind, false))) {
+                metrics.gauge("lockstep.attention.items", "Problems that the console lists", () -> counts.getOrDefault(labels, 0L),
+                    "kind", kind.wireName(), "severity", Attention.severity(labels.isUrgent()));
+            }
+        }
+    }
+
+    @Override
+    public void run(Run run) {
+        if (statistics.latest() != null) {
+            List<Item> items = verdicts.ofAllTenants(Cell.current().isFirst() ? locks.lastKnown() : List.of());
+            counts = items.stream().collect(Collectors.groupingBy(item -> new Labels(item.kind(), item.isUrgent()), Collectors.counting()));
+        }
+    }
+}

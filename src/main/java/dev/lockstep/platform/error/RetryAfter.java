@@ -1,0 +1,13 @@
+package dev.lockstep.platform.error;
+
+import org.jspecify.annotations.NullMarked;
+
+/** The value of the header {@code Retry-After}. It tells filters why a call was refused, whatever form the route gives the body. */
+@NullMarked
+public record RetryAfter(int seconds, ErrorCode why) {
+    /** What the client gets. */
+    @Override
+    public String toString() {
+        return Integer.toString(seconds);
+    }
+}
