@@ -1,4 +1,5 @@
 // The HTTP API: the token, the server's clock, and errors that say what they are.
+import { parse, stringify } from './json-text.js'
 
 /** Where the server is, also behind a proxy that adds a prefix. */
 const BASE = new URL('../', import.meta.url)
@@ -35,13 +36,6 @@ export const path = (start, parameters = {}) => {
 export const encode = name => name === '.' || name === '..' ? `$${name}` : encodeURIComponent(name)
 const hasDots = where => /\/\$\.\.?([/?]|$)/.test(where)
 
-/** Numbers that JavaScript would round stay as they were sent: JSON.stringify writes them back digit by digit. */
-const exact = (key, value, context) => typeof value === 'number' && context?.source && JSON.rawJSON
-  && context.source.replace(/\D/g, '').length > 15 && String(value) !== context.source ? JSON.rawJSON(context.source) : value
-
-/** Reads JSON whose numbers may have more digits than JavaScript keeps. */
-export const parse = text => JSON.parse(text, exact)
-
 /** @param fileType the media type of an answer that is returned as a Blob */
 export async function call(method, where, body, signal, fileType) {
   let response, text
@@ -51,7 +45,7 @@ export async function call(method, where, body, signal, fileType) {
       headers: { Accept: fileType ?? 'application/json', ...(hasCell(where) && { 'x-lockstep-cell': encodeURIComponent(chosenCell) }),
         ...(hasDots(where) && { 'x-lockstep-dots': '1' }),
         ...(body && { 'Content-Type': 'application/json' }), ...(token.get() && { Authorization: `Bearer ${token.get()}` }) },
-      body: body && JSON.stringify(body)
+      body: body && stringify(body)
     })
     if (fileType && response.ok) return await response.blob()
     text = await response.text()
@@ -80,5 +74,5 @@ export function curl(method, where, body) {
   return ['curl -s', method === 'GET' || method === 'POST' && body ? '' : `-X ${method}`, quote(new URL(where, BASE).href),
     hasDots(where) ? '-H "x-lockstep-dots: 1"' : '',
     hasCell(where) ? `-H ${quote(`x-lockstep-cell: ${chosenCell}`)}` : '',
-    token.get() ? '-H "Authorization: Bearer $TOKEN"' : '', body ? `-d ${quote(JSON.stringify(body))}` : ''].filter(Boolean).join(' ')
+    token.get() ? '-H "Authorization: Bearer $TOKEN"' : '', body ? `-d ${quote(stringify(body))}` : ''].filter(Boolean).join(' ')
 }

@@ -8,7 +8,7 @@ import { compact, time } from './format.js'
 import { route, to } from './route.js'
 import { empty, html, icon, mark, nothing, refresh } from './ui.js'
 
-/** Each page has load(context) => data and view(data, context) => template; context.get reads the API. It may have an interval of its own. */
+/** Each page has load(context) => data and view(data, context) => template; context.get reads the API. It may have an interval of its own, and show(data), which is called before new data is drawn. */
 const PAGES = {
   '': { name: 'Overview', icon: 'overview', key: 'o', module: () => import('./overview.js') },
   queues: { name: 'Queues', icon: 'queues', key: 'q', module: path => path.length > 1 ? import('./queue.js') : import('./queues.js') },
@@ -60,6 +60,7 @@ async function load() {
     if (mine !== turn) return
     const attention = verdict ?? data.attention
     const moved = state.shown && state.shown.place !== place
+    page.show?.(data)
     Object.assign(state, { attention, data, shown: { place, page, context }, error: null, problem: null, login: false, answeredAt: now() })
     wait = Math.max(page.interval ?? INTERVAL, SLOWER * (performance.now() - started))
     draw()

@@ -1,8 +1,8 @@
 // Dead letters by reason, and again: one, or all that match.
 import { ask } from './actions.js'
 import { call, encode, now, path } from './api.js'
-import { count, date, group, json, number } from './format.js'
-import { parsed } from './push.js'
+import { count, date, group, number } from './format.js'
+import { editable, textOf } from './json-text.js'
 import { filter, to } from './route.js'
 import { badge, empty, heading, hidden, html, icon, named, nothing, pages, payload, redraw, refresh, repeat, svg, tell, when } from './ui.js'
 
@@ -22,7 +22,7 @@ const ABOUT_REPLAY = 'The message goes to the end of its partition, and the dead
 
 /** The replay or deletion of many that this tab runs, or ran last. */
 let run = null
-/** The ids of the dead letters that somebody has ticked. */
+/** The ids of the dead letters that somebody has ticked. It never has one that the page does not show. */
 const ticked = new Set()
 
 /** A reason stands for many errors, whose numbers differ. */
@@ -32,9 +32,17 @@ const chosen = query => Object.fromEntries(Object.keys(FILTERS).filter(name => q
 
 export async function load({ get, query }, before) {
   const { reasons } = await get(path('api/v1/dlq/reasons', { queue: query.queue, consumerGroup: query.consumerGroup, limit: 50 }))
+  const stays = JSON.stringify(before?.query) === JSON.stringify(query)
   // rows stand still while somebody chooses among them
-  const letters = ticked.size && before?.asked === JSON.stringify(query) ? before.letters : await get(path('api/v1/dlq', { ...chosen(query), limit: LIMIT, offset: query.offset }))
-  return { reasons, letters, asked: JSON.stringify(query) }
+  const letters = ticked.size && stays ? before.letters : await get(path('api/v1/dlq', { ...chosen(query), limit: LIMIT, offset: query.offset }))
+  return { reasons, letters, query, stays }
+}
+
+/** Forgets the ticks of another list, and of rows that have gone, in the moment in which this list is shown. */
+export function show({ letters, stays }) {
+  for (const id of ticked) {
+    if (!stays || !letters.messages.some(one => one.id === id)) ticked.delete(id)
+  }
 }
 
 /** Repeats the request until nothing remains or somebody stops. Each goes on behind the dead letters that could not be replayed. */
@@ -84,12 +92,12 @@ function many(action, chosen, title) {
 }
 const all = (action, filters, total) => many(action, filters, `${WORDS[action][0]} ${Object.keys(filters).length ? `all ${number(total)} that match` : `all ${number(total)} dead letters`}?`)
 
-/** Asks before one dead letter is replayed. @param where the route @param data its payload; undefined for callers that may not read it */
-export const replay = (where, data) => ask({
+/** Asks before one dead letter is replayed. @param where the route @param of the response that has its payload */
+export const replay = (where, of, stored = editable(textOf(of))) => ask({
   title: 'Replay this dead letter?', button: 'Replay', text: ABOUT_REPLAY,
-  fields: [GROUPS, ...data === undefined ? [] : [{ name: 'corrects', label: 'Correct the payload first', type: 'checkbox', value: false },
-    { name: 'payload', label: 'Payload', rows: 10, value: json(data), when: ({ corrects }) => corrects }]],
-  request: ({ groups, corrects, payload }) => ['POST', where, { ...groups === 'failed' && { onlyFailedGroup: true }, ...corrects && { payload: parsed(payload) } }],
+  fields: [GROUPS, ...textOf(of) === undefined ? [] : [{ name: 'corrects', label: 'Correct the payload first', type: 'checkbox', value: false },
+    { name: 'payload', label: 'Payload', rows: 10, value: stored.value, when: ({ corrects }) => corrects }]],
+  request: ({ groups, corrects, payload }) => ['POST', where, { ...groups === 'failed' && { onlyFailedGroup: true }, ...corrects && { payload: stored.read(payload) } }],
   told: answer => answer.success === false ? `Nothing was replayed: ${answer.error}` : answer.result === 'duplicate' ? 'It had been replayed before.' : 'Replayed.'
 })
 
@@ -150,10 +158,11 @@ const choice = (shown, me, busy) => html`<div class="band choice" role="status">
 const letter = (one, me) => html`<li data-row>
   ${me.mayOperate ? html`<input type="checkbox" aria-label="Choose ${one.transactionId}" .checked=${ticked.has(one.id)} @change=${event => tick(one.id, event.target.checked)}>` : nothing}
   <details><summary><b>${one.errorMessage || 'no reason given'}</b><small>${named(one.queue)} → ${group(one.consumerGroup)} · <span class="code">${one.transactionId}</span> · ${when(one.failedAt)}${one.skipReason == null ? nothing : html` · skipped by an operator${one.skipReason ? html`: “${one.skipReason}”` : nothing}`}</small></summary>
-    ${one.payloadAvailable === false ? hidden(me) : payload(one.data)}${one.headers ? html`<p class="soft">Headers</p>${payload(one.headers)}` : nothing}<p><a href=${to(['messages', one.partitionId, one.transactionId], { offset: one.offset })}>Message</a> · <a href=${to(['partitions', one.partitionId])}>Partition ${named(one.partition)}</a> · ${count(one.retryCount, 'retry', 'retries')}</p></details>
-  ${me.mayOperate ? html`<button class="plain" @click=${() => replay(`api/v1/dlq/${encode(one.id)}/replay`, one.payloadAvailable === false ? undefined : one.data)}>Replay…</button>` : nothing}</li>`
+    ${one.payloadAvailable === false ? hidden(me) : payload(textOf(one))}${one.headers ? html`<p class="soft">Headers</p>${payload(JSON.stringify(one.headers))}` : nothing}<p><a href=${to(['messages', one.partitionId, one.transactionId], { offset: one.offset })}>Message</a> · <a href=${to(['partitions', one.partitionId])}>Partition ${named(one.partition)}</a> · ${count(one.retryCount, 'retry', 'retries')}</p></details>
+  ${me.mayOperate ? html`<button class="plain" @click=${() => replay(`api/v1/dlq/${encode(one.id)}/replay`, one)}>Replay…</button>` : nothing}</li>`
 
-export function view({ reasons: found, letters }, { query, me }) {
+/** The filters are those of the rows, also while the address already names others. */
+export function view({ reasons: found, letters, query }, { me }) {
   const filters = chosen(query)
   const total = letters.total
   const busy = run?.state === 'running'

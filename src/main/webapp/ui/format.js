@@ -38,9 +38,6 @@ export const moment = instant => new Date(instant).toDateString() === new Date(n
 export const bytes = value => value === null || value === undefined ? '–' : value < 1024 ? `${value} B`
   : value < 1024 ** 2 ? `${plain.format(value / 1024)} KB` : value < 1024 ** 3 ? `${plain.format(value / 1024 ** 2)} MB` : `${plain.format(value / 1024 ** 3)} GB`
 
-/** JSON for people. */
-export const json = value => value === undefined ? '' : JSON.stringify(value, null, 2)
-
 /** The group of pops that name none. */
 export const NO_GROUP = '__QUEUE_MODE__'
 const STAND_INS = new Map([[NO_GROUP, 'default group'], ['__timer__', 'timer'], ['__sql__', 'push in SQL']])

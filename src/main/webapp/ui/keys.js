@@ -1,7 +1,8 @@
 // Keys: state that steps change. Saving sends the version that was read, so nobody's change is lost.
 import { ask } from './actions.js'
 import { encode } from './api.js'
-import { json, number } from './format.js'
+import { number } from './format.js'
+import { editable, textOf } from './json-text.js'
 import { filter, to } from './route.js'
 import { cell, empty, heading, hidden, html, icon, named, nothing, payload, preview, repeat, when } from './ui.js'
 
@@ -14,15 +15,13 @@ export async function load({ get, post, path: [, namespace], query }) {
   return { page, opened }
 }
 
-const parsed = text => { try { return JSON.parse(text) } catch (e) { throw new Error(`The value is not JSON: ${e.message}`) } }
-
-const edit = (namespace, row) => ask({
+const edit = (namespace, row, stored = editable(row ? textOf(row, 'value') : '{}', 'The value')) => ask({
   title: row ? html`Change ${named(row.key)}` : 'Create a key', button: 'Save',
   text: row ? 'This applies only if nobody has changed the key since you opened it.' : 'This applies only if the key does not exist yet.',
-  fields: [...row ? [] : [{ name: 'key', label: 'Key', value: '', required: true }], { name: 'value', label: 'Value, as JSON', rows: 8, value: row ? json(row.value) : '{}' },
+  fields: [...row ? [] : [{ name: 'key', label: 'Key', value: '', required: true }], { name: 'value', label: 'Value, as JSON', rows: 8, value: stored.value },
     { name: 'ttl', label: 'Time to live, in seconds', type: 'number', min: 1, value: row?.expiresAt ? Math.max(1, Math.round((new Date(row.expiresAt) - Date.now()) / 1000)) : '', hint: 'Leave empty for no expiry.' }],
-  request: ({ key, value, ttl }) => ['POST', 'api/v1/kv', { operations: [{ op: 'put', ns: namespace, key: row?.key ?? key, value: parsed(value), expect: row?.version ?? 0, ...ttl ? { ttlSeconds: Number(ttl) } : { forever: true } }] }],
-  told: ({ results: [result] }) => result.applied ? 'Saved.' : result.reason === 'version' ? `Not saved: somebody changed it meanwhile to ${JSON.stringify(result.value)}.` : `Not saved: ${result.reason}.`
+  request: ({ key, value, ttl }) => ['POST', 'api/v1/kv', { operations: [{ op: 'put', ns: namespace, key: row?.key ?? key, value: stored.read(value), expect: row?.version ?? 0, ...ttl ? { ttlSeconds: Number(ttl) } : { forever: true } }] }],
+  told: ({ results: [result] }) => result.applied ? 'Saved.' : result.reason === 'version' ? `Not saved: somebody changed it meanwhile to ${textOf(result, 'value')}.` : `Not saved: ${result.reason}.`
 })
 const remove = (namespace, row) => ask({
   title: html`Delete ${named(row.key)}?`, danger: true, button: 'Delete the key', text: 'One key is deleted, if nobody has changed it since you opened it. This cannot be undone.',
@@ -40,12 +39,12 @@ export function view(data, { path: [, namespace], query, me }) {
   return html`${heading(namespace, { above: html`<a href=${to(['keys'])}>Keys</a>`, actions: me.mayOperate ? html`<button @click=${() => edit(namespace, null)}>Create a key…</button>` : nothing })}
     <div class="filters"><label class="search">${icon('search')}<input type="search" aria-label="Key prefix" placeholder="Key prefix" .value=${query.prefix ?? ''} @input=${event => filter({ prefix: event.target.value, after: null }, true)}></label></div>
     <div class=${opened ? 'two' : ''}><div>${rows.length ? html`<table class="rows"><thead><tr><th scope="col">Key</th><th scope="col" class="n">Changed</th><th scope="col" class="n">Expires</th></tr></thead>
-      <tbody>${repeat(rows, row => row.key, row => html`<tr data-row aria-current=${row.key === query.key ? 'true' : nothing}><th scope="row"><a class="code" href=${to(['keys', namespace], { ...query, key: row.key })}>${named(row.key)}</a>${preview(row.value, row)}</th>
+      <tbody>${repeat(rows, row => row.key, row => html`<tr data-row aria-current=${row.key === query.key ? 'true' : nothing}><th scope="row"><a class="code" href=${to(['keys', namespace], { ...query, key: row.key })}>${named(row.key)}</a>${preview(row, 'value')}</th>
         ${cell('Changed', when(row.updatedAt))}${cell('Expires', row.expiresAt ? when(row.expiresAt) : 'never')}</tr>`)}</tbody></table>`
       : empty('No keys here', query.prefix ? html`None starts with “${query.prefix}”. <button @click=${() => filter({ prefix: null, after: null })}>Show all</button>` : 'They have expired, or were deleted.')}
     ${nextAfter || query.after ? html`<nav class="pages" aria-label="Pagination">${query.after ? html`<a class="button" href=${to(['keys', namespace], { ...query, after: null })}>First page</a>` : nothing}${nextAfter ? html`<a class="button" href=${to(['keys', namespace], { ...query, after: nextAfter })}>Next</a>` : nothing}</nav>` : nothing}</div>
     ${opened ? html`<aside aria-label="The key"><div class="bar"><h2 class="code">${named(query.key)}</h2><a href=${to(['keys', namespace], { ...query, key: null })}>Close</a></div>
-      ${opened.found === false ? empty('Key not found', 'It has expired, or somebody deleted it.') : html`${opened.payloadAvailable === false ? hidden(me) : payload(opened.value, 'Value')}
+      ${opened.found === false ? empty('Key not found', 'It has expired, or somebody deleted it.') : html`${opened.payloadAvailable === false ? hidden(me) : payload(textOf(opened, 'value'), 'Value')}
         <p class="soft">Version ${opened.version}, changed ${when(opened.updatedAt)}, ${opened.expiresAt ? html`expires ${when(opened.expiresAt)}` : 'never expires'}.</p>
         ${me.mayOperate ? html`<div class="bar"><button @click=${() => edit(namespace, { ...opened, key: query.key })}>Change…</button><button class="danger-text" @click=${() => remove(namespace, { ...opened, key: query.key })}>Delete…</button></div>` : nothing}`}</aside>` : nothing}</div>`
 }

@@ -3,6 +3,7 @@ import { encode, path } from './api.js'
 import { cancelJob } from './cancel-job.js'
 import { replay } from './dead-letters.js'
 import { count, group, number, relative } from './format.js'
+import { textOf } from './json-text.js'
 import { blocks, maySkip, skip } from './partition.js'
 import { pushAgain } from './push.js'
 import { to } from './route.js'
@@ -71,18 +72,19 @@ function turn(now, one, { partitionId }) {
   return `${paused}${now.state === 'retrying' ? 'gets it again with one of the next pops' : now.inOrder ? 'gets it next' : 'has not received it yet'}`
 }
 
+const replayFor = (now, message) => message.copies.find(copy => copy.offset > now.offset && copy.onlyGroup === now.consumerGroup)
+
 /** What a group does with the message now. @param now as the server says */
 function standing(now, one, message) {
   const dead = message.consumerGroups.find(known => known.name === now.consumerGroup)?.deadLetter
-  const replay = message.copies.find(copy => copy.offset > now.offset && copy.onlyGroup === now.consumerGroup)
+  const replay = replayFor(now, message)
   const past = otherwise => replay ? ['replayed', html`did not settle it, and got it again as ${place(message, replay)}`] : otherwise
   const [state, text] = {
-    dead: () => ['dead', dead ? gaveUp(dead) : 'gave up on it'],
+    dead: () => dead ? ['dead', gaveUp(dead)] : past(['dead', 'gave up on it, and has no dead letter of it']),
     excluded: () => ['excluded', isCancelled(message) ? 'does not receive it: it was cancelled'
       : message.onlyGroup ? `does not receive it: it was replayed for ${group(message.onlyGroup)} alone` : 'does not receive it: the filter does not match'],
     earlier: () => past(['earlier', 'began after it was pushed, and is past it']),
-    // without dead letters, an expired message leaves no trace
-    settled: () => past(now.expired && !message.queueConfig?.deadLetterQueue ? ['earlier', 'has settled it, or dropped it when it expired'] : ['settled', 'has settled it']),
+    settled: () => past(['settled', 'has settled it']),
     running: () => ['running', html`is processing it${now.deliveries > 1 ? ` in attempt ${number(now.deliveries)}` : ''}; the lease ends ${relative(now.leaseExpiresAt)}.${failure(now)}`],
     retrying: () => ['retrying', html`has received it ${count(Math.max(1, now.deliveries), 'time')}, and ${turn(now, one, message)}.${failure(now)}`],
     waiting: () => ['waiting', turn(now, one, message)]
@@ -97,7 +99,7 @@ const stateOf = message => isCancelled(message) ? 'cancelled'
 
 /** No group has started or finished it, and its transactionId names no later message. */
 const mayCancel = message => !isCancelled(message) && message.status !== 'dead_letter' && !message.copies.some(copy => copy.offset > message.offset)
-  && !message.standings.some(one => one.state === 'running' || one.state === 'settled')
+  && !message.standings.some(one => ['running', 'settled', 'dead'].includes(one.state))
 
 /** What happened to the message, in the order of time. */
 function events({ message, groups, traces, steps }) {
@@ -122,13 +124,13 @@ export function view(data, { me }) {
   const blocked = data.groups.filter(one => blocks(one) && one.blockedBy.offset === message.offset)
   const skippable = data.groups.filter(one => one.work ? progressOf(one, message)?.deliveries : maySkip(one) && one.blockedBy.offset === message.offset)
   const letters = message.consumerGroups.filter(one => one.deadLetter)
-  const readable = message.payloadAvailable === false ? undefined : message.data
   const isReplayed = message.status === 'completed' && message.copies.some(copy => copy.onlyGroup && copy.offset > message.offset)
+    && message.standings.every(one => one.state !== 'dead' || replayFor(one, message))
   return html`${heading(html`<span class="code">${named(message.transactionId)}</span>`, {
-    above: html`<a href=${to(['queues', message.queue])}>${named(message.queue)}</a><a href=${to(['partitions', message.partitionId])}>${named(message.partition)}</a>`, beside: blocked.length ? badge('failed', `blocks ${blocked.map(one => group(one.consumerGroup)).join(', ')}`) : badge(isReplayed ? 'replayed' : message.status === 'dead_letter' ? 'dead' : stateOf(message)),
-    actions: html`${!blocked.length && message.standings.some(one => one.inOrder && one.state === 'waiting') ? html`<a class="button" href=${to(['partitions', message.partitionId])}>See what blocks${icon('right')}</a>` : nothing}${!me.mayOperate ? nothing : html`${skippable.map(one => html`<button @click=${() => (one.work ? skipOpen : skip)(message.partitionId, one, message)}>${skippable.length > 1 ? `Skip for ${group(one.consumerGroup)}…` : 'Skip the message…'}</button>`)}${letters.map(one => html`<button @click=${() => replay(`api/v1/dlq/${one.deadLetter.id}/replay`, readable)}>${letters.length > 1 ? `Replay for ${group(one.name)}…` : 'Replay…'}</button>`)}${message.errorMessage && !letters.length ? html`<button @click=${() => replay(`api/v1/messages/${encode(message.partitionId)}/${encode(message.transactionId)}/retry`, readable)}>Replay…</button>` : nothing}${mayCancel(message) ? html`<button @click=${() => cancelJob(message.queue, message)}>Cancel…</button>` : nothing}<button @click=${() => pushAgain(message)}>Push again…</button>`}`
+    above: html`<a href=${to(['queues', message.queue])}>${named(message.queue)}</a><a href=${to(['partitions', message.partitionId])}>${named(message.partition)}</a>`, beside: blocked.length ? badge('failed', `blocks ${blocked.map(one => group(one.consumerGroup)).join(', ')}`) : badge(isReplayed ? 'replayed' : message.status === 'dead_letter' ? 'dead_letter' : stateOf(message)),
+    actions: html`${!blocked.length && message.standings.some(one => one.inOrder && one.state === 'waiting') ? html`<a class="button" href=${to(['partitions', message.partitionId])}>See what blocks${icon('right')}</a>` : nothing}${!me.mayOperate ? nothing : html`${skippable.map(one => html`<button @click=${() => (one.work ? skipOpen : skip)(message.partitionId, one, message)}>${skippable.length > 1 ? `Skip for ${group(one.consumerGroup)}…` : 'Skip the message…'}</button>`)}${letters.map(one => html`<button @click=${() => replay(`api/v1/dlq/${one.deadLetter.id}/replay`, message)}>${letters.length > 1 ? `Replay for ${group(one.name)}…` : 'Replay…'}</button>`)}${message.errorMessage && !letters.length ? html`<button @click=${() => replay(`api/v1/messages/${encode(message.partitionId)}/${encode(message.transactionId)}/retry`, message)}>Replay…</button>` : nothing}${mayCancel(message) ? html`<button @click=${() => cancelJob(message.queue, message)}>Cancel…</button>` : nothing}<button @click=${() => pushAgain(message)}>Push again…</button>`}`
   })}
-    <div class="two"><div>${section('Payload', message.payloadAvailable === false ? hidden(me) : payload(message.data))}${message.headers ? section('Headers', payload(message.headers)) : nothing}</div>
+    <div class="two"><div>${section('Payload', message.payloadAvailable === false ? hidden(me) : payload(textOf(message)))}${message.headers ? section('Headers', payload(JSON.stringify(message.headers))) : nothing}</div>
     <div>${section('What happened', html`<ol class="events">${events(data).map(one => html`<li>${mark(one.state)}<div><b>${one.title}</b> ${one.text}${one.at ? html`<small>${when(one.at)}</small>` : nothing}</div></li>`)}</ol>
       ${data.recorded ? nothing : html`<p class="soft">Steps are not recorded, so the messages that resulted from this one cannot be shown. ${recorder(false, me)}</p>`}`)}
     ${section('Details', facts([['Offset', number(message.offset)], ['Message id', html`<span class="code">${message.id}</span>`], message.copies.length && ['Same transactionId', message.copies.slice(-LINKS).map((copy, i) => html`${i ? ', ' : ''}${place(message, copy)}`)], message.traceId && ['Trace id', html`<span class="code">${message.traceId}</span>`],

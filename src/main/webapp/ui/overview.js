@@ -27,7 +27,7 @@ function remedy(item) {
     case 'stuck': case 'retrying': return item.partitionId ? [item.severity === 'urgent' ? 'See what blocks' : 'See what fails', to(['partitions', item.partitionId], { group: item.consumerGroup })] : ['Open the queue', to(queue)]
     case 'dead_letters': return ['See the reasons', to(['dead-letters'], { queue: item.queue })]
     case 'storage_full': case 'storage_low': case 'keeps_settled': return ['Open storage', to(['storage'])]
-    case 'stalled': return ['See its consumers', to(queue, { group: item.consumerGroup })]
+    case 'stalled': case 'blocks_retention': return ['See its consumers', to(queue, { group: item.consumerGroup })]
     case 'cannot_start': return item.queue ? ['Open the queue', to(queue)] : ['Open workers', to(['workers'])]
     case 'second_data_source': case 'lock_held': return []
     case 'timers_overdue': return ['Open timers', to(['timers'])]
@@ -40,7 +40,8 @@ const WORDS = { stuck: 'Stuck', retrying: 'Retrying', unread: 'No reader', behin
   maintenance: 'Maintenance', statistics_old: 'Old figures', old_snapshot: 'Old snapshot', job_failed: 'Job failed',
   unreadable_payload: 'Cannot decrypt', unopened_data: 'Old data not served', older_nodes: 'Upgrade under way', lock_held: 'Lock held',
   stalled: 'No progress', storage_full: 'Storage full', storage_low: 'Storage low', keeps_settled: 'Never deletes',
-  cannot_start: 'Cannot start', second_data_source: 'Second data source', plain_text: 'Not encrypted', schedule_stalled: 'Schedule stalled' }
+  cannot_start: 'Cannot start', second_data_source: 'Second data source', plain_text: 'Not encrypted', schedule_stalled: 'Schedule stalled',
+  blocks_retention: 'Blocks retention' }
 
 /** What the title and the figures of a card do not say. */
 function about(item) {

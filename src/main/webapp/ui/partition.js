@@ -17,7 +17,7 @@ const AROUND = 50
 const NOBODY = 60_000
 
 export async function load({ get, path: [, id] }) {
-  const partition = await get(`api/v1/resources/partitions/${encode(id)}?excluded=true`)
+  const partition = await get(`api/v1/resources/partitions/${encode(id)}?excluded=true&dead=true`)
   const [known, { queues: [figures] }, around] = await Promise.all([get('api/v1/pauses'), get(path('api/v1/resources/backlogs', { queue: partition.queue })),
     listed(get, { queue: partition.queue, partition: partition.partition, from: '2000-01-01T00:00:00Z', limit: AROUND })])
   const pauses = known.pauses.filter(one => one.queue === partition.queue && (one.partition === null || one.partition === undefined || one.partition === partition.partition))
@@ -102,11 +102,12 @@ function lane(one, partition, from, to, around) {
   const known = new Map(around.map(message => [message.offset, message]))
   const cells = Array.from({ length: to - from }, (_, i) => from + i)
   const blocked = blocks(one) ? one.blockedBy.offset : undefined
-  const dead = new Set(one.deadLetterOffsets)
+  const own = (byGroup = {}) => new Set(Object.hasOwn(byGroup, one.consumerGroup) ? byGroup[one.consumerGroup] : [])
+  const [letters, dead, excluded] = [new Set(one.deadLetterOffsets), own(partition.dead), own(partition.excluded)]
   const replayed = offset => known.has(offset) && around.some(copy => copy.onlyGroup === one.consumerGroup && copy.offset > offset && copy.transactionId === known.get(offset).transactionId)
-  const excluded = new Set(Object.hasOwn(partition.excluded, one.consumerGroup) ? partition.excluded[one.consumerGroup] : [])
-  const kind = offset => offset === blocked ? 'blocked' : excluded.has(offset) ? 'excluded' : offset < one.position ? (dead.has(offset) ? 'dead' : replayed(offset) ? 'replayed' : 'settled') : one.lease && offset <= one.lease.to ? 'leased' : 'waiting'
-  const words = { blocked: 'blocking', settled: 'settled', leased: 'running', waiting: 'waiting', excluded: 'not for this group', dead: 'dead letter', replayed: 'replayed' }
+  const passed = offset => letters.has(offset) ? 'dead' : replayed(offset) ? 'replayed' : dead.has(offset) ? 'dead' : 'settled'
+  const kind = offset => offset === blocked ? 'blocked' : excluded.has(offset) ? 'excluded' : offset < one.position ? passed(offset) : one.lease && offset <= one.lease.to ? 'leased' : 'waiting'
+  const words = { blocked: 'blocking', settled: 'settled', leased: 'running', waiting: 'waiting', excluded: 'not for this group', dead: 'dead', replayed: 'replayed' }
   return html`<svg class="lane" viewBox="0 0 ${cells.length * 10} 22" width=${cells.length * CELL} role="img" aria-label="${group(one.consumerGroup)}: at offset ${one.position}, ${one.waiting} wait, ${count(one.deadLetters, 'dead letter')}">
     ${cells.map((offset, i) => svg`<g class=${kind(offset)}><title>${offset}: ${words[kind(offset)]}${known.has(offset) ? `, ${known.get(offset).transactionId}` : ''}</title>
       <rect x=${i * 10 + 1} y="3" width="8" height="16" rx="2"></rect>${offset === blocked ? svg`<path d=${`M${i * 10 + 3},9l4,4M${i * 10 + 7},9l-4,4`}></path>` : nothing}</g>`)}</svg>`
@@ -149,6 +150,6 @@ export function view(data, { path: [, id], me, query }) {
     ${groups.length ? html`<p class="story">${story(groups[0], id, partition.queue)}</p>` : empty('Nobody has read this partition', `${count(last - partition.logStart, 'message is waiting', 'messages are waiting')} for the first pop.`)}
     ${groups.length ? html`<ul class="positions">${groups.map(one => position(one, data, window, me, id))}</ul>` : nothing}
     ${groups.some(one => !one.work) ? html`<div class="axis soft"><span>Offsets ${number(window[0])} to ${number(window[1] - 1)}${window[0] > partition.logStart ? `, ${number(window[0] - partition.logStart)} before them` : ''}${window[1] < last ? `, ${number(last - window[1])} after them` : ''}</span>
-        <span class="legend lanes"><span class="settled">settled</span><span class="leased">running</span><span class="blocked">blocking</span><span class="waiting">waiting</span><span class="dead">dead letter</span>${groups.some(one => one.where) ? html`<span class="excluded">not for the group</span>` : nothing}${around.some(one => one.onlyGroup) ? html`<span class="replayed">replayed</span>` : nothing}</span></div>` : nothing}
+        <span class="legend lanes"><span class="settled">settled</span><span class="leased">running</span><span class="blocked">blocking</span><span class="waiting">waiting</span><span class="dead">dead</span>${groups.some(one => one.where) ? html`<span class="excluded">not for the group</span>` : nothing}${around.some(one => one.onlyGroup) ? html`<span class="replayed">replayed</span>` : nothing}</span></div>` : nothing}
     ${section('Messages', around.length ? messages(around, false, groups.filter(blocks).map(one => one.blockedBy?.offset)) : empty('No messages', partition.lastPushedAt ? html`Everything is settled and deleted. The last push was ${when(partition.lastPushedAt)}.` : nothing), around.length === AROUND ? html`<span class="soft">the newest ${AROUND}</span>` : nothing)}`
 }

@@ -16,7 +16,7 @@ import { kindOf } from './work.js'
 
 const LIMIT = 25
 /** What this page does not say in another way. */
-const ATTENTION = ['stuck', 'retrying', 'dead_letters']
+const ATTENTION = ['stuck', 'retrying', 'dead_letters', 'blocks_retention']
 const TABS = { partitions: 'Partitions', messages: 'Messages', options: 'Options' }
 
 /** What the search for a text has found so far. The page does not repeat it by itself, because it reads many messages. */
@@ -28,18 +28,16 @@ async function find(get, name, query) {
   if (search?.key === key && !search.goOn) return
   const before = search?.key === key ? search : { messages: [], searched: 0, encrypted: 0, from: asked.from }
   if (search) search.goOn = false
-  const answer = await get(path('api/v1/messages/search', { ...asked, from: before.from, after: before.next }))
-  search = { key, messages: [...before.messages, ...answer.messages], searched: before.searched + answer.searched, encrypted: before.encrypted + answer.encrypted,
+  const answer = await get(path('api/v1/messages/search', { ...asked, from: before.from, after: before.next, states: true }))
+  search = { key, messages: [...before.messages, ...withStates(answer)], searched: before.searched + answer.searched, encrypted: before.encrypted + answer.encrypted,
     until: answer.until ?? before.until, next: answer.next, from: before.from }
   // the page becomes shorter or longer, and what was found must stay in sight
   if (!before.searched) requestAnimationFrame(() => document.querySelector('.tabs')?.scrollIntoView())
 }
 
 /** Messages, each with the state that it has if the filters of the groups are considered. */
-export async function listed(get, asked) {
-  const { messages: rows, states } = await get(path('api/v1/messages', { ...asked, states: true }))
-  return rows.map((one, i) => ({ ...one, state: states?.[i] }))
-}
+const withStates = ({ messages: rows, states }) => rows.map((one, i) => ({ ...one, state: states?.[i] }))
+export const listed = async (get, asked) => withStates(await get(path('api/v1/messages', { ...asked, states: true })))
 
 export async function load({ get, me, path: [, name], query }) {
   const [states, workers, backlogs, verdict, known] = await Promise.all([loadStates({ get, query }, name), get(path('api/v1/workers', { queue: name })),
@@ -115,14 +113,16 @@ const partitions = (rows, query) => html`${rows.length === LIMIT || query.partit
   : query.partition ? empty('No partition with this name', html`None has “${query.partition}” in its name. <button @click=${() => filter({ partition: null })}>Show all</button>`)
   : empty('No partition has messages', 'Retention deleted them, or nobody has pushed yet.')}`
 
-/** Settled for all groups, unless a later copy shows that one gave the message up and got it again. */
-const status = (one, rows) => one.status === 'completed' && rows.some(copy => copy.onlyGroup && copy.partitionId === one.partitionId && copy.offset > one.offset
-  && copy.transactionId === one.transactionId) ? 'replayed' : one.status === 'cancelled' ? one.status : one.state ?? one.status
+const isReplayed = (one, rows) => one.status === 'completed' && rows.some(copy => copy.onlyGroup && copy.partitionId === one.partitionId
+  && copy.offset > one.offset && copy.transactionId === one.transactionId)
+/** With very many groups the server gives no state, and the status completed does not say whether they succeeded. */
+const status = (one, rows) => isReplayed(one, rows) ? badge('replayed') : ['cancelled', 'dead_letter'].includes(one.status) ? badge(one.status)
+  : !one.state && one.status === 'completed' ? badge('earlier', 'finished') : badge(one.state ?? one.status)
 
 /** Messages with their state, as links. */
 export const messages = (rows, ofQueue, blocking = []) => html`<table class="rows"><thead><tr><th scope="col">Message</th><th scope="col">State</th>${ofQueue ? html`<th scope="col">Partition</th>` : nothing}<th scope="col" class="n">Offset</th><th scope="col" class="n">Pushed</th></tr></thead>
-  <tbody>${repeat(rows, one => one.id, one => html`<tr data-row><th scope="row"><a class="code" href=${to(['messages', one.partitionId, one.transactionId], { offset: one.offset })}>${named(one.transactionId)}</a>${preview(one.data, one)}</th>
-    ${cell('State', blocking.includes(one.offset) ? badge('failed', 'blocks') : badge(status(one, rows)), 'w')}${ofQueue ? cell('Partition', html`<a href=${to(['partitions', one.partitionId])}>${named(one.partition)}</a>`, 'place') : nothing}${cell('Offset', number(one.offset))}${cell('Pushed', when(one.createdAt))}</tr>`)}</tbody></table>`
+  <tbody>${repeat(rows, one => one.id, one => html`<tr data-row><th scope="row"><a class="code" href=${to(['messages', one.partitionId, one.transactionId], { offset: one.offset })}>${named(one.transactionId)}</a>${preview(one)}</th>
+    ${cell('State', blocking.includes(one.offset) ? badge('failed', 'blocks') : status(one, rows), 'w')}${ofQueue ? cell('Partition', html`<a href=${to(['partitions', one.partitionId])}>${named(one.partition)}</a>`, 'place') : nothing}${cell('Offset', number(one.offset))}${cell('Pushed', when(one.createdAt))}</tr>`)}</tbody></table>`
 
 /** How far the search came, and how to go on. */
 const reach = ({ searched, encrypted, until, next }) => html`<p class="reach soft" role="status">Searched ${count(searched, 'message')}${until ? html`, back to ${moment(until)}` : nothing}${next ? '' : ': that is all'}.
@@ -133,7 +133,7 @@ function browse(data, query, name, me) {
   const text = me.mayReadPayloads ? query.text : null
   return html`<div class="filters">${!me.mayReadPayloads ? nothing : html`<label class="search">${icon('search')}<input type="search" aria-label="Text in the payload" placeholder="Text in the payload, press Enter" spellcheck="false" .value=${query.text ?? ''} @change=${event => filter({ text: event.target.value, status: null, offset: null })}></label>`}
       ${text ? nothing : html`<label>State <select @change=${event => filter({ status: event.target.value, offset: null })}>
-      ${[['', 'all'], ['pending', 'waiting or retrying'], ['processing', 'running'], ['completed', 'settled'], ['dead_letter', 'dead letters']].map(([key, label]) => html`<option value=${key} ?selected=${key === (query.status ?? '')}>${label}</option>`)}</select></label>`}
+      ${[['', 'all'], ['pending', 'waiting or retrying'], ['processing', 'running'], ['completed', 'finished, no dead letter'], ['dead_letter', 'dead letters']].map(([key, label]) => html`<option value=${key} ?selected=${key === (query.status ?? '')}>${label}</option>`)}</select></label>`}
       <label>Pushed <select @change=${event => filter({ all: event.target.value, offset: null })}><option value="" ?selected=${!query.all}>in the last hour</option><option value="1" ?selected=${query.all}>at any time</option></select></label></div>
     ${data.messages.length ? messages(data.messages, true) : text ? empty(search?.next ? 'Nothing found yet' : 'Nothing found', html`No payload among these has “${query.text}”. The search is case-sensitive.`) : empty('No messages here', query.all ? 'None match, or retention deleted them.' : html`None in the last hour. <button @click=${() => filter({ all: 1 })}>Show all</button>`)}
     ${text ? reach(search) : pages({ offset: Number(query.offset ?? 0), limit: LIMIT, shown: data.messages.length }, offset => to(['queues', name], { ...query, offset }))}`

@@ -1,7 +1,8 @@
 // What is pushed again and again.
 import { ask } from './actions.js'
-import { encode, parse, path } from './api.js'
-import { duration, group, json, moment, NO_GROUP, number, relative } from './format.js'
+import { encode, path } from './api.js'
+import { duration, group, moment, NO_GROUP, number, relative } from './format.js'
+import { editable, textOf } from './json-text.js'
 import { to } from './route.js'
 import { badge, cell, empty, heading, html, icon, mark, named, nothing, repeat, when } from './ui.js'
 
@@ -11,6 +12,9 @@ export const load = ({ get, query }) => get(path('api/v1/schedules', { after: qu
 
 const address = (name, action) => `api/v1/schedules/${encode(name)}${action ? `/${action}` : ''}`
 const next = answer => answer.nextRuns.length ? `The next run is ${relative(answer.nextRuns[0])}.` : answer.paused ? 'It is paused.' : 'It does not run any more.'
+
+/** A handler is known by its deployment, and a Spring application only by its leases. */
+const declarer = one => one.declaredBy?.split('.').at(-1) ?? 'an application'
 
 const runNow = one => ask({
   title: html`Run ${named(one.name)} now?`, button: 'Run now', text: html`Its message goes to ${named(one.queue)} at once. The next run stays as it is.`,
@@ -26,7 +30,7 @@ const resume = one => ask({
 })
 const remove = one => ask({
   title: html`Delete ${named(one.name)}?`, button: 'Delete', danger: true, text: html`It pushes no more messages. Those in ${named(one.queue)} stay. This cannot be undone.
-    ${one.declaredBy ? html`While ${one.declaredBy.split('.').at(-1)} runs, it recreates the schedule, so pause it instead.` : nothing}`,
+    ${one.declaredInCode ? html`While ${declarer(one)} runs, it recreates the schedule, so pause it instead.` : nothing}`,
   request: () => ['DELETE', address(one.name)], told: () => 'Deleted.'
 })
 
@@ -36,10 +40,10 @@ const byCron = values => values.kind === 'cron'
  * @param one null for a new schedule
  * @param own the name of the only schedule that the dialog may replace
  */
-const edit = (one, own = one?.name) => ask({
+const edit = (one, own = one?.name, stored = editable(one ? textOf(one, 'payload') : '{}')) => ask({
   title: one ? html`Change ${named(one.name)}?` : 'New schedule', button: values => one || values.name === own ? 'Change' : 'Create',
   told: answer => `Saved: ${answer.description}. ${next(answer)}`, then: answer => { own = answer.name },
-  text: one?.declaredBy ? 'The code of a deployment declares it. The next deployment undoes your change.' : '',
+  text: one?.declaredInCode ? 'The code of an application declares it. The next deployment undoes your change.' : '',
   fields: [
     ...one ? [] : [{ name: 'name', label: 'Name', required: true }],
     { name: 'kind', label: 'Runs', options: [['cron', 'by a cron expression'], ['interval', 'at a fixed interval']], value: one?.everySeconds ? 'interval' : 'cron' },
@@ -48,14 +52,14 @@ const edit = (one, own = one?.name) => ask({
     { name: 'timeZone', when: byCron, label: 'Time zone', value: one?.timeZone ?? Intl.DateTimeFormat().resolvedOptions().timeZone },
     { name: 'queue', label: 'Queue', value: one?.queue, required: true },
     { name: 'partition', label: 'Partition', value: one?.partition ?? 'Default' },
-    { name: 'payload', label: 'Payload (JSON)', value: one ? json(one.payload) : '{}', rows: 3, required: true },
+    { name: 'payload', label: 'Payload (JSON)', value: stored.value, rows: 3, required: true },
     { name: 'overlap', label: 'Push even while the last message is not settled', type: 'checkbox', value: one?.overlap ?? true },
     { name: 'consumerGroup', when: values => !values.overlap, label: 'Group that settles it', value: one && one.consumerGroup !== NO_GROUP ? one.consumerGroup : '' },
     { name: 'missed', required: true, label: 'Missed runs to catch up after downtime', type: 'number', min: 0, value: one?.missed ?? 1 }
   ],
   request: values => ['PUT', path(address(one?.name ?? values.name), { replace: one || values.name === own ? null : false }), {
     ...!byCron(values) ? { everySeconds: Number(values.everySeconds) } : { cron: values.cron, timeZone: values.timeZone },
-    queue: values.queue, partition: values.partition, payload: payload(values.payload), headers: one?.headers, overlap: values.overlap,
+    queue: values.queue, partition: values.partition, payload: stored.read(values.payload), headers: one?.headers, overlap: values.overlap,
     ...!values.overlap && values.consumerGroup && { consumerGroup: values.consumerGroup }, missed: Number(values.missed),
     ...one?.from && { from: one.from }, ...one?.until && { until: one.until }
   }]
@@ -63,20 +67,12 @@ const edit = (one, own = one?.name) => ask({
 
 export const create = () => edit(null)
 
-function payload(text) {
-  try {
-    return parse(text)
-  } catch {
-    throw new Error('The payload is not JSON.')
-  }
-}
-
 const timing = one => one.cron ? html`${one.description}<small><span class="code">${one.cron}</span> ${one.timeZone}</small>` : `every ${duration(one.everySeconds)}`
 const runs = one => one.paused ? badge('paused') : !one.nextRuns.length ? html`<span class="soft">none</span>`
   : html`<details><summary>${when(one.nextRuns[0])}</summary>${one.nextRuns.map(run => html`<small>${moment(run)}</small>`)}</details>`
 
 const table = (schedules, me) => html`<table class="rows"><thead><tr><th scope="col">Schedule</th><th scope="col">Runs</th><th scope="col">Queue</th><th scope="col">Next</th><th scope="col" class="n">Last</th><th scope="col"><span class="hidden">Actions</span></th></tr></thead>
-  <tbody>${repeat(schedules, one => one.name, one => html`<tr data-row><th scope="row">${named(one.name)}${one.declaredBy ? html`<small title=${one.declaredBy}>declared by ${one.declaredBy.split('.').at(-1)}</small>` : nothing}
+  <tbody>${repeat(schedules, one => one.name, one => html`<tr data-row><th scope="row">${named(one.name)}${one.declaredInCode ? html`<small title=${one.declaredBy ?? nothing}>declared by ${declarer(one)}</small>` : nothing}
       ${one.lastError ? html`<small class="problem">${mark('failed')}${one.lastError}, ${number(one.attempts)} attempts</small>` : nothing}</th>
     <td data-label="Runs">${timing(one)}${one.overlap ? nothing : html`<small>once ${group(one.consumerGroup)} settled the last</small>`}
       ${one.leftOutSince ? html`<small class="warn">Skipping runs since ${moment(one.leftOutSince)}</small>` : nothing}</td>

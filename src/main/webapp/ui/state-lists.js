@@ -66,7 +66,7 @@ const link = one => html`<a class="code" href=${to(['messages', one.partitionId,
   >${named(one.transactionId)}</a>`
 const error = text => text ? html`<span class="error" title=${text}>${text}</span>` : html`<span class="soft">none</span>`
 
-export const delayedList = (queue, rows, me, isWork) => table(rows, one => one.id, one => html`${code(one)}${preview(one.data, one)}`,
+export const delayedList = (queue, rows, me, isWork) => table(rows, one => one.id, one => html`${code(one)}${preview(one)}`,
   [...place(rows, isWork), ['Due', 'n', one => when(one.dueAt)]],
   one => me.mayOperate ? html`${button('Run now', () => run(queue, one))}${button('Cancel', () => cancel(queue, one))}` : nothing)
 
@@ -95,5 +95,5 @@ export const deadList = (rows, me, isWork) => table(rows, one => one.id, link,
   [...place(rows, isWork), ['Retries', 'n', one => number(one.retryCount)], ['Failed', 'n', one => when(one.failedAt)],
     ['Last error', 'failure', one => error(one.errorMessage)]],
   one => html`${me.mayOperate
-    ? button('Replay', () => replay(`api/v1/dlq/${one.id}/replay`, one.payloadAvailable === false ? undefined : one.data)) : nothing}
+    ? button('Replay', () => replay(`api/v1/dlq/${one.id}/replay`, one)) : nothing}
     ${me.mayAdminister ? button('Delete', () => discard(one)) : nothing}`)

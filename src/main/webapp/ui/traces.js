@@ -1,6 +1,7 @@
 // Traces: what workers recorded about messages, over all queues.
 import { encode, path } from './api.js'
 import { count, gap, group, number } from './format.js'
+import { compacted, textOf } from './json-text.js'
 import { to } from './route.js'
 import { cell, empty, heading, html, mark, named, nothing, pages, repeat, when } from './ui.js'
 
@@ -10,7 +11,7 @@ export const load = ({ get, path: [, name], query }) => name === undefined ? get
   : get(path(`api/v1/traces/by-name/${encode(name)}`, { limit: LIMIT, offset: query.offset }))
 
 /** What a worker recorded, in a line. */
-export const traced = ({ data, payloadAvailable }) => payloadAvailable === false ? nothing : html`<span class="code">${typeof data === 'string' ? data : JSON.stringify(data)}</span>`
+export const traced = one => textOf(one) === undefined ? nothing : html`<span class="code">${typeof one.data === 'string' ? one.data : compacted(textOf(one))}</span>`
 
 export function view(data, { path: [, name], query, me }) {
   const more = pages({ offset: Number(query.offset ?? 0), limit: LIMIT, total: data.total, shown: (data.traces ?? data.trace_names).length }, offset => to(name === undefined ? ['traces'] : ['traces', name], { offset }))

@@ -1,7 +1,8 @@
 // What all pages are made of: icons, states, times, empty places, copied text.
 import { html, svg, nothing } from './lib/lit-html.js'
 import { repeat } from './lib/directives/repeat.js'
-import { count, json, relative } from './format.js'
+import { count, relative } from './format.js'
+import { compacted, indented, textOf } from './json-text.js'
 import { curl } from './api.js'
 
 export { html, svg, nothing, repeat }
@@ -34,7 +35,7 @@ const STATES = {
   retrying: ['warn', 'half', 'retrying'], delayed: ['quiet', 'half', 'delayed'], limited: ['quiet', 'half', 'limited'], pending: ['quiet', 'ring', 'waiting'], processing: ['busy', 'disc', 'running'],
   completed: ['good', 'ok', 'settled'], dead_letter: ['dead', 'cross', 'dead letter'], replayed: ['dead', 'half', 'replayed'], urgent: ['bad', 'block', 'urgent'], notice: ['warn', 'half', 'notice'],
   running: ['busy', 'disc', 'running'], done: ['good', 'ok', 'done'], stopped: ['quiet', 'bars', 'stopped'], failed: ['bad', 'cross', 'failed'],
-  waiting: ['quiet', 'ring', 'waiting'], settled: ['good', 'ok', 'settled'], dead: ['dead', 'cross', 'dead letter'],
+  waiting: ['quiet', 'ring', 'waiting'], settled: ['good', 'ok', 'settled'], dead: ['dead', 'cross', 'dead'],
   excluded: ['quiet', 'dash', 'for no group'], earlier: ['quiet', 'dash', 'passed over'], cancelled: ['quiet', 'cross', 'cancelled']
 }
 const SHAPES = {
@@ -64,10 +65,11 @@ export const facts = entries => html`<dl class="facts">${entries.filter(Boolean)
 /** What to see where there is nothing, and how to get something there. */
 export const empty = (title, text, call) => html`<div class="empty"><p class="title">${title}</p><p>${text ?? nothing}</p>${call ? command(curl(...call)) : nothing}</div>`
 export const command = text => html`<div class="command"><pre tabindex="0" aria-label="Command"><code>${text}</code></pre>${copier(text, 'Copy the command')}</div>`
-export const payload = (value, label = 'Payload') => html`<div class="command payload"><pre tabindex="0" aria-label=${label}><code>${json(value)}</code></pre>${copier(json(value), 'Copy')}</div>`
+/** @param text JSON, which is copied as it is */
+export const payload = (text, label = 'Payload') => html`<div class="command payload"><pre tabindex="0" aria-label=${label}><code>${indented(text)}</code></pre>${copier(text, 'Copy')}</div>`
 
 /** The start of a payload in a list, if the list has it. @param of what it belongs to */
-export const preview = (value, of) => of.payloadAvailable === false ? nothing : html`<small class="code">${JSON.stringify(value)?.slice(0, 200)}</small>`
+export const preview = (of, name) => textOf(of, name) === undefined ? nothing : html`<small class="code">${compacted(textOf(of, name)).slice(0, 200)}</small>`
 /** Stands where a payload would be. */
 export const hidden = me => html`<p class="hidden-payload">${icon('lock')}${me.mayReadPayloads ? 'This payload cannot be shown.' : 'Payloads and values are hidden from your role.'}</p>`
 
