@@ -48,7 +48,7 @@ const heardAt = ({ lease, settledAt }) => Math.max(new Date(lease.since), new Da
 const nextOf = (id, { blockedBy }) => html`<a class="code" href=${to(['messages', id, blockedBy.transactionId], { offset: blockedBy.offset })}>${named(blockedBy.transactionId)}</a>`
 
 /** What happens to a group here, as a sentence. */
-function story(one, id, queue) {
+function story(one, id, { queue, dead = {} }) {
   if (one.work && ['leased', 'retrying', 'ready'].includes(one.state)) return workStory(one)
   const name = html`<b>${group(one.consumerGroup)}</b>`
   const behind = one.waiting > 1 ? ` ${count(one.waiting - 1, 'message is waiting', 'messages are waiting')} behind it.` : ''
@@ -61,7 +61,7 @@ function story(one, id, queue) {
     return html`A consumer of ${name} has held ${nextOf(id, one)} for ${age(one.lease.since)} and has not settled it.${behind} If that consumer is down, release its lease. The lease expires ${relative(one.lease.until)}.`
   }
   switch (one.state) {
-    case 'idle': return html`${name} has settled everything.`
+    case 'idle': return html`${name} has settled everything${one.deadLetters || Object.hasOwn(dead, one.consumerGroup) ? ' that it has not given up' : ''}.`
     case 'paused': return html`${name} is paused at offset ${number(one.position)}. ${count(one.waiting, 'message is waiting', 'messages are waiting')}.`
     case 'leased': return html`${name} has been processing ${one.lease.from === one.lease.to ? html`offset ${number(one.lease.from)}` : html`offsets ${number(one.lease.from)} to ${number(one.lease.to)}`} for ${age(one.lease.since)}. Its lease ends ${relative(one.lease.until)}.`
     case 'limited': return html`${name} is throttled at offset ${number(one.position)}: the <a href=${to(['queues', queue], { tab: 'options' })}>limits of the queue</a> allow nothing more at the moment. ${count(one.waiting, 'message is waiting', 'messages are waiting')}.`
@@ -147,7 +147,7 @@ export function view(data, { path: [, id], me, query }) {
   const window = [first, Math.min(last, first + cells)]
   return html`${heading(named(partition.partition), { above: html`<a href=${to(['queues'])}>Queues</a><a href=${to(['queues', partition.queue])}>${named(partition.queue)}</a>`, beside: html`<span class="soft">partition ${id}</span>${groups.some(one => one.work) ? kindOf({ ...data.figures, ordered: false }) : nothing}` })}
     ${paused(pauses, me)}
-    ${groups.length ? html`<p class="story">${story(groups[0], id, partition.queue)}</p>` : empty('Nobody has read this partition', `${count(last - partition.logStart, 'message is waiting', 'messages are waiting')} for the first pop.`)}
+    ${groups.length ? html`<p class="story">${story(groups[0], id, partition)}</p>` : empty('Nobody has read this partition', `${count(last - partition.logStart, 'message is waiting', 'messages are waiting')} for the first pop.`)}
     ${groups.length ? html`<ul class="positions">${groups.map(one => position(one, data, window, me, id))}</ul>` : nothing}
     ${groups.some(one => !one.work) ? html`<div class="axis soft"><span>Offsets ${number(window[0])} to ${number(window[1] - 1)}${window[0] > partition.logStart ? `, ${number(window[0] - partition.logStart)} before them` : ''}${window[1] < last ? `, ${number(last - window[1])} after them` : ''}</span>
         <span class="legend lanes"><span class="settled">settled</span><span class="leased">running</span><span class="blocked">blocking</span><span class="waiting">waiting</span><span class="dead">dead</span>${groups.some(one => one.where) ? html`<span class="excluded">not for the group</span>` : nothing}${around.some(one => one.onlyGroup) ? html`<span class="replayed">replayed</span>` : nothing}</span></div>` : nothing}

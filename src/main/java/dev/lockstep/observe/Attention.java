@@ -7,9 +7,12 @@ import dev.lockstep.observe.StatisticsRepository.GroupRow;
 import dev.lockstep.observe.StatisticsRepository.Place;
 import dev.lockstep.observe.StatisticsRepository.QueueRow;
 import dev.lockstep.observe.StatisticsRepository.TimerRow;
+import dev.lockstep.retention.RetentionHold;
 import dev.lockstep.schedule.StalledSchedule;
 import dev.lockstep.step.Ack;
 import dev.lockstep.worker.spi.ApplicationFaults.Fault;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The rules that say what needs a person. Everything that shows the state of a queue or a group uses them. */
 final class Attention {
@@ -173,7 +177,7 @@ final class Attention {
     }
 
     /** How long a group may take for a message. */
-    static Duration patience(QueueRow queue) {
+    private static Duration patience(QueueRow queue) {
         return Duration.ofSeconds(Math.max(LATE.toSeconds(), queue.leaseSeconds()));
     }
 
@@ -187,7 +191,7 @@ final class Attention {
         List<Item> items = new ArrayList<>();
         for (Queue queue : tenant.queues()) {
             queue.counting().forEach(group -> add(items, queue, group, now));
-            queue.holds().forEach(hold -> hold.notice(queue, now).ifPresent(items::add));
+            queue.holds().forEach(hold -> of(hold, queue, now).ifPresent(items::add));
             DeadLetterRow letters = queue.deadLetters();
             if (letters != null && letters.lastAt() != null && letters.lastAt().plus(RECENT).isAfter(now)) {
                 items.add(new Item(Kind.DEAD_LETTERS, true, queue.row().name(), letters.group(), null, letters.since(), letters.recent(),
@@ -217,6 +221,26 @@ final class Attention {
         return Optional.of(new Item(Kind.SCHEDULE_STALLED, fails || isUnread, schedule.queue(), null, null, schedule.since(), null,
             null, null, schedule.error(), "The schedule " + schedule.name() + " has pushed nothing to " + schedule.queue() + " for "
             + span(schedule.since(), now) + ": " + why, schedule.name()));
+    }
+
+    /** Empty while the group reads or the message is young. A group that is paused has a notice of its own. */
+    private static Optional<Item> of(RetentionHold hold, Queue queue, Instant now) {
+        Predicate<Group> isOwn = group -> hold.group().equals(group.row().group());
+        boolean isPaused = queue.counting().stream().filter(isOwn).anyMatch(group -> group.row().pausedAt() != null);
+        Instant since = queue.groups().stream().filter(isOwn).flatMap(group -> Stream.ofNullable(group.row().releasedAt()))
+            .filter(hold.quietSince()::isBefore).findAny().orElse(hold.quietSince());
+        if (isPaused || hold.deletableAt().isAfter(now) || !since.plus(patience(queue.row())).isBefore(now)) {
+            return Optional.empty();
+        }
+        String name = queue.row().name();
+        return Optional.of(new Item(Kind.BLOCKS_RETENTION, false, name, hold.group(), null, since, null, hold.oldestAt(), null, null,
+            who(hold.group()) + " has stopped reading " + name + ", and keeps messages that retention would delete. If its consumers are"
+                + " gone for good, DELETE /api/v1/consumer-groups/" + segment(hold.group()) + "/queues/" + segment(name)
+                + " removes the group"));
+    }
+
+    private static String segment(String name) {
+        return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     static List<Item> inOrder(List<Item> items) {
@@ -258,7 +282,7 @@ final class Attention {
     }
 
     /** A group at the start of a sentence. */
-    static String who(String group) {
+    private static String who(String group) {
         return Ack.QUEUE_MODE.equals(group) ? "The default group" : group;
     }
 

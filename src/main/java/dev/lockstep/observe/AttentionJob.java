@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/** Counts for the metrics what needs a person, over all tenants. It reads no database, so it goes on while that hangs. */
+/** Counts for the metrics what needs a person, over all tenants. It goes on while the database hangs. */
 @NullMarked
 @ApplicationScoped
 public class AttentionJob implements PeriodicJob {
@@ -53,7 +53,7 @@ public class AttentionJob implements PeriodicJob {
     @Override
     public void run(Run run) {
         if (statistics.latest() != null) {
-            List<Item> items = verdicts.ofAllTenants(Cell.current().isFirst() ? locks.lastKnown() : List.of());
+            List<Item> items = verdicts.ofAllTenants(Cell.current().isFirst() ? locks.recentHolders() : List.of());
             counts = items.stream().collect(Collectors.groupingBy(item -> new Labels(item.kind(), item.isUrgent()), Collectors.counting()));
         }
     }

@@ -5,6 +5,7 @@ import dev.lockstep.observe.StatisticsRepository.DeadLetterRow;
 import dev.lockstep.observe.StatisticsRepository.GroupRow;
 import dev.lockstep.observe.StatisticsRepository.QueueRow;
 import dev.lockstep.observe.StatisticsRepository.TimerRow;
+import dev.lockstep.retention.RetentionHold;
 import dev.lockstep.step.Ack;
 import java.time.Instant;
 import java.util.ArrayList;

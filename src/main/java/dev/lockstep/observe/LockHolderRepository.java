@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class LockHolderRepository {
     private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
      * Follows the long waits of Lockstep's user to the sessions that wait for nobody. Every user may read these columns. An index build
@@ -74,9 +75,9 @@ public class LockHolderRepository {
         return latest;
     }
 
-    /** What {@link #holders} returned last. */
-    List<Holder> lastKnown() {
-        return latest;
+    /** The same for a job, to which an answer of ten seconds ago is good enough. */
+    List<Holder> recentHolders() {
+        return System.nanoTime() - readAt < RECENT_NANOS ? latest : holders();
     }
 
     private static List<Holder> read(Connection connection) throws SQLException {

@@ -10,6 +10,8 @@ import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.job.PeriodicJob;
+import dev.lockstep.retention.RetentionHold;
+import dev.lockstep.retention.RetentionHoldRepository;
 import dev.lockstep.schedule.ScheduleRepository;
 import dev.lockstep.schedule.StalledSchedule;
 import jakarta.enterprise.context.ApplicationScoped;

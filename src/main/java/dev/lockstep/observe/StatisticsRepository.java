@@ -2,6 +2,7 @@ package dev.lockstep.observe;
 
 import dev.lockstep.browse.DelayedBrowseRepository;
 import dev.lockstep.group.Backlog;
+import dev.lockstep.group.QueueHolds;
 import dev.lockstep.platform.database.Citus;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.PipelineRepository;

@@ -90,6 +90,7 @@ interface TrueToTheData {
         }, () -> {
             browser.open("#/partitions/" + partition);
             assertEquals(List.of("0: dead, job-failed"), texts(".lane .dead"));
+            assertEquals(List.of("g has settled everything that it has not given up."), texts(".story"));
             look("dead-in-lane");
         }, () -> {
             browser.open("#/messages/" + partition + "/job-failed");

@@ -16,6 +16,7 @@ import dev.lockstep.observe.StatisticsRepository.GroupRow;
 import dev.lockstep.observe.StatisticsRepository.Place;
 import dev.lockstep.observe.StatisticsRepository.QueueRow;
 import dev.lockstep.observe.StatisticsRepository.TimerRow;
+import dev.lockstep.retention.RetentionHold;
 import dev.lockstep.schedule.StalledSchedule;
 import dev.lockstep.step.Ack;
 import java.time.Instant;
@@ -169,6 +170,30 @@ class AttentionTest {
         assertEquals(List.of(false), urgencyOfSchedule(null, group("billing", 40, 50)));
         assertEquals(List.of(), urgencyOfSchedule(null, atWork));
         assertEquals(List.of(true), urgencyOfSchedule("the queue is full", atWork));
+    }
+
+    @Test
+    void aGroupBlocksRetentionAfterFiveMinutesOrItsLeaseTime() {
+        assertEquals(List.of(), holding(queue(60, 0), 0, LATE));
+        assertEquals(List.of(Kind.BLOCKS_RETENTION), holding(queue(60, 0), 0, LATE + 1));
+        assertEquals(List.of(), holding(queue(60, 0), -1, LATE + 1), "retention would not delete it yet");
+        assertEquals(List.of(), holding(queue(1800, 0), 0, 1800));
+        assertEquals(List.of(Kind.BLOCKS_RETENTION), holding(queue(1800, 0), 0, 1801));
+    }
+
+    @Test
+    void aGroupThatIsPausedOrHeldBackHasNotStoppedReading() {
+        GroupRow paused = new GroupRow(1, "billing", 14, 0, 1, null, place(9000), null, null, 0, 0, ago(600), null, null, 0, null);
+        GroupRow held = new GroupRow(1, "billing", 14, 0, 1, null, place(9000), null, null, 0, 0, null, null, null, 0, ago(10));
+
+        assertEquals(List.of(Kind.PAUSED), holding(queue(60, 0, new Group(paused, Series.NONE)), 0, 9000));
+        assertEquals(List.of(), holding(queue(60, 8990, new Group(held, Series.NONE)), 0, 9000));
+    }
+
+    private static List<Kind> holding(Queue queue, int deletableFor, int quietFor) {
+        RetentionHold hold = new RetentionHold(1, "billing", ago(9000), ago(deletableFor), ago(quietFor));
+        return items(new Queue(queue.row(), queue.groups(), queue.counting(), null, Series.NONE, Series.NONE, List.of(hold))).stream()
+            .map(Item::kind).toList();
     }
 
     @Test

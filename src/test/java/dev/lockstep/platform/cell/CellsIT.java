@@ -246,6 +246,8 @@ class CellsIT {
             for (String job : List.of("poll", "timers", "retention", "statistics")) {
                 assertTrue(metrics.contains("lockstep_job_success_age_seconds{cell=\"" + cell + "\",job=\"" + job + "\","), job + " of " + cell);
             }
+            assertTrue(metrics.contains("lockstep_attention_items{cell=\"" + cell + "\","), cell);
+            assertTrue(metrics.contains("lockstep_requests_refused_total{cell=\"" + cell + "\","), cell);
         }
     }
 }

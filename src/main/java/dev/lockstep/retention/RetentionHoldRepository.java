@@ -1,4 +1,4 @@
-package dev.lockstep.observe;
+package dev.lockstep.retention;
 
 import dev.lockstep.group.Backlog;
 import dev.lockstep.platform.database.Columns;
@@ -53,7 +53,7 @@ public class RetentionHoldRepository extends PipelineRepository {
         from held h join lockstep.queue q on q.id = h.queue_id
         where h.oldest_at is not null""".formatted(Ack.QUEUE_MODE, Backlog.NEXT_READ);
 
-    List<RetentionHold> all() {
+    public List<RetentionHold> all() {
         return searchQueues(HOLDS, row -> new RetentionHold(row.getLong("queue_id"), row.getString("name"),
             Columns.instant(row, "oldest_at"), Columns.instant(row, "deletable_at"), Columns.instant(row, "quiet_since"))).list();
     }

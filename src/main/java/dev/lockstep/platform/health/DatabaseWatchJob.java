@@ -1,4 +1,4 @@
-package dev.lockstep.observe;
+package dev.lockstep.platform.health;
 
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.database.DatabaseProbe;
@@ -9,7 +9,7 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 
-/** Finds out for the metrics whether the database works and who holds locks. It needs no call, and no free connection of the pool. */
+/** Finds out for the metrics whether the database works. It needs no call, and no free connection of the pool. */
 @NullMarked
 @ApplicationScoped
 public class DatabaseWatchJob implements PeriodicJob {
@@ -18,8 +18,6 @@ public class DatabaseWatchJob implements PeriodicJob {
 
     @Inject
     private DatabaseProbe probe;
-    @Inject
-    private LockHolderRepository locks;
     @Inject
     private Metrics metrics;
     /** A node starts only with its database, so the first run does not ask. */
@@ -47,7 +45,6 @@ public class DatabaseWatchJob implements PeriodicJob {
     public void run(Run run) {
         if (!isStarting && Cell.current().isFirst()) {
             isUp = probe.answers();
-            locks.holders();
         }
         isStarting = false;
     }

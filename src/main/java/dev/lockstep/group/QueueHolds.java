@@ -1,11 +1,10 @@
-package dev.lockstep.observe;
+package dev.lockstep.group;
 
-import dev.lockstep.group.Backlog;
 import org.jspecify.annotations.NullMarked;
 
 /** SQL for how long {@code delayedProcessing} and {@code windowBuffer} hold a backlog back on purpose. */
 @NullMarked
-final class QueueHolds {
+public final class QueueHolds {
     /**
      * Follows {@link Backlog} with {@code released}, a row for each backlog on a queue with such an option. In microseconds, it has when
      * the first message could be delivered, and the sum of both options as {@code delay}.
@@ -13,7 +12,7 @@ final class QueueHolds {
      * <p>A window ends with each pause between pushes that is longer than the window. If only the last push counted, a producer that pushes
      * now and then would hide that nobody consumes. So a few instants, ever farther from the first message, are probed for such a pause.
      */
-    static final String RELEASED = """
+    public static final String RELEASED = """
         , holding as materialized (
             select id, make_interval(secs => least(delayed_processing, 3155760000)) as delay,
                 make_interval(secs => least(window_buffer, 3155760000)) as quiet, window_buffer > 0 as has_window
