@@ -102,6 +102,13 @@ record AckRules(Reader reader) {
         return holds;
     }
 
+    /** The commit of a handler's result is lost. That is no failure of its message. */
+    void undo(long offset, Lease lease) {
+        if (reader.owes(offset) && lease.equals(reader.open.get(offset).lease)) {
+            reader.open.get(offset).lease = null;
+        }
+    }
+
     void settle(Task task, Ack ack) {
         Retries before = reader.shared ? task.retries : reader.retries;
         for (Task one : reader.shared ? List.of(task) : reader.open.values()) {

@@ -52,7 +52,9 @@ enum Action {
     RETRY_LIMIT(1, Action::retryLimit),
     MAX_DELIVERIES(2, Action::maxDeliveries),
     DEDUP_WINDOW(2, Action::dedupWindow),
-    DELAYED_PROCESSING(2, Action::delayedProcessing);
+    DELAYED_PROCESSING(2, Action::delayedProcessing),
+    PARKED_POP(8, history -> history.popper.popParked()),
+    STEP_POP(6, history -> history.popper.popInStep());
 
     /** How often it is drawn, compared with the others. */
     final int weight;
@@ -66,6 +68,11 @@ enum Action {
     /** Whether every history has it. */
     boolean isEssential() {
         return compareTo(TIME) <= 0;
+    }
+
+    /** Whether only histories with faulty commits have it, and all of those. */
+    boolean needsFaults() {
+        return compareTo(PARKED_POP) >= 0;
     }
 
     void run(History history) {

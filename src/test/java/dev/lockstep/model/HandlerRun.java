@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
  * Starts a handler for a group, judges each of its calls as a pop of one message and its result as an ack, and stops it. During the last
@@ -24,6 +25,8 @@ final class HandlerRun {
 
     private final History history;
     private final String group;
+    /** The next one; empty if there is none. */
+    private JsonNode call;
     private boolean runs;
     private boolean hasGivenBack;
 
@@ -44,13 +47,15 @@ final class HandlerRun {
         if (!history.hasWork(group)) {
             return;
         }
-        JsonNode call = history.queue.inside("start", "group", group, "mode", history.consumers, "ledger", history.queue.ledger,
-            "where", group.equals(Model.FILTERED) ? history.model().filter.where : "");
+        boolean hasOvertaken = history.queue.wire.mayStrike(Commit.CLAIM, () -> call = history.queue.inside("start", "group", group,
+            "mode", history.consumers, "ledger", history.queue.ledger,
+            "where", group.equals(Model.FILTERED) ? history.model().filter.where : ""));
         runs = true;
         try {
             for (int count = 1; runs; count++) {
                 require(!call.isEmpty(), "the handler of %s is not called%n%s", group, history.model());
-                call = answer(Got.of(call), count == 1, count == calls, completesAll ? Ack.COMPLETED : anyResult(history));
+                call = answer(Got.of(call), count == 1 && !hasOvertaken,
+                    count == calls, completesAll ? Ack.COMPLETED : anyResult(history));
             }
         } finally {
             if (runs) {
@@ -58,6 +63,9 @@ final class HandlerRun {
             }
         }
         require(call.isEmpty(), "the handler is called after its stop: %s", call);
+        if (history.queue.wire.isFaulty()) {
+            history.awaitNoStrayLease();
+        }
         if (hasGivenBack) {
             history.queue.pass(PAUSE, history.model().partitions.keySet());
         }
@@ -92,14 +100,36 @@ final class HandlerRun {
             return endBesideCancellation(got, lease, result);
         }
         if (isLast && history.dice.percent(60)) {
-            history.dice.among(holdsLock ? WITHOUT_LOCKS : UNDER_A_LEASE).run(history);
+            history.queue.wire.sparing(() -> history.dice.among(holdsLock ? WITHOUT_LOCKS : UNDER_A_LEASE).run(history));
+        }
+        Optional<Mishap> mishap = history.queue.wire.anyMishap();
+        Predicate<String> commit = Commit.SETTLEMENT.and(Commit.CLAIM.negate()).or(Commit.APPEND.with(history.queue.ledger));
+        if (mishap.isPresent() && !mishap.get().fate().commits()) {
+            return endInLostCommit(got, lease, result, mishap, commit);
         }
         history.tell(model -> finish(model, group, got, lease, result));
         Optional<String> own = history.queue.ownLease(group, got);
-        JsonNode next = send(result, !isLast && history.hasWork(group));
-        // in regular mode, the next call of a work queue may begin while this result is being committed
-        ServedQueue.await(() -> !runs || own.isEmpty() || !own.equals(history.queue.ownLease(group, got)));
-        return next;
+        history.queue.wire.strike(mishap, commit, () -> {
+            call = send(result, !isLast && history.hasWork(group));
+            // in regular mode, the next call of a work queue may begin while this result is being committed
+            ServedQueue.await(() -> !runs || own.isEmpty() || !own.equals(history.queue.ownLease(group, got)));
+        });
+        return call;
+    }
+
+    /** The work of a transaction is gone with its commit. Any other result the server may write again. */
+    private JsonNode endInLostCommit(Got got, Lease lease, Ack result, Optional<Mishap> mishap, Predicate<String> commit) {
+        boolean isLost = history.queue.wire.strike(mishap, commit, () -> call = send(result, false));
+        boolean isWork = history.consumers == History.Consumers.TRANSACTIONAL && result.status() == Status.COMPLETED;
+        hasGivenBack |= isLost;
+        history.tell(model -> {
+            if (isLost && (isWork || model.either())) {
+                model.reader(group, got.partition()).acks.undo(got.offset(), lease);
+            } else {
+                finish(model, group, got, lease, result);
+            }
+        });
+        return call;
     }
 
     /** A transactional handler locks an ordered partition in place of a lease. Only the server knows when a work queue has become one. */
@@ -123,14 +153,14 @@ final class HandlerRun {
             }
         });
         Runnable action = history.dice.percent(70) ? () -> Action.seek(history, group, null) : () -> Action.PURGE.run(history);
-        CompletableFuture<Void> call = CompletableFuture.runAsync(action, code -> new Thread(code).start());
+        CompletableFuture<Void> operator = CompletableFuture.runAsync(action, code -> new Thread(code).start());
         if (holdsLock) {
-            history.queue.awaitEndOrLock(call);
+            history.queue.awaitEndOrLock(operator);
         } else {
-            call.join();
+            operator.join();
         }
         JsonNode next = send(result, false);
-        call.join();
+        operator.join();
         history.tell(model -> {
             Reader reader = model.reader(group, got.partition());
             boolean isNextAgain = reader.first() != null && reader.first().offset() == got.offset();
@@ -145,10 +175,11 @@ final class HandlerRun {
     /** A cancellation waits for the handler's transaction, and until its failure is recorded. */
     private JsonNode endBesideCancellation(Got got, Lease lease, Ack result) {
         history.tell(model -> finish(model, group, got, lease, result));
-        CompletableFuture<Void> call = CompletableFuture.runAsync(() -> Action.CANCEL.run(history), code -> new Thread(code).start());
-        history.queue.awaitEndOrLock(call);
+        CompletableFuture<Void> operator = CompletableFuture.runAsync(() -> Action.CANCEL.run(history),
+            code -> new Thread(code).start());
+        history.queue.awaitEndOrLock(operator);
         JsonNode next = send(result, false);
-        call.join();
+        operator.join();
         return next;
     }
 

@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -51,7 +52,8 @@ final class Histories {
         int usual = consumers == Consumers.POPS && !withRights ? SEEDS_OF_POPS : 6;
         int seeds = Integer.getInteger("model.seeds", SEED != null ? 1 : LONG ? 200 : usual);
         List<Callable<Optional<String>>> runs = LongStream.range(first, first + seeds)
-            .<Callable<Optional<String>>>mapToObj(seed -> () -> failure(seed, consumers, withRights)).toList();
+            .<Callable<Optional<String>>>mapToObj(seed -> () -> failure(seed, consumers, queue -> Wire.toTestServer(queue, withRights)))
+            .toList();
         ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
         useFunctions(withFunctions);
         try {
@@ -71,14 +73,14 @@ final class Histories {
         Judge.require(answer.equals(Boolean.toString(on)), "the functions cannot be switched: %s", answer);
     }
 
-    private static Optional<String> failure(long seed, Consumers consumers, boolean withRights) throws SQLException {
+    static Optional<String> failure(long seed, Consumers consumers, Function<String, Wire> wire) throws SQLException {
         List<Integer> steps = IntStream.rangeClosed(1, STEPS).boxed().toList();
-        Optional<String> failure = failure(seed, consumers, withRights, steps);
+        Optional<String> failure = failure(seed, consumers, wire, steps);
         for (int cut = STEPS / 2; SHRINKS && failure.isPresent() && cut > 0; cut /= 2) {
             for (int end = steps.size(); end > 0; end -= cut) {
                 List<Integer> fewer = new ArrayList<>(steps);
                 fewer.subList(Math.max(0, end - cut), end).clear();
-                Optional<String> shorter = failure(seed, consumers, withRights, fewer);
+                Optional<String> shorter = failure(seed, consumers, wire, fewer);
                 if (shorter.isPresent()) {
                     steps = fewer;
                     failure = shorter;
@@ -88,8 +90,9 @@ final class Histories {
         return failure;
     }
 
-    private static Optional<String> failure(long seed, Consumers consumers, boolean withRights, List<Integer> steps) throws SQLException {
-        try (ServedQueue queue = new ServedQueue(withRights)) {
+    private static Optional<String> failure(long seed, Consumers consumers, Function<String, Wire> wire, List<Integer> steps)
+            throws SQLException {
+        try (ServedQueue queue = new ServedQueue(wire)) {
             History history = new History(queue, seed, consumers);
             try {
                 history.run(steps);

@@ -4,6 +4,7 @@ import static dev.lockstep.model.Judge.require;
 import static dev.lockstep.model.ServedQueue.fields;
 import static dev.lockstep.model.ServedQueue.ok;
 
+import dev.lockstep.model.ServedQueue.LiveLease;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,7 +14,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Draws actions from a seed, and applies each to a new queue and to the model. A seed leaves out some actions, groups and features, so
@@ -64,12 +67,18 @@ final class History {
             List.of(Model.DEFAULT, "p", "q"));
         Stream.of(Feature.values()).filter(feature -> dice.percent(50)).forEach(features::add);
         for (Action action : Action.values()) {
-            boolean isIn = action == Action.TIMER || action == Action.LATE_GROUP ? features.contains(Feature.BUNDLES)
-                : action.isEssential() || dice.percent(65);
-            for (int i = isIn ? action.weight : 0; i > 0; i--) {
+            for (int i = has(action) ? action.weight : 0; i > 0; i--) {
                 actions.add(action);
             }
         }
+    }
+
+    private boolean has(Action action) {
+        if (action.needsFaults()) {
+            return queue.wire.isFaulty();
+        }
+        return action == Action.TIMER || action == Action.LATE_GROUP ? features.contains(Feature.BUNDLES)
+            : action.isEssential() || dice.percent(65);
     }
 
     /** The view of an operator who acts in another thread. */
@@ -87,20 +96,38 @@ final class History {
 
     /** Runs these steps, which count from 1, and drains the queue. */
     void run(List<Integer> steps) {
-        begin();
+        queue.wire.step(this, this::begin);
         for (int next : steps) {
             step = next;
             dice = new Dice(seed, step);
             Action action = dice.among(actions);
             if (!LEFT_OUT.contains(action.name())) {
-                action.run(this);
+                queue.wire.step(this, () -> action.run(this));
                 compareLetters();
-                waiter.check();
+                queue.wire.step(this, waiter::check);
             }
         }
         step = 0;
         dice = new Dice(seed, -1);
-        drain();
+        queue.wire.step(this, this::drain);
+    }
+
+    /** 0 before the first and after the last. */
+    int step() {
+        return step;
+    }
+
+    /** A lease that no consumer has got must be released. */
+    void awaitNoStrayLease() {
+        Predicate<LiveLease> isStray = lease -> judge.isSure(model -> {
+            Reader reader = model.reader(lease.group(), lease.partition());
+            return !lease.offset().map(reader::isLeased).orElseGet(reader::isLeased);
+        });
+        try {
+            ServedQueue.await(() -> queue.liveLeases().stream().noneMatch(isStray));
+        } catch (ConditionTimeoutException e) {
+            throw new Judge.Disagreement("nobody holds " + queue.liveLeases().stream().filter(isStray).toList() + "\n" + model());
+        }
     }
 
     private void begin() {
@@ -139,6 +166,10 @@ final class History {
             return;
         }
         log("at once: %s and %s", operator, call);
+        queue.wire.sparing(() -> runAtOnce(operator, call));
+    }
+
+    private void runAtOnce(Action operator, Action call) {
         History other = new History(this);
         List<Consumer<Model>> ofCall = new ArrayList<>();
         CompletableFuture<Void> acting = CompletableFuture.runAsync(() -> operator.run(other), task -> new Thread(task).start());
@@ -196,10 +227,12 @@ final class History {
         String rule = onlySettled ? "completedRetentionSeconds" : "retentionSeconds";
         ok(queue.configure(Map.of("retentionEnabled", true, rule, age * 60)));
         for (String partition : model().partitions.keySet()) {
-            long deleted;
-            do {
-                deleted = queue.inside("retain", "partitionId", queue.partitionId(partition)).asLong();
-            } while (deleted > 0);
+            queue.wire.mayStrike(Commit.RETENTION, () -> {
+                long deleted;
+                do {
+                    deleted = queue.inside("retain", "partitionId", queue.partitionId(partition)).asLong();
+                } while (deleted > 0);
+            });
         }
         ok(queue.configure(Map.of("retentionEnabled", false, rule, 0)));
         for (String partition : List.copyOf(model().partitions.keySet())) {

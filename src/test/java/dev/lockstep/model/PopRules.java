@@ -51,6 +51,30 @@ record PopRules(Reader reader) {
         }
     }
 
+    boolean isEmpty() {
+        return deliverable(true).isEmpty();
+    }
+
+    /** A claim has reached nobody. It counts as no delivery, but the server has looked at the messages. */
+    void claimInVain() {
+        visit();
+        reader.lookedAhead = Math.max(reader.lookedAhead, reader.partition.end - 1);
+    }
+
+    /** A pop with {@code autoAck} whose answer is lost may have lost its messages. Returns their number. */
+    int lose(int most) {
+        int lost = 0;
+        for (Task task : deliverable(true)) {
+            if (lost < most && reader.queue.either()) {
+                deliver(List.of(new Got(reader.name, task.offset(), task.message.id(), task.message.number(), 1)), null, false);
+                lost++;
+            } else if (!reader.shared) {
+                break;
+            }
+        }
+        return lost;
+    }
+
     /** A pop that names the partition gets what there is. Batches may end early around messages that get a special treatment. */
     void pop(List<Got> got, int batch, Lease lease) {
         visit();

@@ -35,13 +35,18 @@ final class Popper {
 
     void pop() {
         Dice dice = history.dice;
-        pop(history.anyGroup(), history.anyPartition(), dice.of(1, 1, 1, 2, 3, 10), dice.percent(8));
+        String group = history.anyGroup();
+        String partition = history.anyPartition();
+        int batch = dice.of(1, 1, 1, 2, 3, 10);
+        boolean autoAck = dice.percent(8);
+        // the model follows each set of messages that the pop may lose
+        pop(group, partition, autoAck && history.queue.wire.isFaulty() ? Math.min(batch, 2) : batch, autoAck);
     }
 
     private List<Delivery> pop(String group, String partition, int batch, boolean autoAck) {
         long minutes = history.dice.duration();
-        JsonNode answer = ok(history.queue.get("pop/queue/" + history.queue.name + "/partition/" + partition,
-            fields("consumerGroup", named(group), "batch", batch, "autoAck", autoAck, "leaseSeconds", minutes * 60)));
+        JsonNode answer = new PopCall(history, group, List.of(partition), autoAck ? batch : 0).get("/partition/" + partition,
+            fields("consumerGroup", named(group), "batch", batch, "autoAck", autoAck, "leaseSeconds", minutes * 60));
         List<Delivery> popped = receive(group, answer, autoAck ? null : minutes, "pop " + batch + " of " + partition);
         tell(popped, group, partition, pops -> pops.pop(got(popped, partition), batch, lease(popped)));
         return popped;
@@ -54,14 +59,51 @@ final class Popper {
         int batch = history.dice.of(1, 2, 5);
         int width = history.dice.of(1, 3);
         long minutes = history.dice.duration();
-        JsonNode answer = ok(history.queue.get("pop/queue/" + history.queue.name, fields("consumerGroup", named(group), "batch", batch,
-            "partitions", width, "leaseSeconds", minutes * 60, "wait", waits, "timeout", 30_000)));
+        PopCall call = new PopCall(history, group, history.partitions, 0);
+        JsonNode answer = call.get("", fields("consumerGroup", named(group), "batch", batch, "partitions", width,
+            "leaseSeconds", minutes * 60, "wait", waits, "timeout", 30_000));
         List<Delivery> popped = receive(group, answer, minutes, "pop " + batch + " of any " + width + " partitions");
         require(popped.size() <= batch && (!waits || !popped.isEmpty()), "the pop has %d messages", popped.size());
+        tellOfAll(popped, group, !call.hasOvertaken());
+    }
+
+    private void tellOfAll(List<Delivery> popped, String group, boolean byRank) {
         history.tell(model -> model.readers(group).forEach(reader -> {
             reader.pops.visit();
-            reader.pops.deliver(got(popped, reader.name), lease(popped), true);
+            reader.pops.deliver(got(popped, reader.name), lease(popped), byRank);
         }));
+    }
+
+    /** A pop waits while messages are pushed. Its timeout is short, so that it may fire during the claim. */
+    void popParked() {
+        List<String> idle = history.model().groups.stream()
+            .filter(group -> history.judge.isSure(model -> model.readers(group).allMatch(reader -> reader.pops.isEmpty()))).toList();
+        if (idle.isEmpty()) {
+            work();
+            return;
+        }
+        String group = history.dice.among(idle);
+        boolean autoAck = history.dice.percent(50);
+        PopCall call = new PopCall(history, group, history.partitions, autoAck ? 1 : 0).during(() -> Action.PUSH.run(history));
+        JsonNode answer = call.get("", fields("consumerGroup", named(group), "batch", 1, "autoAck", autoAck, "leaseSeconds", 30 * 60,
+            "wait", true, "timeout", 800));
+        tellOfAll(receive(group, answer, autoAck ? null : 30L, "the parked pop"), group, !call.hasOvertaken());
+    }
+
+    /** It may get nothing where a pop would go on behind messages that are not for the group. */
+    void popInStep() {
+        String group = history.anyGroup();
+        String partition = history.anyPartition();
+        JsonNode answer = new PopCall(history, group, List.of(partition), 0).post("transaction", Map.of(
+            "kv", List.of(Map.of("op", "put", "ns", "model", "key", history.queue.name, "value", 1, "ttlSeconds", 600)),
+            "pop", fields("queue", history.queue.name, "partition", partition, "consumerGroup", named(group),
+                "batch", history.dice.of(1, 3), "leaseSeconds", 30 * 60)));
+        require(answer.path("success").asBoolean(), "the step answers %s", answer);
+        List<Delivery> popped = receive(group, answer.path("pop"), 30L, "a step's pop of " + partition);
+        tell(popped, group, partition, pops -> {
+            pops.visit();
+            pops.deliver(got(popped, partition), lease(popped), true);
+        });
     }
 
     void take() {
@@ -72,8 +114,8 @@ final class Popper {
         List<Long> candidates = new ArrayList<>(history.model().reader(Model.NO_GROUP, partition).open.keySet());
         candidates.add((long) history.dice.below((int) history.model().partitions.get(partition).end + 1));
         List<Long> offsets = List.of(history.dice.among(candidates), history.dice.among(candidates)).stream().distinct().sorted().toList();
-        JsonNode answer = ok(history.queue.post("pull/take",
-            fields("queue", history.queue.name, "partition", partition, "offsets", offsets, "leaseSeconds", 30 * 60)));
+        JsonNode answer = new PopCall(history, Model.NO_GROUP, List.of(partition), 0).post("pull/take",
+            fields("queue", history.queue.name, "partition", partition, "offsets", offsets, "leaseSeconds", 30 * 60));
         List<Delivery> taken = receive(Model.NO_GROUP, answer, 30L, "take " + offsets + " of " + partition);
         tell(taken, Model.NO_GROUP, partition, pops -> pops.take(offsets, got(taken, partition), lease(taken)));
     }

@@ -4,7 +4,6 @@ import static dev.lockstep.model.Judge.require;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.Json;
 import dev.lockstep.testing.SqlSession;
@@ -26,6 +25,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
@@ -56,17 +57,15 @@ final class ServedQueue implements AutoCloseable {
     final String parked = name + "-parked";
     /** A change of a group's start concerns all its queues, so no other history has this name. */
     final String lateGroup = name + "-late";
-    private final boolean withRights;
-    private final Http http;
+    final Wire wire;
     private final Connection database;
     private final Map<String, String> partitionIds = new HashMap<>();
     private final String id;
 
-    /** @param withRights whether each call has a token for this queue alone, and a {@link Neighbour} tries it first */
-    ServedQueue(boolean withRights) throws SQLException {
-        this.withRights = withRights;
-        http = withRights ? Neighbour.withRole("admin:" + name + "*") : Http.ofTestServer();
-        database = TestDatabase.ofTestServer().open();
+    /** @param wireOfQueue gets the name of the queue */
+    ServedQueue(Function<String, Wire> wireOfQueue) throws SQLException {
+        wire = wireOfQueue.apply(name);
+        database = wire.database.open();
         configure(Map.of());
         id = column("select id from lockstep.queue where name = ?", name).get(0);
     }
@@ -89,22 +88,15 @@ final class ServedQueue implements AutoCloseable {
 
     /** Paths begin behind {@code /api/v1/}. */
     Response post(String path, Object body) {
-        return send("POST", path, body);
+        return wire.send("POST", path, body);
     }
 
     Response get(String path, Map<String, Object> query) {
-        return send("GET", path + query(query), null);
+        return wire.send("GET", path + query(query), null);
     }
 
     Response delete(String path) {
-        return send("DELETE", path, null);
-    }
-
-    private Response send(String method, String path, Object body) {
-        if (withRights) {
-            Neighbour.attempt(method, "/api/v1/" + path, body);
-        }
-        return http.send(method, "/api/v1/" + path, body, Map.of());
+        return wire.send("DELETE", path, null);
     }
 
     Response configure(Map<String, Object> options) {
@@ -115,10 +107,10 @@ final class ServedQueue implements AutoCloseable {
     JsonNode inside(String what, Object... parameters) {
         Map<String, Object> all = fields(parameters);
         all.put("queue", name);
-        return ok(http.post(InsideServer.PATH + what, all));
+        return ok(wire.inside(what, all));
     }
 
-    private static String query(Map<String, Object> parameters) {
+    static String query(Map<String, Object> parameters) {
         return parameters.entrySet().stream()
             .map(one -> one.getKey() + "=" + URLEncoder.encode(one.getValue().toString(), StandardCharsets.UTF_8))
             .collect(Collectors.joining("&", "?", ""));
@@ -135,23 +127,43 @@ final class ServedQueue implements AutoCloseable {
             + " and consumer_group = ? and lease_id is not null and message_offset = " + got.offset(), group).stream().findFirst();
     }
 
+    /** A lease that has not ended. That of an ordered partition has no offset. */
+    record LiveLease(String group, String partition, Optional<Long> offset) {
+    }
+
+    List<LiveLease> liveLeases() {
+        return rows("""
+            select consumer_group, p.name, message_offset from lockstep.partition p join (
+                select partition_id, consumer_group, null as message_offset, lease_id, lease_until from lockstep.cursor
+                union all select partition_id, consumer_group, message_offset, lease_id, due_at from lockstep.open_message) l
+            on l.partition_id = p.id where lease_id is not null and lease_until > clock_timestamp() and p.queue_id =""" + id).stream()
+            .map(row -> new LiveLease(row.get(0), row.get(1), Optional.ofNullable(row.get(2)).map(Long::valueOf))).toList();
+    }
+
     /** Makes the queue older. The nodes' caches do not notice, and take up to a second to catch up. */
     void pass(Duration time, Set<String> partitions) {
         String ids = partitions.stream().map(this::partitionId).collect(Collectors.joining(", "));
-        rows(shifts().replace(":queue", id).replace(":partitions", ids).replace(":seconds", Long.toString(time.toSeconds())));
-        appendDue();
+        String shift = shifts(wire.database).replace(":queue", id).replace(":partitions", ids);
+        wire.mayStrike(Commit.APPEND.with(name), () -> {
+            rows(shift.replace(":seconds", Long.toString(time.toSeconds())));
+            appendDue();
+        });
     }
 
-    private static synchronized String shifts() {
+    private static synchronized String shifts(TestDatabase database) {
         if (shifts == null) {
-            shifts = AWAIT_SWEEP + String.join(";", TestDatabase.ofTestServer().texts(SHIFTS));
+            shifts = AWAIT_SWEEP + String.join(";", database.texts(SHIFTS));
         }
         return shifts;
     }
 
     static void await(Callable<Boolean> condition) {
-        Awaitility.await().dontCatchUncaughtExceptions().pollInSameThread().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(5))
-            .until(condition);
+        await(condition, holds -> holds);
+    }
+
+    static <T> T await(Callable<T> value, Predicate<T> condition) {
+        return Awaitility.await().dontCatchUncaughtExceptions().pollInSameThread().pollDelay(Duration.ZERO)
+            .pollInterval((polls, previous) -> Duration.ofMillis(Math.min(100, 5 + polls / 4))).until(value, condition);
     }
 
     /** Until a call has ended or some call waits for a lock. */
@@ -161,7 +173,14 @@ final class ServedQueue implements AutoCloseable {
 
     /** Pushes items of a push over HTTP in one transaction of SQL, and waits until they are appended. */
     void pushInSql(List<Map<String, Object>> items) {
-        try (SqlSession sql = SqlSession.open()) {
+        wire.mayStrike(Commit.APPEND.with(name), () -> {
+            commitInSql(items);
+            await(() -> column("select id from lockstep.intake where queue_id = " + id).isEmpty());
+        });
+    }
+
+    private void commitInSql(List<Map<String, Object>> items) {
+        try (SqlSession sql = SqlSession.open(wire.database)) {
             for (Map<String, Object> item : items) {
                 Map<String, Object> options = new HashMap<>(item);
                 options.keySet().retainAll(Set.of("headers", "priority", "delayMs", "ttlMs"));
@@ -171,11 +190,14 @@ final class ServedQueue implements AutoCloseable {
             }
             sql.commit();
         }
-        await(() -> column("select id from lockstep.intake where queue_id = " + id).isEmpty());
     }
 
     /** Sets a timer for an item of a push over HTTP, and waits until it has fired. */
     void pushByTimer(Map<String, Object> item) {
+        wire.mayStrike(Commit.APPEND.with(name), () -> wire.sparing(() -> fireTimer(item)));
+    }
+
+    private void fireTimer(Map<String, Object> item) {
         ok(post("timers", Map.of("operations", List.of(fields("op", "schedule", "queue", name, "partition", item.get("partition"),
             "timerKey", "push", "delayMs", 0, "txn", item.get("transactionId"), "headers", item.get("headers"),
             "payload", Base64.getEncoder().encodeToString(Json.write(item.get("payload")).getBytes(StandardCharsets.UTF_8)))))));
@@ -184,7 +206,7 @@ final class ServedQueue implements AutoCloseable {
 
     /** Returns the SQLSTATE. */
     String ackInSql(String receipt, boolean commits) {
-        try (SqlSession sql = SqlSession.open()) {
+        try (SqlSession sql = SqlSession.open(wire.database)) {
             String state = sql.attempt("select lockstep.ack(?)", receipt);
             sql.run(commits ? "commit" : "rollback");
             return state;
@@ -202,8 +224,7 @@ final class ServedQueue implements AutoCloseable {
 
     /** Returns the partitions on which the group has a position, and which this leaves alone. */
     List<String> setLateStartBack() {
-        ok((withRights ? Neighbour.withRole("read-write") : http).post("/api/v1/consumer-groups/" + lateGroup + "/subscription",
-            Map.of("subscriptionTimestamp", "2000-01-01T00:00:00Z")));
+        ok(wire.postForAll("consumer-groups/" + lateGroup + "/subscription", Map.of("subscriptionTimestamp", "2000-01-01T00:00:00Z")));
         return column("select p.name from lockstep.partition p join lockstep.cursor c on c.partition_id = p.id where p.queue_id = " + id
             + " and c.consumer_group = ?", lateGroup);
     }

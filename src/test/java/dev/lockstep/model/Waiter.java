@@ -84,7 +84,7 @@ final class Waiter {
         boolean inSql = history.dice.percent(30);
         history.log("set the timer %d as %s%s: %s", timer, key, inSql ? " in SQL" : "", after);
         if (inSql) {
-            try (SqlSession sql = SqlSession.open()) {
+            try (SqlSession sql = SqlSession.open(queue.wire.database)) {
                 sql.run("select lockstep.set_timer(?, ?, ?, ?::text, options => ?::jsonb)", queue.reports, key, DEADLINE_MILLIS,
                     Integer.toString(timer), Json.write(Map.of("after", json))).commit();
             }
@@ -145,11 +145,13 @@ final class Waiter {
         if (due.isEmpty()) {
             return;
         }
-        history.queue.inside("look");
         try {
-            ServedQueue.await(() -> {
-                readReports();
-                return due.stream().noneMatch(pending::containsValue);
+            history.queue.wire.mayStrike(Commit.APPEND.with(history.queue.reports), () -> {
+                history.queue.inside("look");
+                ServedQueue.await(() -> {
+                    readReports();
+                    return due.stream().noneMatch(pending::containsValue);
+                });
             });
         } catch (ConditionTimeoutException e) {
             throw new Judge.Disagreement("one of the timers " + due + " is forgotten\n" + history.model());

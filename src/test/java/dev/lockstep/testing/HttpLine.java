@@ -47,6 +47,11 @@ public final class HttpLine implements AutoCloseable {
         }
     }
 
+    /** Whether a response has begun to arrive. */
+    public boolean hasResponse() throws IOException {
+        return input.available() > 0;
+    }
+
     /** Returns the status of the next response as soon as it arrives, and leaves the rest unread. */
     public int status() {
         try {

@@ -58,6 +58,11 @@ public final class AimedCommit implements AutoCloseable {
         await(ended);
     }
 
+    /** Stops aiming. Returns false if the commit has come already. */
+    public boolean spare() {
+        return caught.cancel(false);
+    }
+
     @Override
     public void close() {
         caught.cancel(false);

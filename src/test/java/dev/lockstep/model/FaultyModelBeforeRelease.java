@@ -1,0 +1,17 @@
+package dev.lockstep.model;
+
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+/** The long run with slow and lost commits. */
+class FaultyModelBeforeRelease extends FaultyHistories {
+    FaultyModelBeforeRelease() {
+        super(10, 18);
+    }
+
+    @Order(3)
+    @Test
+    void aNodeStopsDuringACommit() {
+        stopAndRestartNode();
+    }
+}

@@ -1,0 +1,8 @@
+package dev.lockstep.model;
+
+/** The short run with slow and lost commits. */
+class FaultyModelIT extends FaultyHistories {
+    FaultyModelIT() {
+        super(1, 18);
+    }
+}

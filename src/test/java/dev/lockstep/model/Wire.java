@@ -1,0 +1,89 @@
+package dev.lockstep.model;
+
+import dev.lockstep.testing.Http;
+import dev.lockstep.testing.Http.Response;
+import dev.lockstep.testing.TestDatabase;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** How a history reaches the server. On this one nothing goes wrong; {@link FaultyWire} is the other. */
+class Wire {
+    static final String API = "/api/v1/";
+
+    final TestDatabase database;
+    private final Http http;
+    private final boolean withRights;
+
+    Wire(Http http, TestDatabase database, boolean withRights) {
+        this.http = http;
+        this.database = database;
+        this.withRights = withRights;
+    }
+
+    /** @param withRights whether each call has a token for this queue alone, and a {@link Neighbour} tries it first */
+    static Wire toTestServer(String queue, boolean withRights) {
+        return new Wire(withRights ? Neighbour.withRole("admin:" + queue + "*") : Http.ofTestServer(), TestDatabase.ofTestServer(),
+            withRights);
+    }
+
+    /** Paths begin behind {@link #API}. */
+    Response send(String method, String path, Object body) {
+        if (withRights) {
+            Neighbour.attempt(method, API + path, body);
+        }
+        return http.send(method, API + path, body, Map.of());
+    }
+
+    /** For a call that concerns all queues. */
+    Response postForAll(String path, Object body) {
+        return withRights ? Neighbour.withRole("read-write").post(API + path, body) : send("POST", path, body);
+    }
+
+    /** Calls the {@link InsideServer}. */
+    Response inside(String what, Map<String, Object> parameters) {
+        return http.post(InsideServer.PATH + what, parameters);
+    }
+
+    boolean isFaulty() {
+        return false;
+    }
+
+    /** Runs a step of a history. */
+    void step(History history, Runnable action) {
+        action.run();
+    }
+
+    /** Runs code whose calls meet no fault. */
+    void sparing(Runnable code) {
+        code.run();
+    }
+
+    /** Empty if nothing is to go wrong. */
+    Optional<Mishap> anyMishap() {
+        return Optional.empty();
+    }
+
+    /** Runs the code, and returns whether such a commit has come meanwhile and met the mishap. */
+    boolean strike(Optional<Mishap> mishap, Predicate<String> commit, Runnable code) {
+        code.run();
+        return false;
+    }
+
+    final boolean mayStrike(Predicate<String> commit, Runnable code) {
+        return strike(anyMishap(), commit, code);
+    }
+
+    /** Sends a pop, and runs the code while it is under way. */
+    Pop pop(String method, String path, Object body, Runnable meanwhile) {
+        meanwhile.run();
+        return new Pop(Optional.of(send(method, path, body)), Optional.empty());
+    }
+
+    /**
+     * @param response empty if the client has left, or has got {@code outcome_unknown}
+     * @param mishap that of its claim
+     */
+    record Pop(Optional<Response> response, Optional<Mishap> mishap) {
+    }
+}

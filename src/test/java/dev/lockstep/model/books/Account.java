@@ -1,0 +1,16 @@
+package dev.lockstep.model.books;
+
+import jakarta.persistence.Cacheable;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+
+/** It has no version, so a wrong balance in the cache becomes one in the database. */
+@Entity
+@Cacheable
+@Table(name = "account", schema = "public")
+public class Account {
+    @Id
+    String id;
+    int balance;
+}
