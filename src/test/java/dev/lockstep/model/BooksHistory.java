@@ -18,16 +18,15 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -102,14 +101,10 @@ final class BooksHistory {
         ok(FaultyWire.repeat(dice.among(running).http(), "POST", path, body, Map.of("Idempotency-Key", UUID.randomUUID().toString())));
     }
 
-    /** Each consumer's commit meets each fate once in 36 rounds, in an order that the seed decides. */
-    void run(int rounds) {
-        List<Runnable> all = new ArrayList<>();
-        for (Keeper keeper : Keeper.values()) {
-            Stream.of(Fate.values()).forEach(fate -> all.add(() -> round(keeper, fate)));
-        }
-        Collections.shuffle(all, new Random(seed));
-        explaining(() -> all.subList(0, rounds).forEach(Runnable::run));
+    /** In six passes, also of successive seeds, each consumer meets each fate. */
+    void run(int passes) {
+        explaining(() -> LongStream.range(seed * passes, (seed + 1) * passes).forEach(pass -> Stream.of(Keeper.values())
+            .forEach(keeper -> round(keeper, Fate.values()[Math.floorMod(pass + keeper.ordinal(), Fate.values().length)]))));
     }
 
     private void round(Keeper keeper, Fate fate) {

@@ -1,7 +1,6 @@
 package dev.lockstep.model;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.model.History.Consumers;
 import dev.lockstep.spring.Application;
@@ -12,12 +11,10 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -25,23 +22,28 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Histories on two nodes whose commits are slow or lost. They run one at a time, because an outage would hit them all. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class FaultyHistories {
-    private final List<Long> seeds;
-    private final int rounds;
-    private FaultyNodes nodes;
+    private static final long FIRST_SEED = Long.getLong("model.seed", 1);
+    /** The seed chooses one. */
+    private static final List<Consumers> CONSUMERS = List.of(Consumers.REGULAR, Consumers.POPS, Consumers.TRANSACTIONAL);
 
-    /** @param rounds of each {@link BooksHistory} */
-    FaultyHistories(int usualSeeds, int rounds) {
-        long first = Long.getLong("model.seed", 1);
-        int count = Integer.getInteger("model.seeds", Long.getLong("model.seed") == null ? usualSeeds : 1);
-        seeds = LongStream.range(first, first + count).boxed().toList();
-        this.rounds = rounds;
+    private final int usualSeeds;
+    private final int steps;
+    private final int passes;
+    private FaultyNodes nodes;
+    private ConfigurableApplicationContext spring;
+
+    /** @param passes how often a {@link BooksHistory} hits each consumer */
+    FaultyHistories(int usualSeeds, int usualSteps, int passes) {
+        this.usualSeeds = usualSeeds;
+        this.steps = Integer.getInteger("model.steps", usualSteps);
+        this.passes = passes;
     }
 
     @BeforeAll
@@ -52,55 +54,58 @@ abstract class FaultyHistories {
 
     @AfterAll
     void stop() throws IOException {
-        nodes.close();
+        nodes.counts().forEach((commit, fates) -> System.out.println(commit + " " + fates));
+        try (FaultyNodes ending = nodes) {
+            if (spring != null) {
+                spring.close();
+            }
+        }
     }
 
-    @AfterEach
-    void showMishaps() {
-        nodes.counts().forEach((commit, fates) -> System.out.println(commit + " " + fates));
-        nodes.counts().clear();
+    LongStream seeds() {
+        int count = Integer.getInteger("model.seeds", Long.getLong("model.seed") == null ? usualSeeds : 1);
+        return LongStream.range(FIRST_SEED, FIRST_SEED + count);
     }
 
     @Order(1)
     @ParameterizedTest
-    @EnumSource(names = {"POPS", "TRANSACTIONAL", "REGULAR"})
-    void theNodesAgreeWithTheModel(Consumers consumers) throws SQLException {
-        List<String> failures = new ArrayList<>();
-        for (long seed : seeds) {
-            Histories.failure(seed, consumers, queue -> new FaultyWire(nodes, seed)).ifPresent(failure -> {
-                System.out.println(failure);
-                failures.add(failure);
-            });
-        }
-        assertTrue(failures.isEmpty(), () -> failures.size() + " histories disagree, and the output has them all: " + failures.get(0));
+    @MethodSource("seeds")
+    void theNodesAgreeWithTheModel(long seed) throws SQLException {
+        Consumers consumers = CONSUMERS.get(Math.floorMod(seed, CONSUMERS.size()));
+        Histories.failure(seed, steps, consumers, queue -> new FaultyWire(nodes, seed)).ifPresent(Assertions::fail);
         assertFalse(nodes.counts().isEmpty(), "the relay has recognized no commit");
     }
 
     @Order(2)
-    @Test
-    void eachJobIsBookedOnce() {
-        withSpring(listeners -> seeds.forEach(seed -> new BooksHistory(nodes, listeners, seed).run(rounds)));
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void eachJobIsBookedOnce(long seed) {
+        new BooksHistory(nodes, listeners(), seed).run(passes);
     }
 
     @Order(4)
     @Test
     void aNodeIsKilledDuringACommit() {
-        withSpring(listeners -> new BooksHistory(nodes, listeners, seeds.get(0)).stopNode(ServerProcess::kill9));
+        new BooksHistory(nodes, listeners(), FIRST_SEED).stopNode(ServerProcess::kill9);
     }
 
     void stopAndRestartNode() {
-        withSpring(listeners -> new BooksHistory(nodes, listeners, -seeds.get(0)).stopNode(ServerProcess::stop));
-        nodes.get(1).launch();
-        FaultyNodes.awaitStarted(nodes.get(1));
+        try {
+            new BooksHistory(nodes, listeners(), -FIRST_SEED).stopNode(ServerProcess::stop);
+        } finally {
+            nodes.get(1).stop();
+            nodes.get(1).launch();
+            FaultyNodes.awaitStarted(nodes.get(1));
+        }
     }
 
-    /** The application calls the first node, and commits through the relay. */
-    private void withSpring(Consumer<LockstepListeners> code) {
-        TestDatabase relayed = TestDatabase.at("jdbc:postgresql://localhost:%d/%s?password=%s".formatted(nodes.relay.port(),
-            nodes.database.name(), URLEncoder.encode(nodes.database.password(), StandardCharsets.UTF_8)));
-        try (ConfigurableApplicationContext spring = new Application("http://localhost:" + nodes.get(0).httpPort(), relayed)
-                .start(SpringBooks.class)) {
-            code.accept(spring.getBean(LockstepListeners.class));
+    /** The application calls the first node, and commits through the relay. It starts after the histories that count a node's calls. */
+    private LockstepListeners listeners() {
+        if (spring == null) {
+            TestDatabase relayed = TestDatabase.at("jdbc:postgresql://localhost:%d/%s?password=%s".formatted(nodes.relay.port(),
+                nodes.database.name(), URLEncoder.encode(nodes.database.password(), StandardCharsets.UTF_8)));
+            spring = new Application("http://localhost:" + nodes.get(0).httpPort(), relayed).start(SpringBooks.class);
         }
+        return spring.getBean(LockstepListeners.class);
     }
 }

@@ -3,6 +3,6 @@ package dev.lockstep.model;
 /** The short run with slow and lost commits. */
 class FaultyModelIT extends FaultyHistories {
     FaultyModelIT() {
-        super(1, 18);
+        super(3, 40, 1);
     }
 }

@@ -52,7 +52,7 @@ final class Histories {
         int usual = consumers == Consumers.POPS && !withRights ? SEEDS_OF_POPS : 6;
         int seeds = Integer.getInteger("model.seeds", SEED != null ? 1 : LONG ? 200 : usual);
         List<Callable<Optional<String>>> runs = LongStream.range(first, first + seeds)
-            .<Callable<Optional<String>>>mapToObj(seed -> () -> failure(seed, consumers, queue -> Wire.toTestServer(queue, withRights)))
+            .<Callable<Optional<String>>>mapToObj(seed -> () -> failure(seed, STEPS, consumers, queue -> Wire.toTestServer(queue, withRights)))
             .toList();
         ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
         useFunctions(withFunctions);
@@ -73,10 +73,10 @@ final class Histories {
         Judge.require(answer.equals(Boolean.toString(on)), "the functions cannot be switched: %s", answer);
     }
 
-    static Optional<String> failure(long seed, Consumers consumers, Function<String, Wire> wire) throws SQLException {
-        List<Integer> steps = IntStream.rangeClosed(1, STEPS).boxed().toList();
+    static Optional<String> failure(long seed, int length, Consumers consumers, Function<String, Wire> wire) throws SQLException {
+        List<Integer> steps = IntStream.rangeClosed(1, length).boxed().toList();
         Optional<String> failure = failure(seed, consumers, wire, steps);
-        for (int cut = STEPS / 2; SHRINKS && failure.isPresent() && cut > 0; cut /= 2) {
+        for (int cut = length / 2; SHRINKS && failure.isPresent() && cut > 0; cut /= 2) {
             for (int end = steps.size(); end > 0; end -= cut) {
                 List<Integer> fewer = new ArrayList<>(steps);
                 fewer.subList(Math.max(0, end - cut), end).clear();
@@ -87,7 +87,7 @@ final class Histories {
                 }
             }
         }
-        return failure;
+        return failure.map(text -> "-Dmodel.seed=%d -Dmodel.steps=%d with %s, %s".formatted(seed, length, consumers, text));
     }
 
     private static Optional<String> failure(long seed, Consumers consumers, Function<String, Wire> wire, List<Integer> steps)
@@ -102,8 +102,8 @@ final class Histories {
                 if (!(e instanceof Judge.Disagreement)) {
                     e.printStackTrace();
                 }
-                return Optional.of("-Dmodel.seed=%d -Dmodel.steps=%d with %s, on the queue %s:%n%s%nBut: %s%n".formatted(seed, STEPS,
-                    consumers, queue.name, history, e instanceof Judge.Disagreement ? e.getMessage() : e));
+                return Optional.of("on the queue %s:%n%s%nBut: %s%n".formatted(queue.name, history,
+                    e instanceof Judge.Disagreement ? e.getMessage() : e));
             }
         }
     }
