@@ -141,7 +141,7 @@ final class FaultyWire extends Wire {
     @Override
     Response inside(String what, Map<String, Object> parameters) {
         boolean isJob = what.equals("retain") || what.equals("append");
-        return ServedQueue.await(() -> super.inside(what, parameters), response -> !isJob || response.status() != 500);
+        return ServedQueue.await(() -> super.inside(what, parameters), response -> !isJob || response.status() != 503);
     }
 
     @Override
