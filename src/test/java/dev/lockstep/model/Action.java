@@ -53,7 +53,7 @@ enum Action {
     MAX_DELIVERIES(2, Action::maxDeliveries),
     DEDUP_WINDOW(2, Action::dedupWindow),
     DELAYED_PROCESSING(2, Action::delayedProcessing),
-    PARKED_POP(8, history -> history.popper.popParked()),
+    PARKED_POP(6, history -> history.popper.popParked()),
     STEP_POP(6, history -> history.popper.popInStep());
 
     /** How often it is drawn, compared with the others. */

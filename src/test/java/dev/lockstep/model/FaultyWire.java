@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Sends each call to one of two nodes, and gives some commits a {@link Mishap}. It reacts as docs/errors.md tells a client to, so the
@@ -112,7 +113,7 @@ final class FaultyWire extends Wire {
     }
 
     @Override
-    boolean strike(Optional<Mishap> mishap, Predicate<String> commit, Runnable code) {
+    boolean strike(String what, Optional<Mishap> mishap, Predicate<String> commit, Runnable code) {
         isBlank = false;
         if (mishap.isEmpty()) {
             code.run();
@@ -122,7 +123,7 @@ final class FaultyWire extends Wire {
         try {
             code.run();
         } finally {
-            end(aimed, mishap.get(), "the server's own");
+            end(aimed, mishap.get(), what);
         }
         return aimed.isCaught();
     }
@@ -131,7 +132,7 @@ final class FaultyWire extends Wire {
     private void end(AimedCommit aimed, Mishap mishap, String what) {
         if (!aimed.spare()) {
             aimed.awaitEnd();
-            history.log("  ! %s commit is %s", what, mishap);
+            history.log("  ! the commit of %s is %s", what, mishap);
             nodes.count(what, mishap.fate());
             nodes.awaitDatabase();
         }
@@ -196,7 +197,9 @@ final class FaultyWire extends Wire {
         isBlank = false;
         Call call = new Call(anyNode(), method, path, body, Map.of());
         boolean waits = path.contains("wait=true");
-        Optional<Mishap> mishap = mishapOfCall().or(() -> waits ? mishapOfCall() : Optional.empty());
+        // these are rare, and each has its own way to release messages
+        boolean isRare = waits || body != null;
+        Optional<Mishap> mishap = Stream.generate(this::mishapOfCall).limit(isRare ? 4 : 1).flatMap(Optional::stream).findFirst();
         if (mishap.isEmpty()) {
             CompletableFuture<Response> response = call.sendAsync();
             sparing(meanwhile);

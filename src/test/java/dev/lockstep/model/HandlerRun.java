@@ -47,8 +47,8 @@ final class HandlerRun {
         if (!history.hasWork(group)) {
             return;
         }
-        boolean hasOvertaken = history.queue.wire.mayStrike(Commit.CLAIM, () -> call = history.queue.inside("start", "group", group,
-            "mode", history.consumers, "ledger", history.queue.ledger,
+        boolean hasOvertaken = history.queue.wire.mayStrike("HANDLER_CLAIM", Commit.CLAIM, () -> call = history.queue.inside("start",
+            "group", group, "mode", history.consumers, "ledger", history.queue.ledger,
             "where", group.equals(Model.FILTERED) ? history.model().filter.where : ""));
         runs = true;
         try {
@@ -109,7 +109,7 @@ final class HandlerRun {
         }
         history.tell(model -> finish(model, group, got, lease, result));
         Optional<String> own = history.queue.ownLease(group, got);
-        history.queue.wire.strike(mishap, commit, () -> {
+        history.queue.wire.strike(history.consumers + "_RESULT", mishap, commit, () -> {
             call = send(result, !isLast && history.hasWork(group));
             // in regular mode, the next call of a work queue may begin while this result is being committed
             ServedQueue.await(() -> !runs || own.isEmpty() || !own.equals(history.queue.ownLease(group, got)));
@@ -119,7 +119,7 @@ final class HandlerRun {
 
     /** The work of a transaction is gone with its commit. Any other result the server may write again. */
     private JsonNode endInLostCommit(Got got, Lease lease, Ack result, Optional<Mishap> mishap, Predicate<String> commit) {
-        boolean isLost = history.queue.wire.strike(mishap, commit, () -> call = send(result, false));
+        boolean isLost = history.queue.wire.strike(history.consumers + "_RESULT", mishap, commit, () -> call = send(result, false));
         boolean isWork = history.consumers == History.Consumers.TRANSACTIONAL && result.status() == Status.COMPLETED;
         hasGivenBack |= isLost;
         history.tell(model -> {

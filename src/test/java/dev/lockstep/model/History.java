@@ -227,7 +227,7 @@ final class History {
         String rule = onlySettled ? "completedRetentionSeconds" : "retentionSeconds";
         ok(queue.configure(Map.of("retentionEnabled", true, rule, age * 60)));
         for (String partition : model().partitions.keySet()) {
-            queue.wire.mayStrike(Commit.RETENTION, () -> {
+            queue.wire.mayStrike("RETENTION", Commit.RETENTION, () -> {
                 long deleted;
                 do {
                     deleted = queue.inside("retain", "partitionId", queue.partitionId(partition)).asLong();

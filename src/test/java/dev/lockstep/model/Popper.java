@@ -74,15 +74,13 @@ final class Popper {
         }));
     }
 
-    /** A pop waits while messages are pushed. Its timeout is short, so that it may fire during the claim. */
+    /** A group catches up, and its pop waits while messages are pushed. Its timeout may fire during the claim. */
     void popParked() {
-        List<String> idle = history.model().groups.stream()
-            .filter(group -> history.judge.isSure(model -> model.readers(group).allMatch(reader -> reader.pops.isEmpty()))).toList();
-        if (idle.isEmpty()) {
-            work();
+        String group = history.anyGroup();
+        history.queue.wire.sparing(() -> history.model().partitions.keySet().forEach(partition -> drain(group, partition)));
+        if (!history.judge.isSure(model -> model.readers(group).allMatch(reader -> reader.pops.isEmpty()))) {
             return;
         }
-        String group = history.dice.among(idle);
         boolean autoAck = history.dice.percent(50);
         PopCall call = new PopCall(history, group, history.partitions, autoAck ? 1 : 0).during(() -> Action.PUSH.run(history));
         JsonNode answer = call.get("", fields("consumerGroup", named(group), "batch", 1, "autoAck", autoAck, "leaseSeconds", 30 * 60,
@@ -92,8 +90,10 @@ final class Popper {
 
     /** It may get nothing where a pop would go on behind messages that are not for the group. */
     void popInStep() {
-        String group = history.anyGroup();
-        String partition = history.anyPartition();
+        List<Reader> busy = history.model().readers().filter(reader -> reader.pops.hasWork()).toList();
+        Reader any = history.dice.among(busy.isEmpty() ? history.model().readers().toList() : busy);
+        String group = any.group;
+        String partition = any.name;
         JsonNode answer = new PopCall(history, group, List.of(partition), 0).post("transaction", Map.of(
             "kv", List.of(Map.of("op", "put", "ns", "model", "key", history.queue.name, "value", 1, "ttlSeconds", 600)),
             "pop", fields("queue", history.queue.name, "partition", partition, "consumerGroup", named(group),

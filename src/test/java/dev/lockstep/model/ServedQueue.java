@@ -144,7 +144,7 @@ final class ServedQueue implements AutoCloseable {
     void pass(Duration time, Set<String> partitions) {
         String ids = partitions.stream().map(this::partitionId).collect(Collectors.joining(", "));
         String shift = shifts(wire.database).replace(":queue", id).replace(":partitions", ids);
-        wire.mayStrike(Commit.APPEND.with(name), () -> {
+        wire.mayStrike("DELAYED", Commit.APPEND.with(name), () -> {
             rows(shift.replace(":seconds", Long.toString(time.toSeconds())));
             appendDue();
         });
@@ -173,7 +173,7 @@ final class ServedQueue implements AutoCloseable {
 
     /** Pushes items of a push over HTTP in one transaction of SQL, and waits until they are appended. */
     void pushInSql(List<Map<String, Object>> items) {
-        wire.mayStrike(Commit.APPEND.with(name), () -> {
+        wire.mayStrike("INTAKE", Commit.APPEND.with(name), () -> {
             commitInSql(items);
             await(() -> column("select id from lockstep.intake where queue_id = " + id).isEmpty());
         });
@@ -194,7 +194,7 @@ final class ServedQueue implements AutoCloseable {
 
     /** Sets a timer for an item of a push over HTTP, and waits until it has fired. */
     void pushByTimer(Map<String, Object> item) {
-        wire.mayStrike(Commit.APPEND.with(name), () -> wire.sparing(() -> fireTimer(item)));
+        wire.mayStrike("FIRING", Commit.APPEND.with(name), () -> wire.sparing(() -> fireTimer(item)));
     }
 
     private void fireTimer(Map<String, Object> item) {

@@ -146,7 +146,7 @@ final class Waiter {
             return;
         }
         try {
-            history.queue.wire.mayStrike(Commit.APPEND.with(history.queue.reports), () -> {
+            history.queue.wire.mayStrike("BUNDLE", Commit.APPEND.with(history.queue.reports), () -> {
                 history.queue.inside("look");
                 ServedQueue.await(() -> {
                     readReports();

@@ -65,13 +65,13 @@ class Wire {
     }
 
     /** Runs the code, and returns whether such a commit has come meanwhile and met the mishap. */
-    boolean strike(Optional<Mishap> mishap, Predicate<String> commit, Runnable code) {
+    boolean strike(String what, Optional<Mishap> mishap, Predicate<String> commit, Runnable code) {
         code.run();
         return false;
     }
 
-    final boolean mayStrike(Predicate<String> commit, Runnable code) {
-        return strike(anyMishap(), commit, code);
+    final boolean mayStrike(String what, Predicate<String> commit, Runnable code) {
+        return strike(what, anyMishap(), commit, code);
     }
 
     /** Sends a pop, and runs the code while it is under way. */
