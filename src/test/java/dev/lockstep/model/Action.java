@@ -54,6 +54,8 @@ enum Action {
     DEDUP_WINDOW(2, Action::dedupWindow),
     DELAYED_PROCESSING(2, Action::delayedProcessing),
     PARKED_POP(6, history -> history.popper.popParked()),
+    MORE_WORK(14, Action::work),
+    MORE_RETENTION(2, RETENTION::run),
     STEP_POP(6, history -> history.popper.popInStep());
 
     /** How often it is drawn, compared with the others. */

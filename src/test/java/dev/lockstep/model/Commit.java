@@ -18,7 +18,8 @@ enum Commit implements Predicate<String> {
     PURGE("lockstep\\.purged_range\\b"),
     RETENTION("delete from lockstep\\.message\\b");
 
-    private static final String DELIVERY = "(insert into|update|delete from) lockstep\\.(cursor|open_message)\\b|lockstep\\.close_open_message";
+    private static final String DELIVERY =
+        "(insert into|update|delete from) lockstep\\.(cursor|open_message)\\b|lockstep\\.close_open_message";
 
     private final Predicate<String> writes;
     private final String reads;

@@ -14,15 +14,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Sends each call to one of two nodes, and gives some commits a {@link Mishap}. It reacts as docs/errors.md tells a client to, so the
  * model learns what must have happened: an error code means that nothing is written, and a key that the call is applied once.
  */
 final class FaultyWire extends Wire {
-    private static final int PERCENT_OF_COMMITS = 35;
+    /** How many commits meet a mishap: of the calls that most steps make, and of the rarer kinds. */
+    private static final int PERCENT_OF_COMMON = 30;
+    private static final int PERCENT_OF_RARE = 80;
 
     private final FaultyNodes nodes;
     private final long seed;
@@ -100,12 +102,16 @@ final class FaultyWire extends Wire {
 
     @Override
     Optional<Mishap> anyMishap() {
-        return spared == 0 && dice.percent(PERCENT_OF_COMMITS) ? Optional.of(Mishap.draw(dice)) : Optional.empty();
+        return mishap(PERCENT_OF_RARE);
+    }
+
+    private Optional<Mishap> mishap(int percent) {
+        return spared == 0 && dice.percent(percent) ? Optional.of(Mishap.draw(dice)) : Optional.empty();
     }
 
     /** The relay could not tell the commits of a call from those of a consumer that runs beside it. */
-    private Optional<Mishap> mishapOfCall() {
-        return history == null || history.consumerRuns ? Optional.empty() : anyMishap();
+    private Optional<Mishap> mishapOfCall(boolean isCommon) {
+        return history == null || history.consumerRuns ? Optional.empty() : mishap(isCommon ? PERCENT_OF_COMMON : PERCENT_OF_RARE);
     }
 
     private synchronized ServerProcess anyNode() {
@@ -154,7 +160,8 @@ final class FaultyWire extends Wire {
         Route route = found.get();
         boolean mayGiveUp = isBlank;
         isBlank = false;
-        Optional<Mishap> mishap = mishapOfCall().filter(one -> route.bearsSilence() || one.fate().isAnswered() || !one.fate().commits());
+        Optional<Mishap> mishap = mishapOfCall(route.isCommon())
+            .filter(one -> route.bearsSilence() || one.fate().isAnswered() || !one.fate().commits());
         boolean leaves = mishap.filter(one -> one.fate().isAnswered() && route.bearsSilence() && dice.percent(50)).isPresent();
         boolean needsKey = mishap.isEmpty() || route.implied.isEmpty() && (leaves || isSilent(mishap.get().fate()));
         boolean hasKey = route.recovery == Recovery.KEY && (needsKey || dice.percent(40));
@@ -180,7 +187,8 @@ final class FaultyWire extends Wire {
         if (!fate.commits() && mayGiveUp && dice.percent(60)) {
             throw new GivenUp();
         }
-        return fate.commits() && route.implied.isPresent() ? new Response(200, route.implied.get(), null) : repeatRefused(call.to(anyNode()));
+        return fate.commits() && route.implied.isPresent() ? new Response(200, route.implied.get(), null)
+            : repeatRefused(call.to(anyNode()));
     }
 
     /** These calls need not name their queue, and no job writes what they do. */
@@ -197,24 +205,29 @@ final class FaultyWire extends Wire {
         isBlank = false;
         Call call = new Call(anyNode(), method, path, body, Map.of());
         boolean waits = path.contains("wait=true");
-        // these are rare, and each has its own way to release messages
-        boolean isRare = waits || body != null;
-        Optional<Mishap> mishap = Stream.generate(this::mishapOfCall).limit(isRare ? 4 : 1).flatMap(Optional::stream).findFirst();
+        Optional<Mishap> mishap = mishapOfCall(!waits && body == null);
         if (mishap.isEmpty()) {
             CompletableFuture<Response> response = call.sendAsync();
             sparing(meanwhile);
             return new Pop(Optional.of(isRefusal(response.join()) ? repeatRefused(call) : response.join()), mishap);
         }
         boolean leaves = mishap.get().fate().isAnswered() && !waits && dice.percent(60);
-        AimedCommit aimed = nodes.relay.aim(mishap.get().fate(), Commit.CLAIM);
-        try {
-            Optional<Response> response = attempt(call, aimed, mishap.get(), leaves, meanwhile);
-            return new Pop(response, mishap.filter(any -> aimed.isCaught()));
-        } finally {
-            end(aimed, mishap.get(), (waits ? "WAITING_POP" : path.equals("transaction") ? "POPPING_STEP" : "POP")
-                + (leaves ? " (client gone)" : ""));
-            nodes.awaitIdle(call.node());
-        }
+        Optional<Mishap> ofRelease = !waits && (leaves || isSilent(mishap.get().fate())) ? anyMishap() : Optional.empty();
+        String what = (waits ? "WAITING_POP" : path.equals("transaction") ? "POPPING_STEP" : "POP") + (leaves ? " (client gone)" : "");
+        AimedCommit claim = nodes.relay.aim(mishap.get().fate(), Commit.CLAIM);
+        AtomicReference<Optional<Response>> response = new AtomicReference<>();
+        strike("RELEASE", ofRelease, Commit.SETTLEMENT.and(Commit.CLAIM.negate()).and(any -> claim.isCaught()), () -> {
+            try {
+                response.set(attempt(call, claim, mishap.get(), leaves, meanwhile));
+            } finally {
+                end(claim, mishap.get(), what);
+                nodes.awaitIdle(call.node());
+            }
+            if (response.get().isEmpty()) {
+                history.awaitNoStrayLease();
+            }
+        });
+        return new Pop(response.get(), mishap.filter(any -> claim.isCaught()));
     }
 
     /** Empty if the outcome is unknown to the client. If it leaves, it resets its connection while the commit waits. */

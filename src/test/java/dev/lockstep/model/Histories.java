@@ -51,9 +51,9 @@ final class Histories {
         long first = SEED == null ? 1 : SEED;
         int usual = consumers == Consumers.POPS && !withRights ? SEEDS_OF_POPS : 6;
         int seeds = Integer.getInteger("model.seeds", SEED != null ? 1 : LONG ? 200 : usual);
+        Function<String, Wire> wire = queue -> Wire.toTestServer(queue, withRights);
         List<Callable<Optional<String>>> runs = LongStream.range(first, first + seeds)
-            .<Callable<Optional<String>>>mapToObj(seed -> () -> failure(seed, STEPS, consumers, queue -> Wire.toTestServer(queue, withRights)))
-            .toList();
+            .<Callable<Optional<String>>>mapToObj(seed -> () -> failure(seed, STEPS, consumers, wire)).toList();
         ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
         useFunctions(withFunctions);
         try {

@@ -66,6 +66,9 @@ final class History {
         partitions = dice.of(List.of(Model.DEFAULT), List.of(Model.DEFAULT), List.of(Model.DEFAULT, Model.DEFAULT, "p"),
             List.of(Model.DEFAULT, "p", "q"));
         Stream.of(Feature.values()).filter(feature -> dice.percent(50)).forEach(features::add);
+        if (queue.wire.isFaulty()) {
+            features.add(Feature.BUNDLES);
+        }
         for (Action action : Action.values()) {
             for (int i = has(action) ? action.weight : 0; i > 0; i--) {
                 actions.add(action);

@@ -51,8 +51,7 @@ final class PopCall {
                 hasOvertaken = pop.mishap().filter(mishap -> !mishap.fate().isAnswered()).isPresent();
                 return ok(pop.response().get());
             }
-            history.log("%s: a pop of %s%s gets no answer", group, partitions, autoAcked > 0 ? " with autoAck" : "");
-            history.awaitNoStrayLease();
+            history.log("%s: pop %s again%s", group, partitions, autoAcked > 0 ? ", with autoAck" : "");
         }
     }
 

@@ -47,6 +47,10 @@ enum Route {
         return Stream.of(values()).filter(route -> (method + " " + path + part).matches(route.pattern)).findFirst();
     }
 
+    boolean isCommon() {
+        return this == PUSH || this == ACK || this == ACKING_STEP || this == CONFIGURE || this == TIMER;
+    }
+
     /** Whether a history can go on if the call has committed, and its answer is lost. */
     boolean bearsSilence() {
         return this == POP || recovery != Recovery.NONE || implied.isPresent();

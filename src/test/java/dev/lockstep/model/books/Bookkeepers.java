@@ -17,7 +17,8 @@ public class Bookkeepers extends HandlerDeployment {
     public static final String TIMEOUT_SECONDS = "2";
 
     @ApplicationScoped
-    @QueueHandler(queue = "HANDLER", concurrency = 2, timeout = TIMEOUT_SECONDS + "s", retry = @Retry(delayMillis = 20, maxDelayMillis = 200))
+    @QueueHandler(queue = "HANDLER", concurrency = 2, timeout = TIMEOUT_SECONDS + "s",
+        retry = @Retry(delayMillis = 20, maxDelayMillis = 200))
     public static class Handler implements MessageHandler<String> {
         @Inject
         private Books books;
