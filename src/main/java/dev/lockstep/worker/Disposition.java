@@ -42,6 +42,11 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
         return new Disposition(Action.ABANDON, 0, reason, false, null);
     }
 
+    /** The same after a failure that the handler is not to blame for. */
+    static Disposition excused(Throwable failure) {
+        return new Disposition(Action.ABANDON, 0, text(failure), false, failure);
+    }
+
     /** A failure that counts as an attempt. */
     static Disposition failed(String reason, Throwable failure, HandlerPlan.RetryRule retry, int attempt) {
         return new Disposition(Action.RETRY, retry.delayAfter(attempt), cut(reason), true, failure);
@@ -109,7 +114,7 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
             case POOL_EXHAUSTED -> true;
             default -> false;
         };
-        return causedByDatabase ? Optional.of(new Disposition(Action.ABANDON, 0, text(thrown), false, thrown)) : Optional.empty();
+        return causedByDatabase ? Optional.of(excused(thrown)) : Optional.empty();
     }
 
     private static boolean isOfOwnStatement(Throwable thrown) {

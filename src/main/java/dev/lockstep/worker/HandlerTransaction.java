@@ -120,13 +120,15 @@ final class HandlerTransaction {
             return returned;
         } catch (RuntimeException e) {
             // WildFly closes the connection after a refusal too
-            isUnanswered = (isUnanswered() && !DatabaseFailure.hasAnswer(e)) || e.getCause() instanceof HeuristicMixedException;
+            boolean isCutOff = isUnanswered() && !DatabaseFailure.hasAnswer(e);
+            isUnanswered = isCutOff || e.getCause() instanceof HeuristicMixedException;
             isCommitting = false;
             if (isUnanswered) {
                 // the server has had to guess the outcome, and the caches have believed it
                 application.evictCaches();
             }
-            return failureOfStep.orElseGet(() -> rollBack(ofFlush(e).orElseGet(() -> call.dispositionOfStep(e))));
+            return failureOfStep.orElseGet(() ->
+                rollBack(isCutOff ? Disposition.excused(e) : ofFlush(e).orElseGet(() -> call.dispositionOfStep(e))));
         }
     }
 

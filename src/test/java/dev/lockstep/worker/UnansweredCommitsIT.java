@@ -3,6 +3,7 @@ package dev.lockstep.worker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.FailingCommit;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.relay.AimedCommit;
 import dev.lockstep.testing.relay.Fate;
@@ -30,7 +31,7 @@ class UnansweredCommitsIT {
         server = RelayedServer.server();
         broker = new Broker(server.http());
         bank = new Bank(server.httpPort(), server.database());
-        server.http().post("/api/v1/configure", Map.of("queue", "debits", "options", Map.of("ordered", false)));
+        server.http().post("/api/v1/configure", Map.of("queue", "debits", "options", Map.of("ordered", false, "retryLimit", 0)));
         Path war = folder.resolve("bank.war");
         Bank.archive(server.database(), SharedCacheMode.ENABLE_SELECTIVE).as(ZipExporter.class).exportTo(war.toFile());
         server.administer("deploy " + war);
@@ -59,6 +60,20 @@ class UnansweredCommitsIT {
         push(account, isOrdered);
 
         awaitBalance(account, 2);
+    }
+
+    /** The queue allows no retry. */
+    @ParameterizedTest
+    @CsvSource({"BREAK, true, booked", "BREAK, false, booked", "REFUSE, true, dead", "REFUSE, false, dead"})
+    void onlyACommitThatIsRefusedCostsAnAttempt(FailingCommit failure, boolean isOrdered, String ending) {
+        String account = bank.open(100);
+        failure.once(server.database(), "bank_account", account);
+
+        push(account, isOrdered);
+
+        assertEquals(List.of(ending), ScriptedMessages.await().until(() -> server.database().texts("""
+            select 'booked' from bank_entry where account = ?
+            union all select 'dead' from lockstep.dead_letter where strpos(payload, ?) > 0""", account, account), all -> !all.isEmpty()));
     }
 
     private static void push(String account, boolean isOrdered) {
