@@ -95,16 +95,20 @@ record AckRules(Reader reader) {
     /** The result of a handler counts only if it still has its lease. Returns whether it has. */
     boolean finish(long offset, Lease lease, Ack ack) {
         reader.mayShare();
-        boolean holds = reader.owes(offset) && lease.equals(reader.open.get(offset).lease);
+        boolean holds = holds(offset, lease);
         if (holds) {
             settle(reader.open.get(offset), ack);
         }
         return holds;
     }
 
+    boolean holds(long offset, Lease lease) {
+        return reader.owes(offset) && lease.equals(reader.open.get(offset).lease);
+    }
+
     /** The commit of a handler's result is lost. That is no failure of its message. */
     void undo(long offset, Lease lease) {
-        if (reader.owes(offset) && lease.equals(reader.open.get(offset).lease)) {
+        if (holds(offset, lease)) {
             reader.open.get(offset).lease = null;
         }
     }

@@ -103,13 +103,14 @@ final class HandlerRun {
             history.queue.wire.sparing(() -> history.dice.among(holdsLock ? WITHOUT_LOCKS : UNDER_A_LEASE).run(history));
         }
         Optional<Mishap> mishap = history.queue.wire.anyMishap();
-        Predicate<String> commit = Commit.SETTLEMENT.and(Commit.CLAIM.negate()).or(Commit.APPEND.with(history.queue.ledger));
         if (mishap.isPresent() && !mishap.get().fate().commits()) {
-            return endInLostCommit(got, lease, result, mishap, commit);
+            boolean isWork = history.consumers == History.Consumers.TRANSACTIONAL && result.status() == Status.COMPLETED
+                && history.judge.isSure(model -> model.reader(group, got.partition()).acks.holds(got.offset(), lease));
+            return isWork ? loseWork(got, lease, mishap, isLast) : loseResult(got, lease, result, mishap);
         }
         history.tell(model -> finish(model, group, got, lease, result));
         Optional<String> own = history.queue.ownLease(group, got);
-        history.queue.wire.strike(history.consumers + "_RESULT", mishap, commit, () -> {
+        history.queue.wire.strike(history.consumers + "_RESULT", mishap, resultCommit(), () -> {
             call = send(result, !isLast && history.hasWork(group));
             // in regular mode, the next call of a work queue may begin while this result is being committed
             ServedQueue.await(() -> !runs || own.isEmpty() || !own.equals(history.queue.ownLease(group, got)));
@@ -117,19 +118,32 @@ final class HandlerRun {
         return call;
     }
 
-    /** The work of a transaction is gone with its commit. Any other result the server may write again. */
-    private JsonNode endInLostCommit(Got got, Lease lease, Ack result, Optional<Mishap> mishap, Predicate<String> commit) {
-        boolean isLost = history.queue.wire.strike(history.consumers + "_RESULT", mishap, commit, () -> call = send(result, false));
-        boolean isWork = history.consumers == History.Consumers.TRANSACTIONAL && result.status() == Status.COMPLETED;
+    /** The work is gone with its commit, and the message comes again. */
+    private JsonNode loseWork(Got got, Lease lease, Optional<Mishap> mishap, boolean isLast) {
+        hasGivenBack = true;
+        history.tell(model -> model.reader(group, got.partition()).acks.undo(got.offset(), lease));
+        boolean isLost = history.queue.wire.strike("TRANSACTIONAL_RESULT", mishap, Commit.APPEND.with(history.queue.ledger),
+            () -> call = send(Ack.COMPLETED, !isLast && history.hasWork(group)));
+        require(isLost, "the handler has not tried to commit");
+        return call;
+    }
+
+    /** The server may write a lost result again, or give the message back. */
+    private JsonNode loseResult(Got got, Lease lease, Ack result, Optional<Mishap> mishap) {
+        boolean isLost = history.queue.wire.strike(history.consumers + "_RESULT", mishap, resultCommit(), () -> call = send(result, false));
         hasGivenBack |= isLost;
         history.tell(model -> {
-            if (isLost && (isWork || model.either())) {
+            if (isLost && model.either()) {
                 model.reader(group, got.partition()).acks.undo(got.offset(), lease);
             } else {
                 finish(model, group, got, lease, result);
             }
         });
         return call;
+    }
+
+    private Predicate<String> resultCommit() {
+        return Commit.SETTLEMENT.and(Commit.CLAIM.negate()).or(Commit.APPEND.with(history.queue.ledger));
     }
 
     /** A transactional handler locks an ordered partition in place of a lease. Only the server knows when a work queue has become one. */
