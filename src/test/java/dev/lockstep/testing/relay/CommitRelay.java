@@ -106,7 +106,8 @@ public final class CommitRelay implements AutoCloseable {
         while (!listener.isClosed()) {
             Socket client = listener.accept();
             try {
-                RelayedConnection connection = new RelayedConnection(this, client, new Socket(InetAddress.getLoopbackAddress(), targetPort));
+                Socket server = new Socket(InetAddress.getLoopbackAddress(), targetPort);
+                RelayedConnection connection = new RelayedConnection(this, client, server);
                 open.add(connection);
                 if (outages.get() > 0) {
                     connection.close();

@@ -60,7 +60,8 @@ class CommitRelayIT {
     }
 
     private static Connection connect() throws SQLException {
-        return DriverManager.getConnection("jdbc:postgresql://localhost:" + relay.port() + "/commit-relay", "postgres", database.password());
+        String url = "jdbc:postgresql://localhost:" + relay.port() + "/commit-relay";
+        return DriverManager.getConnection(url, "postgres", database.password());
     }
 
     private static boolean write(Connection connection, String text) {
