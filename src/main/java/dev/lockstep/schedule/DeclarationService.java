@@ -12,7 +12,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -52,16 +51,10 @@ public class DeclarationService {
         Optional<Schedule> stored = schedules.lock(caller.tenant(), name);
         stored.ifPresent(found -> rights.requireStored(Right.OPERATE, found.queueName(), "schedule"));
 
-        boolean hasOtherName = !name.equals(definition.name());
-        List<String> warnings = new ArrayList<>();
-        if (hasOtherName && (declaration.isStart() || stored.isEmpty())) {
-            warnings.add(otherNameWarning(definition.name(), name));
-        } else if (!declaration.isStart() && stored.isEmpty()) {
-            warnings.add("The schedule " + name + " was deleted, and is created again because a running instance declares it");
-        }
+        List<String> warnings = warning(caller.tenant(), declaration, name, stored, now).stream().toList();
         Schedule schedule = stored.filter(found -> !replaces(declaration, found, now))
             .orElseGet(() -> save(caller, rights, declaration, name));
-        if (hasOtherName) {
+        if (!name.equals(definition.name())) {
             schedule.declareAs(definition.name());
         }
         schedule.lease(declaration.instance(), LEASE, now);
@@ -119,10 +112,20 @@ public class DeclarationService {
         return fits ? wanted : UUID.randomUUID().toString();
     }
 
-    private static String otherNameWarning(String declared, String name) {
-        return "The schedule " + declared + " is stored as " + name + ", because another application with another queue has declared that"
-            + " name too. Both run. If that application is gone, or was an earlier version of this one, remove its schedule with"
-            + " DELETE /api/v1/schedules/" + URLEncoder.encode(declared, StandardCharsets.UTF_8).replace("+", "%20");
+    private Optional<String> warning(UUID tenant, Declaration declaration, String name, Optional<Schedule> stored, Instant now) {
+        String declared = declaration.definition().name();
+        if (!name.equals(declared) && (declaration.isStart() || stored.isEmpty())) {
+            return schedules.find(tenant, declared).map(other -> "The schedule " + declared + " is stored as " + name + ", because another"
+                + " application with another queue has declared that name too. Both run. If that application is gone, or was an earlier"
+                + " version of this one, remove its schedule with DELETE /api/v1/schedules/"
+                + URLEncoder.encode(declared, StandardCharsets.UTF_8).replace("+", "%20"));
+        }
+        if (stored.isEmpty() && !declaration.isStart()) {
+            return Optional.of("The schedule " + name + " was deleted, and is created again because a running instance declares it");
+        }
+        return stored.filter(found -> declaration.isAnotherJobThan(found) && replaces(declaration, found, now))
+            .map(found -> "The schedule " + name + " belonged to an application with another name and queue, and is taken over"
+                + (found.isPaused() ? " with its pause" : "") + ". If that application is still in use, give one of the two another name");
     }
 
     /** Deletes the schedules of a deployment's other versions, unless other nodes lease them. Returns whether any such are left. */

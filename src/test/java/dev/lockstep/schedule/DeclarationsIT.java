@@ -1,7 +1,9 @@
 package dev.lockstep.schedule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
@@ -127,6 +129,27 @@ class DeclarationsIT {
         billing.renew();
         assertEquals(List.of(name + " t"),
             database.texts("select concat_ws(' ', name, paused) from lockstep.schedule where queue_name = ?", name + "b"));
+    }
+
+    @Test
+    void theWarningOfASecondNameEndsWithTheLeftover() {
+        new Instance("shop", 1).start();
+        assertTrue(new Instance("billing", 1).start().at("/warnings/0").asText().endsWith("DELETE /api/v1/schedules/" + name));
+
+        checked(http.delete("/api/v1/schedules/" + name));
+        JsonNode restarted = new Instance("billing", 1).start();
+        assertEquals(name + "@billing", restarted.get("name").asText());
+        assertFalse(restarted.has("warnings"), restarted::toString);
+    }
+
+    @Test
+    void onlyTheTakeoverOfAnotherJobIsWarnedOf() {
+        new Instance("shop", 1).start();
+        assertFalse(new Instance("store", 1).start().has("warnings"));
+        checked(http.post("/api/v1/schedules/" + name + "/pause", null));
+        pass(301);
+
+        assertTrue(new Instance("billing", 1).start().at("/warnings/0").asText().contains("is taken over with its pause"));
     }
 
     @Test
