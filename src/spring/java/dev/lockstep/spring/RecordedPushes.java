@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.dao.DataAccessException;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -47,6 +49,23 @@ public final class RecordedPushes {
                 synchronized (RecordedPushes.this) {
                     pushes.removeLastOccurrence(this);
                 }
+            }
+        }
+    }
+
+    /** The database would have aborted the transaction, and only a rollback to a savepoint undoes that. */
+    private static final class Aborted implements TransactionSynchronization {
+        private boolean isUndone;
+
+        @Override
+        public void savepointRollback(Object savepoint) {
+            isUndone = true;
+        }
+
+        @Override
+        public void beforeCommit(boolean readOnly) {
+            if (!isUndone) {
+                throw new UnexpectedRollbackException("nothing was committed: a push or a timer was refused, and its exception was caught");
             }
         }
     }
@@ -89,6 +108,7 @@ public final class RecordedPushes {
     /** Clears all pushes and timers. Tests that share an application context share its pushes too. */
     public synchronized void clear() {
         pushes.clear();
+        lastWarning = "";
     }
 
     /** A push that would fail in production fails here too. But a slice without a transaction manager cannot have a transaction. */
@@ -120,6 +140,9 @@ public final class RecordedPushes {
             limits.run();
         } catch (RuntimeException e) {
             if (isStrict) {
+                if (e instanceof DataAccessException && TransactionSynchronizationManager.isSynchronizationActive()) {
+                    TransactionSynchronizationManager.registerSynchronization(new Aborted());
+                }
                 throw e;
             }
             String warning = ("The database would refuse this push or timer for the queue " + queue + ": " + e.getMessage()

@@ -24,6 +24,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.dao.DataIntegrityViolationException;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** {@link RecordedPushes} knows what the database refuses. */
@@ -111,8 +112,26 @@ class SpringRecordingIT extends OnSharedServer {
                 assertNotEquals("accepted", outcome(real, refused.get(name)), name);
                 assertEquals(outcome(real, refused.get(name)), outcome(recording, refused.get(name)), name);
             }));
+            List.of(real, recording).forEach(this::assertARefusalAbortsUpToASavepoint);
+            assertEquals(List.of("kept"), recording.getBean(RecordedPushes.class).payloads(queue, String.class));
         }
         strict.with("lockstep.recording.strikt", true).assertRefused("lockstep.recording.strikt");
+    }
+
+    private void assertARefusalAbortsUpToASavepoint(ConfigurableApplicationContext context) {
+        LockstepTemplate lockstep = context.getBean(LockstepTemplate.class);
+        TransactionTemplate transactions = context.getBean(TransactionTemplate.class);
+        Executable refusedPush = () -> refused.get("high priority").accept(lockstep);
+        assertThrows(UnexpectedRollbackException.class, () -> transactions.executeWithoutResult(status -> {
+            lockstep.push(queue, "undone");
+            assertThrows(DataIntegrityViolationException.class, refusedPush);
+        }));
+        transactions.executeWithoutResult(status -> {
+            lockstep.push(queue, "kept");
+            Object savepoint = status.createSavepoint();
+            assertThrows(DataIntegrityViolationException.class, refusedPush);
+            status.rollbackToSavepoint(savepoint);
+        });
     }
 
     @SpringTest
