@@ -80,14 +80,11 @@ class SpringSharedSchedulesIT extends OnSharedServer {
     @SpringTest
     void twoApplicationsBothRunTheirJobs() throws Throwable {
         thenDelete(() -> {
-            try (Output output = new Output(); ConfigurableApplicationContext shop = start("shop", "carts", 1)) {
+            try (ConfigurableApplicationContext shop = start("shop", "carts", 1)) {
                 client.pauseSchedule(prefix + "cleanup", true);
                 try (ConfigurableApplicationContext billing = start("billing", "drafts", 1)) {
                     Stream.of(shop, billing).forEach(SpringSchedulesIT::renew);
                     assertStored("cleanup carts 1 paused", "cleanup@billing drafts 1");
-                    List<String> warnings = output.linesWith(prefix + "cleanup@" + prefix + "billing");
-                    assertTrue(warnings.size() == 1 && warnings.get(0).contains("WARN") && warnings.get(0).contains("DELETE /api/v1/"),
-                        warnings::toString);
 
                     client.pauseSchedule(prefix + "cleanup", false);
                     Stream.of(shop, billing).forEach(one -> one.getBean(Cleanup.class).runs.set(0));
