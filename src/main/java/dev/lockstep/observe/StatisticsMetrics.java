@@ -140,7 +140,7 @@ class StatisticsMetrics {
     void register() {
         messages = metrics.gauges("lockstep.backlog.messages", "Messages that a group has not settled yet, leased ones included");
         oldest = metrics.gauges("lockstep.backlog.oldest.seconds", "Age of the first of these messages");
-        overdue = metrics.gauges("lockstep.backlog.overdue.seconds", "The same without the time that the queue holds it back on purpose");
+        overdue = metrics.gauges("lockstep.backlog.overdue.seconds", "Age of the oldest unsettled message, minus the delay of its queue");
         deadLetters = metrics.gauges("lockstep.queue.dead.letters", "Dead letters kept, by queue");
         delayed = metrics.gauges("lockstep.queue.delayed.messages", "Messages that wait for the end of their delay, by queue");
         gauge("lockstep.timers.pending", "Timers that have not fired", Statistics::pendingTimers);
