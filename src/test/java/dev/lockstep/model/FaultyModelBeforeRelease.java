@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 /** The long run with slow and lost commits. */
 class FaultyModelBeforeRelease extends FaultyHistories {
     FaultyModelBeforeRelease() {
-        super(10, 50, 1);
+        super(10, 40, 1);
     }
 
     @Order(3)

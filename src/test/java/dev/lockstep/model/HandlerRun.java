@@ -110,7 +110,7 @@ final class HandlerRun {
         }
         history.tell(model -> finish(model, group, got, lease, result));
         Optional<String> own = history.queue.ownLease(group, got);
-        history.queue.wire.strike(history.consumers + "_RESULT", mishap, resultCommit(), () -> {
+        history.queue.wire.strike(history.consumers + "_RESULT", mishap, resultCommit(got), () -> {
             call = send(result, !isLast && history.hasWork(group));
             // in regular mode, the next call of a work queue may begin while this result is being committed
             ServedQueue.await(() -> !runs || own.isEmpty() || !own.equals(history.queue.ownLease(group, got)));
@@ -122,7 +122,7 @@ final class HandlerRun {
     private JsonNode loseWork(Got got, Lease lease, Optional<Mishap> mishap, boolean isLast) {
         hasGivenBack = true;
         history.tell(model -> model.reader(group, got.partition()).acks.undo(got.offset(), lease));
-        boolean isLost = history.queue.wire.strike("TRANSACTIONAL_RESULT", mishap, Commit.APPEND.with(history.queue.ledger),
+        boolean isLost = history.queue.wire.strike("TRANSACTIONAL_RESULT", mishap, Commit.APPEND.with(work(group, got)),
             () -> call = send(Ack.COMPLETED, !isLast && history.hasWork(group)));
         require(isLost, "the handler has not tried to commit");
         return call;
@@ -130,7 +130,8 @@ final class HandlerRun {
 
     /** The server may write a lost result again, or give the message back. */
     private JsonNode loseResult(Got got, Lease lease, Ack result, Optional<Mishap> mishap) {
-        boolean isLost = history.queue.wire.strike(history.consumers + "_RESULT", mishap, resultCommit(), () -> call = send(result, false));
+        boolean isLost = history.queue.wire.strike(history.consumers + "_RESULT", mishap, resultCommit(got),
+            () -> call = send(result, false));
         hasGivenBack |= isLost;
         history.tell(model -> {
             if (isLost && model.either()) {
@@ -142,8 +143,8 @@ final class HandlerRun {
         return call;
     }
 
-    private Predicate<String> resultCommit() {
-        return Commit.SETTLEMENT.and(Commit.CLAIM.negate()).or(Commit.APPEND.with(history.queue.ledger));
+    private Predicate<String> resultCommit(Got got) {
+        return Commit.SETTLEMENT.and(Commit.CLAIM.negate()).or(Commit.APPEND.with(work(group, got)));
     }
 
     /** A transactional handler locks an ordered partition in place of a lease. Only the server knows when a work queue has become one. */
@@ -199,8 +200,13 @@ final class HandlerRun {
 
     static void finish(Model model, String group, Got got, Lease lease, Ack result) {
         if (model.reader(group, got.partition()).acks.finish(got.offset(), lease, result) && result.status() == Status.COMPLETED) {
-            model.work.add(group + "/" + got.partition() + "/" + got.offset());
+            model.work.add(work(group, got));
         }
+    }
+
+    /** What a handler pushes to the ledger. */
+    private static String work(String group, Got got) {
+        return group + "/" + got.partition() + "/" + got.offset();
     }
 
     private JsonNode send(Ack result, boolean goesOn) {
