@@ -4,4 +4,4 @@ select ${schema}.lock_for_migration('${schema}.schedule');
 
 alter table ${schema}.schedule add column declarers text, add column declared_name text collate "C";
 
-create index schedule_declared_name on ${schema}.schedule (tenant, declared_name) where declared_name is not null;
+create index schedule_declared_name on ${schema}.schedule (declared_name) where declared_name is not null;

@@ -591,7 +591,7 @@ create table lockstep.schedule (
     declared_name text collate "C",
     PRIMARY KEY (tenant, name)
 ) with (autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
-CREATE INDEX schedule_declared_name ON lockstep.schedule USING btree (tenant, declared_name) WHERE (declared_name IS NOT NULL);
+CREATE INDEX schedule_declared_name ON lockstep.schedule USING btree (declared_name) WHERE (declared_name IS NOT NULL);
 CREATE INDEX schedule_due ON lockstep.schedule USING btree (due_at);
 
 create table lockstep.storage_sample (
