@@ -82,17 +82,16 @@ public class RetentionRepository extends PipelineRepository {
                  where g.queue_id = q.id
                    and (not q.keep_without_readers or exists (select from lockstep.cursor c where c.partition_id = p.id))
                    and not exists (select from lockstep.cursor c where c.partition_id = p.id and c.consumer_group = g.name))) end as passed_by_all,
-            (select min(o.message_offset) from lockstep.open_message o where o.partition_id = p.id and o.message_offset >= p.log_start)
-                as first_open,
+            %s as first_open,
             least((select min(c.lease_start) from lockstep.cursor c where c.partition_id = p.id and c.lease_until > n.now),
-                (select min(o.message_offset) from lockstep.open_message o
-                 where o.partition_id = p.id and o.lease_id is not null and (o.due_at > n.now) is true)) as leased_from
+                case when q.retention_seconds > 0 or q.max_wait_time_seconds > 0 then %s end) as leased_from
         from lockstep.partition p
         cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
-        cross join (select clock_timestamp() as now) n
+        cross join (select clock_timestamp() as now, ?::bigint as most) n
         where p.id = any (?)
         order by p.id""".formatted(firstYoung("retention_seconds"), firstYoung("completed_retention_seconds"),
-            firstYoung("max_wait_time_seconds"), GrouplessRepository.IS_REGISTERED, Ack.QUEUE_MODE);
+            firstYoung("max_wait_time_seconds"), GrouplessRepository.IS_REGISTERED, Ack.QUEUE_MODE, firstOpen("true"),
+            firstOpen("(o.lease_id is not null and o.due_at > n.now) is true"));
 
     /** In each range, the first member of a bundle that a timer waits for. Reads no message unless some timer waits. */
     private static final String AWAITED = """
@@ -115,6 +114,18 @@ public class RetentionRepository extends PipelineRepository {
                 n.now - make_interval(secs => least(q.%1$s, 3155760000))) end""".formatted(seconds);
     }
 
+    /** The first open message of any group that meets a condition. It looks no further than one transaction may delete. */
+    private static String firstOpen(String condition) {
+        return """
+            (select min(o.message_offset) from lockstep.cursor c
+             cross join lateral (
+                 select o.message_offset from lockstep.open_message o
+                 where o.partition_id = c.partition_id and o.consumer_group = c.consumer_group
+                   and o.message_offset between p.log_start and p.log_start + n.most and %s
+                 order by o.message_offset limit 1) o
+             where c.partition_id = p.id and c.scanned is not null)""".formatted(condition);
+    }
+
     /** A partition that is due. It is not locked if another transaction locks it, and not present if it was dropped. */
     record Due(long partitionId, boolean isLocked, boolean isPresent) {
     }
@@ -134,9 +145,9 @@ public class RetentionRepository extends PipelineRepository {
         return !locked.list().isEmpty();
     }
 
-    /** Reads locked partitions. */
-    List<Partition> partitions(List<Long> ids) {
-        return select(PARTITIONS, RetentionRepository::partition, SqlArray.bigints(ids)).list();
+    /** Reads locked partitions, to delete at most so many messages of each. */
+    List<Partition> partitions(List<Long> ids, long messages) {
+        return select(PARTITIONS, RetentionRepository::partition, messages, SqlArray.bigints(ids)).list();
     }
 
     private static Partition partition(ResultSet row) throws SQLException {

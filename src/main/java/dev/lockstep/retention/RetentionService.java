@@ -71,7 +71,7 @@ public class RetentionService {
     private List<RetentionDecision> decide(List<Long> locked, int messages) {
         List<RetentionDecision> decisions = new ArrayList<>();
         long left = messages;
-        for (Partition partition : repository.partitions(locked)) {
+        for (Partition partition : repository.partitions(locked, messages)) {
             if (left <= 0) {
                 break; // the others stay due
             }
