@@ -85,7 +85,8 @@ create table lockstep.cursor (
     lease_matches bigint[],
     start_offset bigint,
     seek_offset bigint,
-    delayed_offset bigint
+    delayed_offset bigint,
+    since_retry smallint
 ) with (fillfactor=50, autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
 alter table lockstep.cursor replica identity full;
 CREATE INDEX cursor_of_group ON lockstep.cursor USING btree (partition_id, consumer_group, era);
@@ -343,6 +344,7 @@ create table lockstep.message (
 ) with (autovacuum_vacuum_insert_scale_factor=0.1);
 CREATE INDEX message_bundle ON lockstep.message USING btree (lockstep.bundle_of(headers) COLLATE "C", ((- partition_id)), ((- message_offset))) WHERE (strpos(headers, '"lockstep-bundle"'::text) > 0);
 CREATE INDEX message_not_for_all ON lockstep.message USING btree (partition_id, message_offset) WHERE (only_group IS NOT NULL);
+CREATE INDEX message_priority ON lockstep.message USING btree (((- partition_id)), ((priority + 0)), ((message_offset + 0))) WHERE (priority >= 0);
 CREATE INDEX message_replay ON lockstep.message USING btree (((- partition_id)), hashtext(replay_of)) WHERE (replay_of IS NOT NULL);
 CREATE INDEX message_transaction_id ON lockstep.message USING btree (((partition_id + 0)), "left"(transaction_id, 11) COLLATE "C", hashtext(transaction_id));
 
@@ -382,6 +384,7 @@ create table lockstep.open_message (
     error text,
     detail text,
     failed_at timestamp with time zone,
+    after_delay boolean,
     PRIMARY KEY (partition_id, consumer_group, message_offset)
 ) with (autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500, vacuum_truncate=false);
 CREATE INDEX open_message_due ON lockstep.open_message USING btree (((partition_id + 0)), ((consumer_group || ''::text)), (
@@ -390,6 +393,8 @@ CASE
     ELSE 10
 END), due_at, ((message_offset + 0)));
 CREATE INDEX open_message_lease ON lockstep.open_message USING btree (uuid_hash(lease_id)) WHERE (uuid_hash(lease_id) IS NOT NULL);
+CREATE INDEX open_message_ranked_lease ON lockstep.open_message USING btree (((- partition_id)), ((''::text || consumer_group)), ((priority + 0)), (due_at AT TIME ZONE 'UTC'::text)) WHERE ((lease_id IS NOT NULL) AND (priority <> 4));
+CREATE INDEX open_message_returned ON lockstep.open_message USING btree (((- partition_id)), ((''::text || consumer_group)), ((priority + (10 * (after_delay)::integer))), (due_at AT TIME ZONE 'UTC'::text), ((- message_offset)) DESC) WHERE ((lease_id IS NULL) AND (after_delay IS NOT NULL));
 
 create table lockstep.partition (
     id bigint not null generated always as identity,
@@ -1431,7 +1436,8 @@ AS $function$
             ' or strpos(headers, ''"lockstep-bundle"'') > 0'),
         ('message_not_for_all', 'message', '(partition_id, message_offset) where only_group is not null'),
         ('message_replay', 'message', '((-partition_id), hashtext(replay_of)) where replay_of is not null'),
-        ('dead_letter_replay', 'dead_letter', '((-partition_id), hashtext(replay_of)) where replay_of is not null')
+        ('dead_letter_replay', 'dead_letter', '((-partition_id), hashtext(replay_of)) where replay_of is not null'),
+        ('message_priority', 'message', '((-partition_id), (priority + 0), (message_offset + 0)) where priority >= 0')
         ) as w (name, of_table, definition)
     where not exists (select from pg_index i where i.indexrelid = to_regclass('"lockstep".' || w.name) and i.indisvalid)
 $function$;

@@ -54,8 +54,13 @@ public record AckCall(UUID tenant, CallRights rights, List<Ack> items, List<Ack>
         return Stream.concat(acks.stream().flatMap(OpenAcks::conflicts).distinct(), Stream.ofNullable(key).map(IdempotencyKey::text)).toList();
     }
 
+    @Override
+    public Collection<?> locks() {
+        return Stream.concat(acks.stream().flatMap(OpenAcks::locks), Stream.ofNullable(key).map(IdempotencyKey::text)).toList();
+    }
+
     Footprint footprint() {
-        return Footprint.of(tenant, List.of(), acks.stream().flatMap(OpenAcks::conflicts).toList());
+        return Footprint.of(tenant, List.of(), acks.stream().flatMap(OpenAcks::locks).toList());
     }
 
     @Override

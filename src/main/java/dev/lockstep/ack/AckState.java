@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * What acks are decided on, loaded under the locks of their cursors.
  *
  * @param now the database's clock, read after the cursors were locked
- * @param found the messages of the acked transactionIds, lowest offset first
+ * @param found the messages of the acked transactionIds, lowest offset first. May lack those that are completed as open messages
  * @param open what acks of work queues find
  */
 public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Long, AckedPartition> partitions,
@@ -37,9 +37,10 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
      * The partition of an acked message, with its queue's options for failed messages.
      *
      * @param isOrdered false for the partition {@code Default} of a work queue
+     * @param holdsOthersBack whether its open messages do: by {@code maxLeased}, or because the queue is ordered again
      */
     public record AckedPartition(long id, long queueId, UUID tenant, String queue, long logStart, long nextOffset,
-                                 RetryPolicy retryPolicy, boolean isOrdered) {
+                                 RetryPolicy retryPolicy, boolean isOrdered, boolean holdsOthersBack) {
     }
 
     /**
@@ -85,10 +86,9 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
      *
      * @param open their open messages, lowest offset first
      * @param settled the offsets of the messages that a shared cursor has handed out and that are not open any more
-     * @param limited the partitions whose open messages hold others back: by {@code maxLeased}, or because the queue is ordered again
      */
-    public record Found(Map<MessageKey, List<Open>> open, Map<MessageKey, Set<Long>> settled, Set<Long> limited) {
-        static final Found NOTHING = new Found(Map.of(), Map.of(), Set.of());
+    public record Found(Map<MessageKey, List<Open>> open, Map<MessageKey, Set<Long>> settled) {
+        static final Found NOTHING = new Found(Map.of(), Map.of());
     }
 
     /** Whether the cursors of all these acks exist and are locked. */
@@ -148,8 +148,15 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
         return new AckState(now, cursors, partitions, left, open);
     }
 
-    AckState with(Found messages) {
-        return new AckState(now, cursors, partitions, found, messages);
+    AckState with(Map<MessageKey, List<Open>> locked) {
+        return new AckState(now, cursors, partitions, found, new Found(locked, open.settled()));
+    }
+
+    /** The same state, which also knows these messages. */
+    AckState with(Map<MessageKey, List<FoundMessage>> messages, Map<MessageKey, Set<Long>> settled) {
+        Map<MessageKey, List<FoundMessage>> all = new HashMap<>(messages);
+        all.putAll(found);
+        return new AckState(now, cursors, partitions, all, new Found(open.open(), settled));
     }
 
     /** The messages that the ack names, lowest offset first. */

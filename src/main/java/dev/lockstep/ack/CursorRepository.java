@@ -44,6 +44,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Loads what acks are decided on, and writes what acks and positions make of cursors. */
 @ApplicationScoped
@@ -53,11 +54,11 @@ public class CursorRepository extends PipelineRepository {
 
     private static final String PARTITIONS = """
         select p.id, q.id as queue_id, q.tenant, q.name as queue, p.log_start, p.next_offset, q.retry_limit, q.dead_letter_queue,
-            q.retry_backoff, q.ordered or p.name <> 'Default' as is_ordered
+            q.retry_backoff, q.ordered or p.name <> 'Default' as is_ordered, q.max_leased > 0 or q.ordered as holds_others_back
         from unnest(?) as a (id)
         cross join lateral %s p
         cross join lateral (
-            select id, tenant, name, retry_limit, dead_letter_queue, retry_backoff, ordered
+            select id, tenant, name, retry_limit, dead_letter_queue, retry_backoff, ordered, max_leased
             from lockstep.queue where id = p.queue_id offset 0) q"""
         .formatted(Newest.narrow("lockstep.partition", "id", "a.id", "id", "name", "queue_id", "log_start", "next_offset"));
 
@@ -105,47 +106,68 @@ public class CursorRepository extends PipelineRepository {
      */
     public Supplier<AckState> lockAndLoad(Pipeline pipeline, List<Ack> acks) {
         LongLockRepository.failIfHeld(pipeline, acks, LongLockRepository.PATIENCE);
-        return load(pipeline, acks, CursorLockRepository.lock(pipeline, keys(acks)));
+        return load(pipeline, acks, List.of(CursorLockRepository.lock(pipeline, keys(acks))));
     }
 
-    /** The same for a batch: it skips cursors that are missing or locked by another transaction, and so waits for nothing. */
+    /**
+     * The same for a batch: it skips cursors that are missing or locked by another transaction. For a shared cursor it waits a moment,
+     * because pops have that most of the time.
+     */
     public Supplier<AckState> lockFreeAndLoad(Pipeline pipeline, List<Ack> acks) {
-        if (acks.stream().anyMatch(ack -> LeaseId.isOfOpenMessages(ack.leaseId()))) {
+        List<Ack> ofOpen = ofOpenMessages(acks);
+        if (!ofOpen.isEmpty()) {
             // an open message that is skipped could not be told from one that is gone
             pipeline.waitAMoment();
             LongLockRepository.failIfHeld(pipeline, acks, Duration.ofMillis(1));
         }
-        return load(pipeline, acks, CursorLockRepository.lockFree(pipeline, keys(acks)));
+        List<CursorKey> shared = keys(ofOpen);
+        return load(pipeline, acks, List.of(CursorLockRepository.lock(pipeline, shared),
+            CursorLockRepository.lockFree(pipeline, keys(acks).stream().filter(key -> !shared.contains(key)).toList())));
     }
 
     /** The same for a step that also sets positions: one statement locks all cursors, so that the order holds. */
     public Supplier<AckState> lockAndLoad(Pipeline pipeline, UUID tenant, List<Ack> acks, List<NamedCursor> positions) {
         LongLockRepository.failIfHeld(pipeline, acks, LongLockRepository.PATIENCE);
-        return load(pipeline, acks, CursorLockRepository.lock(pipeline, keys(acks), tenant, positions));
+        return load(pipeline, acks, List.of(CursorLockRepository.lock(pipeline, keys(acks), tenant, positions)));
     }
 
     private static List<CursorKey> keys(List<Ack> acks) {
         return acks.stream().filter(AckState::needsCursor).map(CursorKey::of).distinct().toList();
     }
 
-    private Supplier<AckState> load(Pipeline pipeline, List<Ack> acks, Rows<CursorRow> locked) {
-        List<Ack> ofOpen = acks.stream().filter(ack -> LeaseId.isOfOpenMessages(ack.leaseId())).toList();
-        Supplier<AckState.Found> open = OpenMessageRepository.lock(pipeline, ofOpen);
+    private static List<Ack> ofOpenMessages(List<Ack> acks) {
+        return acks.stream().filter(ack -> LeaseId.isOfOpenMessages(ack.leaseId())).toList();
+    }
+
+    private Supplier<AckState> load(Pipeline pipeline, List<Ack> acks, List<Rows<CursorRow>> locked) {
+        List<Ack> ofOpen = ofOpenMessages(acks);
+        Map<MessageKey, List<AckState.Open>> open = OpenMessageRepository.lock(pipeline, ofOpen);
         Rows<Instant> now = pipeline.query(NOW, row -> Columns.instant(row, "now"));
         if (acks.isEmpty()) {
             return () -> state(now, locked, Rows.none(), List.of());
         }
         Rows<AckedPartition> partitions = pipeline.query(PARTITIONS, CursorRepository::partition,
             SqlArray.bigints(acks.stream().map(Ack::partitionId).distinct().toList()));
-        // whether any ack of the message says that it failed
-        Map<MessageKey, Boolean> mayFail = new LinkedHashMap<>();
-        acks.forEach(ack -> mayFail.merge(MessageKey.of(ack), ack.status() != Ack.Status.COMPLETED, Boolean::logicalOr));
-        Supplier<List<FoundRow>> found = find(pipeline, mayFail);
+        Supplier<List<FoundRow>> found = find(pipeline, acks.stream().filter(AckState::needsCursor).toList());
         return () -> {
             AckState state = withoutConflated(withinFilters(state(now, locked, partitions, found.get()), acks), acks);
             List<Ack> all = acks.stream().filter(state::isOfOpenMessage).toList();
-            return state.with(all.size() == ofOpen.size() ? open.get() : lockOpen(all));
+            return withSettled(state.with(all.size() == ofOpen.size() ? open : lockOpen(all)), all);
         };
+    }
+
+    /** An ack that finds no open message may repeat an earlier one. That is rare, so only then more is read. */
+    private AckState withSettled(AckState state, List<Ack> ofOpen) {
+        Map<MessageKey, Long> named = ofOpen.stream().collect(Collectors.groupingBy(MessageKey::of, Collectors.counting()));
+        List<Ack> doubtful = ofOpen.stream().filter(ack -> named.get(MessageKey.of(ack)) > 1 || !OpenAcks.hasLiveLease(ack, state)).toList();
+        if (doubtful.isEmpty()) {
+            return state;
+        }
+        Pipeline pipeline = new Pipeline();
+        Map<MessageKey, Set<Long>> settled = OpenMessageRepository.settled(pipeline, doubtful);
+        Supplier<List<FoundRow>> found = find(pipeline, doubtful.stream().filter(ack -> !AckState.needsCursor(ack)).toList());
+        run(pipeline);
+        return state.with(byMessage(found.get()), settled);
     }
 
     /** An ack of a message that its group never gets would settle all before it. A lease knows its matches; behind it, the filter tells. */
@@ -170,7 +192,13 @@ public class CursorRepository extends PipelineRepository {
         return state;
     }
 
-    private Supplier<List<FoundRow>> find(Pipeline pipeline, Map<MessageKey, Boolean> mayFail) {
+    private Supplier<List<FoundRow>> find(Pipeline pipeline, List<Ack> acks) {
+        if (acks.isEmpty()) {
+            return List::of;
+        }
+        // whether any ack of the message says that it failed
+        Map<MessageKey, Boolean> mayFail = new LinkedHashMap<>();
+        acks.forEach(ack -> mayFail.merge(MessageKey.of(ack), ack.status() != Ack.Status.COMPLETED, Boolean::logicalOr));
         Set<MessageKey> messages = mayFail.keySet();
         SqlArray partitions = SqlArray.bigints(messages, message -> message.cursor().partitionId());
         SqlArray groups = SqlArray.texts(messages, message -> message.cursor().group());
@@ -188,25 +216,29 @@ public class CursorRepository extends PipelineRepository {
     }
 
     /** For acks whose lease does not tell that the cursor is shared: they have none, or got it before. */
-    private AckState.Found lockOpen(List<Ack> acks) {
-        return runAlone(pipeline -> OpenMessageRepository.lock(pipeline, acks)).get();
+    private Map<MessageKey, List<AckState.Open>> lockOpen(List<Ack> acks) {
+        return runAlone(pipeline -> OpenMessageRepository.lock(pipeline, acks));
     }
 
-    private static AckState state(Rows<Instant> now, Rows<CursorRow> locked, Rows<AckedPartition> partitions, List<FoundRow> found) {
+    private static AckState state(Rows<Instant> now, List<Rows<CursorRow>> locked, Rows<AckedPartition> partitions, List<FoundRow> found) {
         Map<CursorKey, CursorState> cursors = new HashMap<>();
-        locked.list().forEach(row -> cursors.put(row.key(), row.state()));
+        locked.forEach(some -> some.list().forEach(row -> cursors.put(row.key(), row.state())));
         Map<Long, AckedPartition> partitionsById = new HashMap<>();
         partitions.list().forEach(partition -> partitionsById.put(partition.id(), partition));
+        return new AckState(now.first().orElseThrow(), cursors, partitionsById, byMessage(found));
+    }
+
+    private static Map<MessageKey, List<FoundMessage>> byMessage(List<FoundRow> found) {
         Map<MessageKey, List<FoundMessage>> messages = new HashMap<>();
         found.forEach(row -> messages.computeIfAbsent(row.key(), key -> new ArrayList<>()).add(row.message()));
-        return new AckState(now.first().orElseThrow(), cursors, partitionsById, messages);
+        return messages;
     }
 
     private static AckedPartition partition(ResultSet row) throws SQLException {
         return new AckedPartition(row.getLong("id"), row.getLong("queue_id"), Columns.uuid(row, "tenant"), row.getString("queue"),
             row.getLong("log_start"), row.getLong("next_offset"),
             new RetryPolicy(row.getLong("retry_limit"), row.getBoolean("dead_letter_queue"), RetryBackoff.ofColumn(row.getString("retry_backoff"))),
-            row.getBoolean("is_ordered"));
+            row.getBoolean("is_ordered"), row.getBoolean("holds_others_back"));
     }
 
     private String decrypted(ResultSet row) throws SQLException {
@@ -228,7 +260,8 @@ public class CursorRepository extends PipelineRepository {
         DeadMarkRepository.deleteAfter(pipeline, changes.stream().flatMap(CursorChanges::rewound).toList());
         OpenMessageWriteRepository.close(pipeline, acks.stream().flatMap(decision -> decision.open().closed().stream())
             .map(open -> new OpenMessageWriteRepository.Closed(open.cursor(), open.offset(), open.lease())).toList());
-        acks.forEach(decision -> OpenMessageWriteRepository.giveBack(pipeline, decision.open().givenBack(), decision.detail()));
+        OpenMessageWriteRepository.giveBack(pipeline, acks.stream()
+            .flatMap(decision -> decision.open().givenBack().stream().map(back -> back.withDetail(decision.detail()))).toList());
         changes.forEach(one -> one.unshared().forEach(cursor -> OpenMessageWriteRepository.unshare(pipeline, cursor)));
         CursorWriteRepository.delete(pipeline, changes.stream().flatMap(one -> one.removed().stream()).toList());
         TreeMap<CursorKey, CursorState> changed = new TreeMap<>();

@@ -1,5 +1,6 @@
 package dev.lockstep.ack;
 
+import dev.lockstep.ack.AckOutcomes.DeadLettered;
 import dev.lockstep.ack.AckOutcomes.Retried;
 import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.internal.WireText;
@@ -9,7 +10,10 @@ import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -54,10 +58,12 @@ public class FailureRepository extends PipelineRepository {
     /** Adds the statements that write the failures of acks, if there are any. Their cursors are locked. */
     static void write(Pipeline pipeline, Collection<AckDecision> acks) {
         Map<CursorKey, Detailed<Retried>> failed = new TreeMap<>();
+        Map<String, List<DeadLettered>> deadByDetail = new LinkedHashMap<>();
         for (AckDecision decision : acks) {
-            DeadLetterWriteRepository.add(pipeline, decision.deadLetters(), decision.detail(), false);
+            deadByDetail.computeIfAbsent(decision.detail(), any -> new ArrayList<>()).addAll(decision.deadLetters());
             decision.retried().forEach(message -> failed.put(message.cursor(), new Detailed<>(message, decision.detail())));
         }
+        deadByDetail.forEach((detail, dead) -> DeadLetterWriteRepository.add(pipeline, dead, detail, false));
         DeadMarkRepository.add(pipeline, acks.stream().flatMap(AckDecision::givenUp).toList());
         if (!failed.isEmpty()) {
             Collection<Detailed<Retried>> rows = failed.values();

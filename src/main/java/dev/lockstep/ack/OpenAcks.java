@@ -8,6 +8,7 @@ import dev.lockstep.ack.AckState.MessageKey;
 import dev.lockstep.ack.AckState.Open;
 import dev.lockstep.ack.AckState.RetryPolicy;
 import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.cursor.LeaseId;
 import dev.lockstep.cursor.OpenMessageWriteRepository.GivenBack;
 import dev.lockstep.message.DeadMark;
 import dev.lockstep.step.Ack;
@@ -44,9 +45,20 @@ public final class OpenAcks {
         this.dropped = dropped;
     }
 
-    /** What no other call of the same batch may change. */
+    /** What no other call of the same batch may change. An ack of an open message changes no cursor, even if it locks one. */
     public static Stream<Object> conflicts(Ack ack) {
+        return LeaseId.isOfOpenMessages(ack.leaseId()) ? Stream.of(MessageKey.of(ack)) : locks(ack);
+    }
+
+    /** What it locks. */
+    public static Stream<Object> locks(Ack ack) {
         return AckState.needsCursor(ack) ? Stream.of(CursorKey.of(ack), MessageKey.of(ack)) : Stream.of(MessageKey.of(ack));
+    }
+
+    /** Whether the ack finds its open message if no other ack names that. It then needs to know nothing of settled messages. */
+    static boolean hasLiveLease(Ack ack, AckState state) {
+        return state.open(ack).stream().anyMatch(open -> String.valueOf(open.lease()).equals(ack.leaseId())
+            && open.dueAt().isAfter(state.now()));
     }
 
     List<Open> closed() {
@@ -60,7 +72,7 @@ public final class OpenAcks {
     /** The cursors whose consumers may get more now. */
     Stream<CursorKey> released() {
         return Stream.concat(givenBack.stream().map(GivenBack::cursor),
-            closed.stream().map(Open::cursor).filter(cursor -> state.open().limited().contains(cursor.partitionId())));
+            closed.stream().map(Open::cursor).filter(cursor -> state.partitions().get(cursor.partitionId()).holdsOthersBack()));
     }
 
     /**
@@ -108,7 +120,7 @@ public final class OpenAcks {
         decided.add(open);
         if (status == Ack.Status.RETRY || (status == Ack.Status.FAILED && open.failures() < policy.retryLimit())) {
             givenBack.add(new GivenBack(open.cursor(), open.offset(), status == Ack.Status.FAILED,
-                state.delay(ack, open.offset(), open.failures()), ack.error()));
+                state.delay(ack, open.offset(), open.failures()), ack.error(), null));
             return;
         }
         closed.add(open);

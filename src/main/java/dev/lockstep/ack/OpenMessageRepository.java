@@ -8,7 +8,6 @@ import dev.lockstep.cursor.LeaseId;
 import dev.lockstep.cursor.OpenMessageWriteRepository;
 import dev.lockstep.group.SharedCursors;
 import dev.lockstep.platform.database.Columns;
-import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.database.TransactionIds;
@@ -23,7 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
 /** Locks and reads the open messages that acks name. They are locked after their cursor, in the order of their keys. */
@@ -46,39 +45,44 @@ public final class OpenMessageRepository {
             from lockstep.open_message o where %s and (a.token is null or o.lease_id = a.token) for update) o"""
         .formatted(ACKED, OpenMessageWriteRepository.SAME);
 
-    private static final String FACTS = """
-        select a.partition_id, a.consumer_group, a.transaction_id, a.message_offset, c.scanned is not null and %s as is_settled,
-            (select (select q.max_leased > 0 or q.ordered from lockstep.queue q where q.id = p.queue_id) from %s p) as is_limited
-        from %s cross join lateral %s c""".formatted(SharedCursors.hasSettled("c", "a"),
-            Newest.of("lockstep.partition", "id", "a.partition_id"), ACKED, Cursors.NEWEST);
+    private static final String SETTLED = """
+        select a.partition_id, a.consumer_group, a.transaction_id, a.message_offset
+        from %s cross join lateral %s c
+        where c.scanned is not null and %s""".formatted(ACKED, Cursors.NEWEST, SharedCursors.hasSettled("c", "a"));
 
     private OpenMessageRepository() {
     }
 
-    /** Adds the statements that lock and read the open messages of acks. The result is there once the pipeline has run. */
-    static Supplier<AckState.Found> lock(Pipeline pipeline, List<Ack> acks) {
-        if (acks.isEmpty()) {
-            return () -> AckState.Found.NOTHING;
+    /** Adds the statement that locks and reads the open messages of acks. The result is filled once the pipeline has run. */
+    static Map<MessageKey, List<Open>> lock(Pipeline pipeline, List<Ack> acks) {
+        Map<MessageKey, List<Open>> open = new HashMap<>();
+        if (!acks.isEmpty()) {
+            pipeline.query(LOCK, row -> {
+                MessageKey key = key(row);
+                return open.computeIfAbsent(key, any -> new ArrayList<>()).add(new Open(key.cursor(), row.getLong("message_offset"),
+                    Columns.uuid(row, "lease_id"), Columns.instant(row, "due_at"), row.getLong("failures"),
+                    row.getBoolean("was_delivered")));
+            }, acked(acks));
         }
+        return open;
+    }
+
+    /** The same for the offsets of their messages that are settled. */
+    static Map<MessageKey, Set<Long>> settled(Pipeline pipeline, List<Ack> acks) {
+        Map<MessageKey, Set<Long>> settled = new HashMap<>();
+        pipeline.query(SETTLED, row -> settled.computeIfAbsent(key(row), any -> new HashSet<>()).add(row.getLong("message_offset")),
+            acked(acks));
+        return settled;
+    }
+
+    private static Object[] acked(List<Ack> acks) {
         // each row finds all messages with its transactionId
         Set<List<Object>> seen = new HashSet<>();
         List<Ack> rows = acks.stream().filter(ack -> seen.add(List.of(MessageKey.of(ack), Objects.toString(ack.leaseId(), "")))).toList();
-        Object[] acked = {SqlArray.bigints(rows, Ack::partitionId), SqlArray.texts(rows, Ack::consumerGroup),
-            SqlArray.texts(rows, Ack::transactionId),
-            SqlArray.uuids(rows, ack -> Optional.ofNullable(ack.leaseId()).flatMap(LeaseId::parse).map(LeaseId::token).orElse(null))};
-        Map<MessageKey, List<Open>> open = new HashMap<>();
-        Map<MessageKey, Set<Long>> settled = new HashMap<>();
-        Set<Long> limited = new HashSet<>();
-        pipeline.query(LOCK, row -> open.computeIfAbsent(key(row), any -> new ArrayList<>()).add(new Open(key(row).cursor(),
-            row.getLong("message_offset"), Columns.uuid(row, "lease_id"), Columns.instant(row, "due_at"), row.getLong("failures"),
-            row.getBoolean("was_delivered"))), acked);
-        pipeline.query(FACTS, row -> {
-            if (row.getBoolean("is_settled")) {
-                settled.computeIfAbsent(key(row), any -> new HashSet<>()).add(row.getLong("message_offset"));
-            }
-            return row.getBoolean("is_limited") && limited.add(row.getLong("partition_id"));
-        }, acked);
-        return () -> new AckState.Found(open, settled, limited);
+        Map<String, Optional<UUID>> tokens = new HashMap<>();
+        return new Object[] {SqlArray.bigints(rows, Ack::partitionId), SqlArray.texts(rows, Ack::consumerGroup),
+            SqlArray.texts(rows, Ack::transactionId), SqlArray.uuids(rows, ack -> Optional.ofNullable(ack.leaseId())
+                .flatMap(lease -> tokens.computeIfAbsent(lease, any -> LeaseId.parse(lease).map(LeaseId::token))).orElse(null))};
     }
 
     private static MessageKey key(ResultSet row) throws SQLException {

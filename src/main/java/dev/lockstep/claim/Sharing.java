@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param hasDue whether that time has come
  * @param isInOrder whether the queue is ordered again, so that the cursor is shared only until it has no more open messages
  * @param mayBeRemoved whether retention removes messages that are not settled
+ * @param unscanned how many messages the cursor has not looked at for their priority
  * @param askedAt the time before the database was asked, by {@code Uptime.now}
  */
 @NullMarked
-public record Sharing(boolean hasBegun, @Nullable Instant nextDue, boolean hasDue, boolean isInOrder, boolean mayBeRemoved, long askedAt) {
+public record Sharing(boolean hasBegun, @Nullable Instant nextDue, boolean hasDue, boolean isInOrder, boolean mayBeRemoved,
+                      long unscanned, long askedAt) {
 }

@@ -52,6 +52,8 @@ public class Cursor {
     private Long scanned;
     private Long ahead;
     private Instant nextDue;
+    /** How many jobs a shared cursor has handed out since the last retry; see {@code Turns}. */
+    private Short sinceRetry;
     /** How often the row was updated; a trigger counts. */
     private long changes;
     /** Last column of the index, so that a search meets the newest versions of the row first. */

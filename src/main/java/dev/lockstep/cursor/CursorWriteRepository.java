@@ -162,7 +162,7 @@ public final class CursorWriteRepository {
     private static final String HAND_OUT = """
         update lockstep.cursor c
         set committed = ?, scanned = ?, ahead = ?, next_due = least(c.next_due, ?::timestamptz), total_consumed = c.total_consumed + ?,
-            lease_acquired_at = statement_timestamp(), last_consumed_at = statement_timestamp()
+            since_retry = ?::int, lease_acquired_at = statement_timestamp(), last_consumed_at = statement_timestamp()
         from %s %s
         returning c.next_due""".formatted(ONE, NEWEST);
 
@@ -308,7 +308,7 @@ public final class CursorWriteRepository {
     /** Moves a shared cursor, and returns when an open message may be due next. */
     public static Rows<Optional<Instant>> handOut(Pipeline pipeline, CursorKey cursor, HandedOut to) {
         return pipeline.query(HAND_OUT, NEXT_DUE, to.committed(), to.scanned(), to.ahead(), to.firstDue(), to.messages(),
-            cursor.partitionId(), cursor.group());
+            to.sinceRetry(), cursor.partitionId(), cursor.group());
     }
 
     /** Tells a shared cursor that an open message will be due so soon. Comes before that change, so that it has the earlier clock. */

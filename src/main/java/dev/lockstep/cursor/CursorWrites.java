@@ -64,7 +64,7 @@ public final class CursorWrites {
      * @param firstDue of the messages that have become open
      * @param messages how many have left the log for the group
      */
-    public record HandedOut(long committed, long scanned, long ahead, @Nullable Instant firstDue, long messages) {
+    public record HandedOut(long committed, long scanned, long ahead, @Nullable Instant firstDue, long messages, int sinceRetry) {
     }
 
     /** How long a partition waits, and the message whose ack has asked for that. */

@@ -31,6 +31,7 @@ public class OpenMessage {
     @Nullable String error;
     @Nullable String detail;
     @Nullable Instant failedAt;
+    @Nullable Boolean afterDelay;
 
     /** The primary key. */
     public record Key(long partitionId, String consumerGroup, long messageOffset) {

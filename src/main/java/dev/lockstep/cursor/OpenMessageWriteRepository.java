@@ -15,7 +15,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,8 @@ public final class OpenMessageWriteRepository {
     private static final String JOINED = Planner.lookUp("o.partition_id", "a.partition_id")
         + " and o.consumer_group = a.consumer_group and o.message_offset = a.message_offset";
     private static final long CENTURY_MILLIS = LeaseId.MAX_SECONDS * 1000;
+    /** So many expired leases a pop ends at least, whatever their priority. */
+    private static final long EXPIRED_AT_ONCE = 1000;
 
     private static final String OPEN = """
         insert into lockstep.open_message (partition_id, consumer_group, message_offset, priority, lease_id, due_at, attempts, failures,
@@ -76,18 +80,20 @@ public final class OpenMessageWriteRepository {
 
     private static final String GIVE_BACK = """
         update lockstep.open_message o
-        set lease_id = null, due_at = a.due_at,
+        set lease_id = null, due_at = a.due_at, after_delay = a.millis > 0,
             failures = o.failures + a.failed::int, error = coalesce(left(a.error, 10000), o.error),
-            detail = case when a.error is null then o.detail else ? end,
+            detail = case when a.error is null then o.detail else a.detail end,
             failed_at = case when a.failed or a.error is not null then a.now else o.failed_at end
         from (select *, statement_timestamp() as now, statement_timestamp() + millis::float8 * interval '1 millisecond' as due_at
-              from unnest(?, ?, ?, ?, ?, ?) as i (partition_id, consumer_group, message_offset, failed, millis, error) offset 0) a
+              from unnest(?, ?, ?, ?, ?, ?, ?) as i (partition_id, consumer_group, message_offset, failed, millis, error, detail)
+              offset 0) a
         where %s""".formatted(JOINED);
 
     /** Unless a seek has moved the group since. */
     private static final String REOPEN = """
-        insert into lockstep.open_message (partition_id, consumer_group, message_offset, priority, due_at, attempts, failures, alone)
-        select a.partition_id, a.consumer_group, m.message_offset, coalesce(m.priority, %d), (select clock_timestamp()), 0, 0, false
+        insert into lockstep.open_message (partition_id, consumer_group, message_offset, priority, due_at, attempts, failures, alone,
+            after_delay)
+        select a.partition_id, a.consumer_group, m.message_offset, coalesce(m.priority, %d), (select clock_timestamp()), 0, 0, false, false
         from (select ?::bigint as partition_id, ?::text as consumer_group) a
         cross join lateral %s c
         join lockstep.message m on m.partition_id = a.partition_id and m.message_offset = any (?)
@@ -117,24 +123,51 @@ public final class OpenMessageWriteRepository {
         .formatted(SAME, Newest.of("lockstep.partition", "id", "k.partition_id"), JOINED);
 
     private static final String END_LEASES = """
-        update lockstep.open_message set lease_id = null, due_at = statement_timestamp()
+        update lockstep.open_message set lease_id = null, due_at = statement_timestamp(), after_delay = false
         where partition_id = ? and consumer_group = ? and (due_at > statement_timestamp()) is true and (lease_id is not null) = ?
           and attempts > 0 and message_offset between ? and ?""";
 
-    /** Skips messages that are being settled. */
+    private static final String HASTEN_RETRIES = """
+        update lockstep.open_message set after_delay = false
+        where partition_id = ? and consumer_group = ? and (after_delay and lease_id is null) is true and message_offset between ? and ?""";
+
+    private static final String END = """
+        update lockstep.open_message o set lease_id = null, after_delay = false, expiries = coalesce(o.expiries, 0) + o.alone::int
+        from expired a where\s""" + JOINED;
+
+    /** The oldest of all, and of each priority but the usual one. Skips messages that are being settled. */
     private static final String END_EXPIRED = """
-        with expired as materialized (
-            select o.* from (select ?::bigint as partition_id, ?::text as consumer_group) a
-            cross join lateral %s c
+        with wanted as materialized (
+            select a.*, c.next_due from %1$s cross join lateral %2$s c),
+        oldest as materialized (
+            select o.* from wanted a
             cross join lateral (select o.partition_id, o.consumer_group, o.message_offset from lockstep.open_message o
-                                where %s and o.due_at between c.next_due and statement_timestamp() for update skip locked) o)
-        update lockstep.open_message o set lease_id = null, expiries = coalesce(o.expiries, 0) + o.alone::int from expired a where %s"""
-        .formatted(Cursors.narrow("next_due"), SharedCursors.inLane("a", SharedCursors.LEASED), JOINED);
+                                where %3$s and o.due_at between a.next_due and statement_timestamp()
+                                order by o.due_at limit ? for update skip locked) o),
+        ranked as materialized (
+            select o.* from wanted a cross join generate_series(0, 9) lane
+            cross join lateral (select o.partition_id, o.consumer_group, o.message_offset from lockstep.open_message o
+                                where %4$s and o.priority + 0 = lane and o.lease_id is not null and o.priority <> %5$d
+                                order by o.due_at at time zone 'UTC' limit ? for update skip locked) o
+            where (select count(*) from oldest) = ?),
+        expired as materialized (select * from oldest union select * from ranked),
+        ended as (%6$s)
+        select count(*) as leases from oldest"""
+        .formatted(ONE, Cursors.narrow("next_due"), SharedCursors.inLane("a", SharedCursors.LEASED),
+            SharedCursors.dueInPartialIndex("a", "a.next_due", "statement_timestamp()"), Push.DEFAULT_PRIORITY, END);
+
+    private static final String END_CHOSEN_EXPIRED = """
+        with expired as materialized (
+            select a.* from (select ?::bigint as partition_id, ?::text as consumer_group, unnest(?::bigint[]) as message_offset) a
+            cross join lateral (select from lockstep.open_message o
+                                where %s and (o.lease_id is not null and o.due_at <= statement_timestamp()) is true
+                                for update skip locked) o)
+        %s""".formatted(SAME, END);
 
     /** No open message is due before {@code next_due}, so without a delay these come first again. */
     private static final String RELEASE = """
         update lockstep.open_message o
-        set lease_id = null, attempts = o.attempts - 1, due_at = coalesce(w.due_at, c.next_due)
+        set lease_id = null, attempts = o.attempts - 1, after_delay = false, due_at = coalesce(w.due_at, c.next_due)
         from (select statement_timestamp() + nullif(?::bigint, 0) * interval '1 millisecond' as due_at offset 0) w
         cross join %s cross join lateral %s c
         where o.partition_id = a.partition_id and o.consumer_group = a.consumer_group and o.message_offset = any (?) and o.lease_id = ?"""
@@ -168,8 +201,16 @@ public final class OpenMessageWriteRepository {
     public record Closed(CursorKey cursor, long offset, @Nullable UUID token) {
     }
 
-    /** A message that is delivered again. */
-    public record GivenBack(CursorKey cursor, long offset, boolean failed, Duration delay, @Nullable String error) {
+    /**
+     * A message that is delivered again.
+     *
+     * @param detail what is known beyond the error
+     */
+    public record GivenBack(CursorKey cursor, long offset, boolean failed, Duration delay, @Nullable String error,
+                            @Nullable String detail) {
+        public GivenBack withDetail(@Nullable String text) {
+            return new GivenBack(cursor, offset, failed, delay, error, text);
+        }
     }
 
     private OpenMessageWriteRepository() {
@@ -210,17 +251,17 @@ public final class OpenMessageWriteRepository {
     }
 
     /** Adds the statements that end the leases of messages which are delivered again. Their cursors are locked. */
-    public static void giveBack(Pipeline pipeline, List<GivenBack> all, @Nullable String detail) {
+    public static void giveBack(Pipeline pipeline, List<GivenBack> all) {
         if (all.isEmpty()) {
             return;
         }
         Map<CursorKey, Long> earliest = new HashMap<>();
         all.forEach(back -> earliest.merge(back.cursor(), back.delay().toMillis(), Math::min));
         earliest.forEach((cursor, millis) -> CursorWriteRepository.lowerNextDue(pipeline, cursor, millis));
-        pipeline.update(GIVE_BACK, detail, SqlArray.bigints(all, back -> back.cursor().partitionId()),
+        pipeline.update(GIVE_BACK, SqlArray.bigints(all, back -> back.cursor().partitionId()),
             SqlArray.texts(all, back -> back.cursor().group()), SqlArray.bigints(all, GivenBack::offset),
             SqlArray.booleans(all, GivenBack::failed), SqlArray.bigints(all, back -> back.delay().toMillis()),
-            SqlArray.texts(all, GivenBack::error));
+            SqlArray.texts(all, GivenBack::error), SqlArray.texts(all, GivenBack::detail));
     }
 
     /** Adds the statement that settles messages, and forgets their attempts. It counts those that still have their lease, or still none. */
@@ -248,13 +289,31 @@ public final class OpenMessageWriteRepository {
      */
     public static Rows<Void> makeDue(Pipeline pipeline, CursorKey cursor, boolean leased, @Nullable Long offset) {
         CursorWriteRepository.lowerNextDue(pipeline, cursor, 0);
-        return pipeline.update(END_LEASES, cursor.partitionId(), cursor.group(), leased,
-            offset == null ? 0L : offset, offset == null ? Long.MAX_VALUE : offset);
+        long first = offset == null ? 0L : offset;
+        long last = offset == null ? Long.MAX_VALUE : offset;
+        Rows<Void> ended = pipeline.update(END_LEASES, cursor.partitionId(), cursor.group(), leased, first, last);
+        if (!leased) {
+            pipeline.update(HASTEN_RETRIES, cursor.partitionId(), cursor.group(), first, last);
+        }
+        return ended;
     }
 
-    /** Adds the statement that ends and counts the expired leases of a locked cursor. Their messages wait by their priority again. */
-    public static void endExpiredLeases(Pipeline pipeline, CursorKey cursor) {
-        pipeline.update(END_EXPIRED, cursor.partitionId(), cursor.group());
+    /**
+     * Adds the statement that ends and counts expired leases of a locked cursor. Their messages wait by their priority again.
+     *
+     * @param page how many to end at least of each priority but the usual one
+     * @return whether there may be more, once the statement has run
+     */
+    public static BooleanSupplier endExpiredLeases(Pipeline pipeline, CursorKey cursor, long page) {
+        long most = Math.max(page, EXPIRED_AT_ONCE);
+        Rows<Long> ended = pipeline.query(END_EXPIRED, row -> row.getLong("leases"), cursor.partitionId(), cursor.group(), most, page,
+            most);
+        return () -> ended.list().get(0) == most;
+    }
+
+    /** The same for these messages only. */
+    public static void endExpiredLeases(Pipeline pipeline, CursorKey cursor, List<Long> offsets) {
+        pipeline.update(END_CHOSEN_EXPIRED, cursor.partitionId(), cursor.group(), SqlArray.bigints(Set.copyOf(offsets)));
     }
 
     /** Adds the statements that end the lease of messages without counting their attempt. The cursor is locked. */

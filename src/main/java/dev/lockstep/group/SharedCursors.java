@@ -21,6 +21,14 @@ public final class SharedCursors {
                 and case when o.lease_id is null then o.priority else 10 end = %2$s""".formatted(cursor, lane);
     }
 
+    /** The condition on open messages {@code o} of a cursor by which {@code open_message_returned} and its sibling find a span of time. */
+    public static String dueInPartialIndex(String cursor, String from, String until) {
+        return """
+            -o.partition_id = -%1$s.partition_id and '' || o.consumer_group = %1$s.consumer_group collate "C"
+                and (o.due_at at time zone 'UTC') between (%2$s at time zone 'UTC') and (%3$s at time zone 'UTC')"""
+            .formatted(cursor, from, until);
+    }
+
     /** Whether the group of a cursor, shared or not, has settled a message. */
     public static String hasSettled(String cursor, String message) {
         return """

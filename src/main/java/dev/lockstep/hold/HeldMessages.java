@@ -141,9 +141,9 @@ public class HeldMessages {
         reservations.reserve(message.taken());
     }
 
-    /** Holds a message again whose transaction has rolled back, at the same attempt. False if somebody else has had it since. */
+    /** Holds a message of an ordered partition again whose transaction has rolled back, at the same attempt. False if somebody else has had it since. */
     public boolean takeBack(HeldMessage message) {
-        return message.isShared() || reservations.takeBack(message.taken());
+        return reservations.takeBack(message.taken());
     }
 
     /**

@@ -114,7 +114,8 @@ public class JobRepository extends PipelineRepository {
 
     Job find(JobName name) {
         Map<Long, JobMessage> messages = new LinkedHashMap<>();
-        Job job = select(indexes.areComplete() ? FIND_BY_INDEX : FIND_WITHOUT_INDEX, row -> {
+        boolean isIndexed = indexes.has("message_replay") && indexes.has("dead_letter_replay");
+        Job job = select(isIndexed ? FIND_BY_INDEX : FIND_WITHOUT_INDEX, row -> {
             collect(row, messages);
             return place(row);
         }, name.tenant(), name.queue(), name.partition(), name.transactionId()).first().orElseGet(Job.Absent::new);

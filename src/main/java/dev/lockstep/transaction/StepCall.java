@@ -194,10 +194,11 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
         return conflicts;
     }
 
-    /** Beside its conflicts, the partitions that it pushes to, and what its pop shares with others. */
+    /** Beside its conflicts, the partitions that it pushes to, and the cursors that it shares with others. */
     @Override
     public List<Object> locks() {
         List<Object> locks = conflicts();
+        acks.stream().flatMap(OpenAcks::locks).forEach(locks::add);
         messages.forEach(message -> locks.add(message.target()));
         if (pop != null) {
             locks.addAll(pop.call().locks());
@@ -209,7 +210,7 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
         List<Object> overwritten = keysAndTimers();
         step.positions().forEach(position -> overwritten.add(new NamedCursor(position.queue(), position.partition(), position.consumerGroup())));
         List<Object> others = new ArrayList<>();
-        acks.stream().flatMap(OpenAcks::conflicts).forEach(others::add);
+        acks.stream().flatMap(OpenAcks::locks).forEach(others::add);
         if (pop != null) {
             others.add(List.of(pop.target(), pop.request().group()));
         }

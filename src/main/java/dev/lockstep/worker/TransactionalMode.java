@@ -177,10 +177,7 @@ public class TransactionalMode {
         }
         for (int tries = 1; ; tries++) {
             try {
-                transaction.begin(Duration.ZERO);
-                Optional<Kind> outcome = messages.takeBack(call.held()) ? Optional.of(settlements.settle(call, disposition))
-                    : Optional.empty();
-                transaction.commit();
+                Optional<Kind> outcome = settleUndone(call, disposition);
                 if (outcome.isEmpty()) {
                     return abandon(releases, call, disposition, "another worker has the message now");
                 }
@@ -194,6 +191,18 @@ public class TransactionalMode {
                 }
             }
         }
+    }
+
+    /** Empty if another worker has had the message since the rollback. Under a lease, failures share their commits. */
+    private Optional<Kind> settleUndone(HandlerCall call, Disposition disposition) {
+        if (call.held().isShared()) {
+            transaction.rollBack();
+            return Optional.of(settlements.settleAndCommit(call, disposition));
+        }
+        transaction.begin(Duration.ZERO);
+        Optional<Kind> outcome = messages.takeBack(call.held()) ? Optional.of(settlements.settle(call, disposition)) : Optional.empty();
+        transaction.commit();
+        return outcome;
     }
 
     /** Takes one of the pool's spare connections, because the handler's still locks the cursor. */

@@ -1,9 +1,8 @@
 package dev.lockstep.workqueue;
 
 import dev.lockstep.claim.Candidate;
-import dev.lockstep.workqueue.HandOutDecision.Item;
-import dev.lockstep.workqueue.HandOutDecision.Source;
 import dev.lockstep.workqueue.HandOutDecision.State;
+import dev.lockstep.workqueue.Item.Source;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -41,11 +40,10 @@ final class Choice {
         for (Item item : reached) {
             if (item.source() != Source.OPEN) {
                 committed = item.source() == Source.NEXT ? Math.max(committed, item.offset()) : committed;
-                items.add(new Item(Source.RANKED, item.offset(), item.priority(), item.dueAt(), item.isWanted(), item.isExpired(),
-                    item.bytes(), item.limitValue(), item.attempts(), item.failures(), item.expiries()));
+                items.add(item.ranked());
             }
         }
         return new State(read.now(), committed, read.scanned(), read.ahead() - (committed - read.committed()), hasAllNext,
-            read.page(), read.rule(), read.order(), items);
+            read.page(), read.rule(), read.order(), read.unseen(), read.sinceRetry(), items);
     }
 }

@@ -1,11 +1,11 @@
 package dev.lockstep.workqueue;
 
 import dev.lockstep.claim.Candidate;
-import dev.lockstep.claim.ClaimDecision;
 import dev.lockstep.claim.DeliveryRule;
 import dev.lockstep.claim.DeliveryRule.Verdict;
 import dev.lockstep.claim.GivenUp;
-import dev.lockstep.step.Push;
+import dev.lockstep.limit.Limits;
+import dev.lockstep.workqueue.Item.Source;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -25,27 +24,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what a shared cursor hands out. The cursor moves over the messages of the usual priority. Those with another one become open
- * messages as soon as they are seen, ahead of the cursor, and wait there like retries. A higher priority comes first, then what is open.
+ * messages as soon as they are seen, ahead of the cursor, and wait there like retries. {@link Turns} has the order.
  */
 @NullMarked
 final class HandOutDecision {
-    static final int USUAL_PRIORITY = Push.DEFAULT_PRIORITY;
-    private static final int HIGHEST_PRIORITY = 9;
-    /** Where a message was found. */
-    enum Source {
-        /** Among the open messages that are due. */
-        OPEN,
-        /** Beyond what was scanned, with a priority of its own. */
-        RANKED,
-        /** Next behind the cursor. */
-        NEXT
-    }
-
-    /** Whose turn it is. */
+    /** What decides the order. */
     enum Order {
         BY_PRIORITY,
-        /** More messages wait than were scanned, and one of them may have the highest priority. */
-        NOT_KNOWN_YET,
         /**
          * The queue is ordered again. Each ack still settles its message alone, so messages are handed out one at a time. The state has
          * only the first open message, also if it is leased or not due.
@@ -54,22 +39,18 @@ final class HandOutDecision {
     }
 
     /**
-     * A message that may be handed out.
+     * What the reading has left out. Nothing may overtake that.
      *
-     * @param isWanted false if it is not for the group, or retention has removed it
-     * @param expiries null as long as no lease of it has expired; otherwise how many did that had no other message
-     * @param limitValue what it counts for if limits go by a field
+     * @param priority the highest that a message beyond the scan may have; {@link #NONE} if the scan has reached the end
+     * @param windowEnd up to where the usual messages were looked for among open ones; {@link #NONE} if that limit has left none out
+     * @param hasExpiredLeases whether more leases may have expired than were ended. Of a priority of its own, a whole page was ended
      */
-    record Item(Source source, long offset, int priority, Instant dueAt, boolean isWanted, boolean isExpired,
-                long bytes, String limitValue, int attempts, int failures, @Nullable Integer expiries) {
-        Item unwanted() {
-            return new Item(source, offset, priority, dueAt, false, isExpired, bytes, limitValue, attempts, failures, expiries);
-        }
+    record Unseen(int priority, long windowEnd, boolean hasExpiredLeases) {
+        static final int NONE = -1;
 
-        /** The same while a consumer has it or is settling it, so that it is neither due nor given up. */
-        Item leasedAt(Instant now) {
-            Instant until = ClaimDecision.latest(dueAt, now.plus(ClaimDecision.BUSY));
-            return new Item(source, offset, priority, until, true, false, bytes, limitValue, attempts, failures, null);
+        /** Whether the next reading sees more, even if nothing is delivered. */
+        boolean shrinks() {
+            return priority != NONE || hasExpiredLeases;
         }
     }
 
@@ -79,10 +60,11 @@ final class HandOutDecision {
      * @param scanned up to where the items have all messages with a priority of their own
      * @param ahead how many messages behind the cursor had become open before
      * @param hasAllNext whether they also have all others up to there
-     * @param page the most open messages of each priority that they have
+     * @param page the most open messages of each priority and kind that they have
+     * @param sinceRetry see {@link Turns#sinceRetry}
      */
     record State(Instant now, long committed, long scanned, long ahead, boolean hasAllNext, long page, DeliveryRule rule, Order order,
-                 List<Item> items) {
+                 Unseen unseen, int sinceRetry, List<Item> items) {
         Verdict judge(Item item) {
             return rule.judge(new DeliveryRule.Facts(item.isWanted(), item.isExpired(), item.dueAt(), item.expiries()), now);
         }
@@ -94,26 +76,34 @@ final class HandOutDecision {
 
     private final State state;
     private final Deque<Item> next = new ArrayDeque<>();
-    private final PriorityQueue<Item> waiting = new PriorityQueue<>(
-        Comparator.comparingInt(Item::priority).reversed().thenComparing(Item::dueAt).thenComparingLong(Item::offset));
+    private final Turns turns;
     private final Set<Item> ranked = new LinkedHashSet<>();
     private final List<Item> dropped = new ArrayList<>();
     private final List<GivenUp> givenUp = new ArrayList<>();
     /** The highest priority of which more open messages may be due than were read. Nothing may overtake them. */
     private final int unread;
+    /** The same without retries, which fresh jobs of their priority may overtake. */
+    private final int unreadButRetries;
     private long committed;
     private long ahead;
     private long passed;
     private @Nullable List<Long> chosenOffsets;
     private boolean hasHandedOut;
+
     HandOutDecision(State state) {
         this.state = state;
         this.committed = state.committed();
         this.ahead = state.ahead();
+        this.turns = new Turns(state.sinceRetry());
+        this.unread = highestFullPage(state, item -> true);
+        this.unreadButRetries = highestFullPage(state, item -> item.kind() != Item.Kind.RETRY);
         state.items().stream().sorted(Comparator.comparingLong(Item::offset)).forEach(this::add);
-        this.unread = state.items().stream().filter(item -> item.source() == Source.OPEN)
+    }
+
+    private static int highestFullPage(State state, Predicate<Item> counts) {
+        return state.items().stream().filter(item -> item.source() == Source.OPEN).filter(counts)
             .collect(Collectors.groupingBy(Item::priority, Collectors.counting())).entrySet().stream()
-            .filter(lane -> lane.getValue() >= state.page()).mapToInt(Map.Entry::getKey).max().orElse(-1);
+            .filter(lane -> lane.getValue() >= state.page()).mapToInt(Map.Entry::getKey).max().orElse(Unseen.NONE);
     }
 
     private void add(Item item) {
@@ -132,7 +122,7 @@ final class HandOutDecision {
                 ranked.add(item);
             }
             if (state.judge(item) != Verdict.WAIT) {
-                waiting.add(item);
+                turns.add(item);
             }
         }
     }
@@ -148,10 +138,7 @@ final class HandOutDecision {
 
     /** Hands out nothing but the first of these messages that waits. */
     HandOutDecision choosing(List<Long> offsets) {
-        Optional<Item> chosen = waiting.stream().filter(item -> offsets.contains(item.offset()))
-            .min(Comparator.comparingInt(item -> offsets.indexOf(item.offset())));
-        waiting.clear();
-        chosen.ifPresent(waiting::add);
+        turns.choose(offsets);
         chosenOffsets = offsets;
         return this;
     }
@@ -165,21 +152,35 @@ final class HandOutDecision {
             committed = Math.max(committed, state.scanned());
             ahead = 0;
         }
+        if (next.isEmpty() && state.unseen().windowEnd() > committed) {
+            ahead -= state.unseen().windowEnd() - committed;
+            committed = state.unseen().windowEnd();
+        }
         Optional<Item> usual = Optional.ofNullable(next.peekFirst()).filter(item -> state.judge(item) != Verdict.WAIT);
-        boolean mayHaveUnread = next.isEmpty() && !state.hasAllNext();
-        Optional<Item> open = Optional.ofNullable(waiting.peek());
         List<Long> chosen = chosenOffsets;
         if (state.order() == Order.BY_OFFSET) {
-            return (isOpenFirst() ? open : usual).filter(item -> !hasHandedOut && (chosen == null || chosen.contains(item.offset())));
+            return (isOpenFirst() ? turns.mostUrgent() : usual)
+                .filter(item -> !hasHandedOut && (chosen == null || chosen.contains(item.offset())));
         }
-        if (chosen != null) {
-            return open;
+        return chosen != null ? turns.mostUrgent() : turns.first(usual).filter(this::overtakesNothingUnread);
+    }
+
+    private boolean overtakesNothingUnread(Item item) {
+        Limits limits = state.rule().limits();
+        if (state.unseen().hasExpiredLeases() && limits != null && limits.maxLeased() > 0) {
+            // the limit would have to read them all, because an expired lease counts while a transaction holds its message
+            return false;
         }
-        if (state.order() == Order.NOT_KNOWN_YET) {
-            return open.filter(item -> item.priority() == HIGHEST_PRIORITY);
+        if (state.unseen().hasExpiredLeases() && item.priority() <= Item.USUAL_PRIORITY) {
+            return item.priority() == Item.USUAL_PRIORITY && item.kind() == Item.Kind.RETURNED && isAmongTheHighest(item);
         }
-        return open.filter(item -> item.priority() >= USUAL_PRIORITY || (usual.isEmpty() && !mayHaveUnread)).or(() -> usual)
-            .filter(item -> item.priority() > unread || (item.priority() == unread && item.source() == Source.OPEN));
+        return isAmongTheHighest(item) && (item.source() == Source.OPEN || item.priority() > unreadButRetries);
+    }
+
+    private boolean isAmongTheHighest(Item item) {
+        boolean mayHaveUnreadUsual = next.isEmpty() && !state.hasAllNext();
+        return item.priority() >= Math.max(unread, state.unseen().priority())
+            && (item.priority() >= Item.USUAL_PRIORITY || !mayHaveUnreadUsual);
     }
 
     /** Whether no message behind the cursor has a lower offset than the first open one. */
@@ -224,8 +225,9 @@ final class HandOutDecision {
             if (item.source() == Source.NEXT) {
                 moveOver(next.removeFirst());
             } else {
-                ranked.remove(waiting.remove());
+                ranked.remove(item);
             }
+            turns.taken(item);
             taken.add(item);
             hasHandedOut = true;
         }
@@ -243,6 +245,10 @@ final class HandOutDecision {
 
     long ahead() {
         return Math.max(0, ahead);
+    }
+
+    int sinceRetry() {
+        return turns.sinceRetry();
     }
 
     /** How many messages have left the log for the group. */

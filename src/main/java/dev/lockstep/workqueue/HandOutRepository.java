@@ -10,8 +10,7 @@ import dev.lockstep.cursor.OpenMessageWriteRepository.Opened;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
-import dev.lockstep.workqueue.HandOutDecision.Item;
-import dev.lockstep.workqueue.HandOutDecision.Source;
+import dev.lockstep.workqueue.Item.Source;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,7 +53,7 @@ public class HandOutRepository extends PipelineRepository {
             shares.stream().flatMap(share -> share.items().stream()).anyMatch(item -> item.source() == Source.OPEN));
         Rows<Optional<Instant>> moved = CursorWriteRepository.handOut(pipeline, cursor, new HandedOut(decision.committed(),
             locked.state().scanned(), locked.hasGaps() ? countAhead(cursor, locked.state(), decision.committed()) : decision.ahead(),
-            opened.stream().map(Opened::dueAt).min(Comparator.naturalOrder()).orElse(null), decision.passed()));
+            opened.stream().map(Opened::dueAt).min(Comparator.naturalOrder()).orElse(null), decision.passed(), decision.sinceRetry()));
         return locked.hasDue() ? CursorWriteRepository.raiseNextDue(pipeline, cursor, opened.isEmpty() ? null : now.plusSeconds(1)) : moved;
     }
 

@@ -18,7 +18,6 @@ import dev.lockstep.limit.LimitRepository;
 import dev.lockstep.limit.Limits;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
-import dev.lockstep.workqueue.HandOutDecision.Item;
 import dev.lockstep.workqueue.HandOutRepository.Share;
 import dev.lockstep.workqueue.SharedCursorRepository.Locked;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -74,8 +73,9 @@ public class HandOuts {
     /** Serves a pop without a group with the first of these messages that is to be had. */
     public Delivery serve(ClaimDecision pop, List<Long> offsets) {
         CursorKey cursor = new CursorKey(pop.shared().partitionId(), pop.request().group());
-        return serve(List.of(pop), cursor, cursors.lock(pop.shared(), cursor, Choice.reach(pop.shared(), offsets), false), read ->
-            new HandOutDecision(Choice.passing(read, offsets, cursors.due(cursor, offsets, read.now()))).choosing(offsets), false).get(0);
+        Optional<Locked> locked = cursors.lockToChoose(pop.shared(), cursor, Choice.reach(pop.shared(), offsets));
+        return serve(List.of(pop), cursor, locked,
+            read -> new HandOutDecision(Choice.passing(read, offsets, cursors.due(cursor, offsets, read))).choosing(offsets), false).get(0);
     }
 
     private List<Delivery> serve(List<ClaimDecision> pops, CursorKey cursor, Optional<Locked> locked, Function<HandOutDecision.State,
@@ -145,11 +145,11 @@ public class HandOuts {
             if (locked.isEmpty()) {
                 return locked;
             }
-            found.addAll(judge.matching(locked.get().state().items().stream().filter(item -> item.source() != HandOutDecision.Source.OPEN)
+            found.addAll(judge.matching(locked.get().state().items().stream().filter(item -> item.source() != Item.Source.OPEN)
                 .map(Item::offset).filter(judged::add).toList()));
             Locked filtered = locked.get().matching(found);
             long ready = filtered.state().items().stream()
-                .filter(item -> item.isWanted() && !item.isExpired() && item.priority() >= HandOutDecision.USUAL_PRIORITY).count();
+                .filter(item -> item.isWanted() && !item.isExpired() && item.priority() >= Item.USUAL_PRIORITY).count();
             if (ready >= wanted || filtered.state().hasAllNext()
                 || most >= MessageSkipper.MAX_PAGE || judge.cost() >= MessageSkipper.MAX_COST) {
                 return Optional.of(filtered);
@@ -177,7 +177,7 @@ public class HandOuts {
         Optional<Instant> behindCursor = decision.nextRipeAt().or(() -> Optional.of(now).filter(at -> decision.committed() < locked.end()))
             .or(() -> Optional.ofNullable(locked.ripeAt()));
         boolean wentOn = delivered || decision.passed() > 0 || !decision.dropped().isEmpty()
-            || decision.committed() > locked.state().committed() || locked.state().order() == HandOutDecision.Order.NOT_KNOWN_YET;
+            || decision.committed() > locked.state().committed() || locked.state().unseen().shrinks();
         // what is due and was not to be had is being settled by its consumer
         Duration least = wentOn ? Duration.ZERO : ClaimDecision.BUSY;
         return decision.blockedUntil().or(() -> Stream.concat(behindCursor.stream(), nextDue.stream()).min(Comparator.naturalOrder()))

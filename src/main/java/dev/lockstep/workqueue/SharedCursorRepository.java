@@ -1,25 +1,33 @@
 package dev.lockstep.workqueue;
 
+import static dev.lockstep.workqueue.SharedCursorReadRepository.CHOSEN_DUE;
+import static dev.lockstep.workqueue.SharedCursorReadRepository.FIRST_OPEN;
+import static dev.lockstep.workqueue.SharedCursorReadRepository.MAX_RANKED;
+import static dev.lockstep.workqueue.SharedCursorReadRepository.READ;
+import static dev.lockstep.workqueue.SharedCursorReadRepository.READ_DEEP;
+import static dev.lockstep.workqueue.SharedCursorReadRepository.READ_LOG;
+import static dev.lockstep.workqueue.SharedCursorReadRepository.READ_MATCHES;
+
 import dev.lockstep.claim.Candidate;
 import dev.lockstep.claim.DeliveryRule;
 import dev.lockstep.claim.PopRepository;
 import dev.lockstep.claim.Sharing;
 import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.CursorLockRepository;
-import dev.lockstep.cursor.Cursors;
 import dev.lockstep.cursor.OpenMessageWriteRepository;
-import dev.lockstep.group.ExpiryRepository;
 import dev.lockstep.group.MatchRun;
-import dev.lockstep.group.SharedCursors;
 import dev.lockstep.platform.database.Columns;
-import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.DeferredIndexes;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
-import dev.lockstep.workqueue.HandOutDecision.Item;
 import dev.lockstep.workqueue.HandOutDecision.Order;
-import dev.lockstep.workqueue.HandOutDecision.Source;
+import dev.lockstep.workqueue.HandOutDecision.Unseen;
+import dev.lockstep.workqueue.Item.Kind;
+import dev.lockstep.workqueue.Item.Source;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -30,6 +38,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -38,106 +47,11 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 @ApplicationScoped
 public class SharedCursorRepository extends PipelineRepository {
-    /** How far one claim looks ahead for messages with a priority of their own, and how many of them it opens. */
-    private static final int MAX_SCANNED = 200_000;
-    private static final int MAX_RANKED = 5000;
-
-    private static final String WANTED = "(select ?::bigint as partition_id, ?::text as consumer_group) a";
-    private static final String DELAY = "make_interval(secs => least(q.delayed_processing, 3155760000))";
-    private static final String PARTITION =
-        Newest.narrow("lockstep.partition", "id", "a.partition_id", "id", "queue_id", "log_start", "next_offset", "swept_end");
-    private static final String CURSOR = Cursors.narrow("committed", "scanned", "ahead", "next_due");
-
-    private static final String EXPIRY_HEADER = ExpiryRepository.headerOn("a.partition_id", "a.consumer_group") + " as expiry_header";
-
     /** Retention must not remove a message between its reading and its lease. */
     private static final String KEEP = "select lockstep.keep_partition(?)";
 
-    private static final String MESSAGE = """
-        m.message_id is not null and coalesce(m.only_group, s.consumer_group) = s.consumer_group as is_wanted,
-        %s as is_expired, m.limit_key,
-        octet_length(m.payload) + octet_length(m.transaction_id) + coalesce(octet_length(m.headers), 0) as bytes"""
-        .formatted(ExpiryRepository.hasExpired("s.now", "s.expiry_header"));
-
-    private static final String FROM_LOG = """
-        select '%s', m.message_offset, coalesce(m.priority, %d), case when s.delay > '0' or m.created_at < s.now
-                then m.created_at + s.delay else s.now end, 0, 0::bigint, null::int, %s
-        from lockstep.message m where m.partition_id = s.partition_id and m.message_offset <= s.scan_end""";
-
-    private static final String FROM_OPEN = """
-        select 'OPEN' as source, o.message_offset, o.priority, o.due_at, o.attempts, o.failures, o.expiries, %s
-        from %%s o
-        left join lateral (
-            select message_id, transaction_id, payload, headers, limit_key, only_group, expires_at from lockstep.message
-            where partition_id = o.partition_id and message_offset = o.message_offset offset 0) m on true"""
-        .formatted(MESSAGE);
-
-    private static final String DUE_BY_PRIORITY = FROM_OPEN.formatted("""
-        (select o.* from generate_series(0, 9) lane
-         cross join lateral (select o.partition_id, o.message_offset, o.priority, o.due_at, o.attempts, o.failures, o.expiries
-                             from lockstep.open_message o where %s and o.due_at between s.next_due and s.now
-                             order by o.due_at, o.message_offset + 0 limit s.most) o)""".formatted(SharedCursors.inLane("s", "lane")));
-
-    /**
-     * The cursor in each row, with an item if there are any. Only those who lock the cursor change open messages without a lease, so these
-     * are not locked. The scan ends with the first message that delayed processing holds back. A queue that is ordered again hands out
-     * nothing new, but for what lies before open messages.
-     */
-    private static final String READ = """
-        select s.*, i.*
-        from (select a.partition_id, a.consumer_group, ?::bigint as most, statement_timestamp() as now, c.next_due, p.next_offset,
-                  q.ordered, %6$s as delay, r.ripe_end, %10$s as expiry_header,
-                  greatest(c.committed, p.log_start - 1) as committed, r.scanned,
-                  case when not q.ordered then greatest(r.scanned, least(p.next_offset - 1, r.ripe_end, r.scanned + %1$d))
-                       when c.ahead > 0 then c.scanned else c.committed end as scan_end,
-                  case when c.ahead > 0 and (c.committed + 1 < p.log_start or c.committed >= c.scanned)
-                       then (select count(m.priority) from lockstep.message m
-                             where m.partition_id = p.id and m.message_offset >= greatest(c.committed + 1, p.log_start)
-                               and m.message_offset <= c.scanned)
-                       else c.ahead end as ahead,
-                  p.swept_end > greatest(c.committed + 1, p.log_start) as has_gaps, p.log_start
-              from %3$s
-              cross join lateral %4$s c
-              cross join lateral %5$s p
-              cross join lateral (select id, ordered, delayed_processing from lockstep.queue where id = p.queue_id offset 0) q
-              cross join lateral (
-                  select greatest(c.scanned, c.committed, p.log_start - 1) as scanned,
-                      case when q.delayed_processing > 0 then lockstep.first_offset_since(p.id, p.log_start, p.next_offset,
-                          statement_timestamp() - %6$s + interval '1 microsecond') else p.next_offset end as ripe_end offset 0) r
-              where c.scanned is not null offset 0) s
-        left join lateral (
-            %7$s where s.next_due <= s.now and not s.ordered
-            union all
-            (%8$s and m.message_offset > s.scanned and m.priority is not null order by m.message_offset limit %2$d)
-            union all
-            (%9$s and m.message_offset > s.committed and m.priority is null order by m.message_offset limit s.most)) i on true"""
-        .formatted(MAX_SCANNED, MAX_RANKED, WANTED, CURSOR, PARTITION, DELAY, DUE_BY_PRIORITY,
-            FROM_LOG.formatted(Source.RANKED, HandOutDecision.USUAL_PRIORITY, MESSAGE),
-            FROM_LOG.formatted(Source.NEXT, HandOutDecision.USUAL_PRIORITY, MESSAGE), ExpiryRepository.header("q.id", "a.consumer_group"));
-
-    /** {@code is true} keeps PostgreSQL from searching all queues by the index of due times. */
-    private static final String CHOSEN_DUE = """
-        select i.* from (select a.*, ?::timestamptz as now, %s from %s) s cross join unnest(?) wanted (message_offset)
-        cross join lateral (%s) i""".formatted(EXPIRY_HEADER, WANTED, FROM_OPEN.formatted("""
-            (select * from lockstep.open_message o where o.partition_id = s.partition_id and o.consumer_group = s.consumer_group
-             and o.message_offset = wanted.message_offset and o.lease_id is null and (o.due_at <= s.now) is true offset 0)"""));
-
-    /** The open message with the lowest offset that retention has not removed, due or not. */
-    private static final String FIRST_OPEN = """
-        select i.*, first.lease_id is not null as is_leased
-        from (select a.*, ?::timestamptz as now, ?::bigint as log_start, %s from %s) s
-        cross join lateral (select * from lockstep.open_message o where o.partition_id = s.partition_id
-            and o.consumer_group = s.consumer_group and o.message_offset >= s.log_start order by o.message_offset limit 1) first
-        cross join lateral (%s) i""".formatted(EXPIRY_HEADER, WANTED, FROM_OPEN.formatted("(select first.*)"));
-
-    private static final String READ_MATCHES = """
-        select i.*
-        from (select a.*, ?::timestamptz as now, ?::bigint as scan_end, %s as delay, %s
-              from %s cross join lockstep.queue q where q.id = ? offset 0) s
-        cross join unnest(?) wanted (message_offset)
-        cross join lateral (%s and m.message_offset = wanted.message_offset offset 0)
-            i (source, message_offset, priority, due_at, attempts, failures, expiries)"""
-        .formatted(DELAY, EXPIRY_HEADER, WANTED, FROM_LOG.formatted(Source.NEXT, HandOutDecision.USUAL_PRIORITY, MESSAGE));
+    @Inject
+    private DeferredIndexes indexes;
 
     /**
      * A locked cursor.
@@ -168,7 +82,7 @@ public class SharedCursorRepository extends PipelineRepository {
 
         private Locked with(boolean hasAllNext, List<Item> items) {
             return new Locked(new HandOutDecision.State(state.now(), state.committed(), state.scanned(), state.ahead(), hasAllNext,
-                state.page(), state.rule(), state.order(), items), hasDue, end, ripeAt, hasGaps, logStart);
+                state.page(), state.rule(), state.order(), state.unseen(), state.sinceRetry(), items), hasDue, end, ripeAt, hasGaps, logStart);
         }
     }
 
@@ -179,6 +93,22 @@ public class SharedCursorRepository extends PipelineRepository {
      * @param together whether to wait for locks no longer than a moment
      */
     Optional<Locked> lock(Candidate partition, CursorKey cursor, long most, boolean together) {
+        Sharing sharing = Objects.requireNonNull(partition.sharing());
+        boolean mayHaveDue = sharing.hasDue() || !sharing.hasBegun() || !partition.locked();
+        String read = sharing.unscanned() > MAX_RANKED && indexes.has("message_priority") ? READ_DEEP : mayHaveDue ? READ : READ_LOG;
+        return lock(partition, cursor, new Reading(read, most, most + MAX_RANKED), together);
+    }
+
+    /** The same for a pop of chosen messages, which must get further with each call, whatever else could be delivered. */
+    Optional<Locked> lockToChoose(Candidate partition, CursorKey cursor, long most) {
+        return lock(partition, cursor, new Reading(READ, most, Long.MAX_VALUE), false);
+    }
+
+    /** @param reach how far behind the cursor to look for usual messages among open ones */
+    private record Reading(String query, long most, long reach) {
+    }
+
+    private Optional<Locked> lock(Candidate partition, CursorKey cursor, Reading reading, boolean together) {
         Pipeline pipeline = new Pipeline();
         Sharing sharing = Objects.requireNonNull(partition.sharing());
         if (together && (!partition.locked() || sharing.mayBeRemoved())) {
@@ -193,20 +123,19 @@ public class SharedCursorRepository extends PipelineRepository {
         if (!sharing.hasBegun()) {
             OpenMessageWriteRepository.share(pipeline, cursor);
         }
-        if (sharing.hasDue() || !sharing.hasBegun()) {
-            OpenMessageWriteRepository.endExpiredLeases(pipeline, cursor);
-        }
+        BooleanSupplier hasExpiredLeases = sharing.hasDue() || !sharing.hasBegun()
+            ? OpenMessageWriteRepository.endExpiredLeases(pipeline, cursor, reading.most()) : () -> false;
         if (sharing.mayBeRemoved()) {
             pipeline.query(KEEP, row -> true, cursor.partitionId());
         }
         List<Item> items = new ArrayList<>();
         List<Locked> locked = new ArrayList<>();
-        pipeline.query(READ, row -> {
+        pipeline.query(reading.query(), row -> {
             if (row.getString("source") != null) {
                 items.add(item(row));
             }
-            return row.isLast() && locked.add(locked(row, items, most, partition.rule()));
-        }, most, cursor.partitionId(), cursor.group());
+            return row.isLast() && locked.add(locked(row, items, reading.most(), partition.rule(), hasExpiredLeases.getAsBoolean()));
+        }, cursor.partitionId(), cursor.group(), reading.most(), reading.reach());
         run(pipeline);
         return locked.stream().findFirst().map(read -> read.state().order() == Order.BY_OFFSET ? withFirstOpen(cursor, read) : read);
     }
@@ -230,26 +159,40 @@ public class SharedCursorRepository extends PipelineRepository {
         }
         if (last > Math.max(state.committed(), offsets(items, Source.NEXT).getMax())) {
             // takes the cursor to the end of what was judged
-            items.add(new Item(Source.NEXT, last, HandOutDecision.USUAL_PRIORITY, state.now(), false, false, 0, "", 0, 0, null));
+            items.add(new Item(Source.NEXT, Kind.FRESH, last, Item.USUAL_PRIORITY, state.now(), false, false, 0, "", 0, 0, null));
         }
         return locked.with(last >= state.scanned(), items);
     }
 
     /** Those of the messages that are open and due. The cursor is locked. */
-    List<Item> due(CursorKey cursor, List<Long> offsets, Instant now) {
-        List<Item> items = new ArrayList<>();
-        select(CHOSEN_DUE, row -> items.add(item(row)), now, cursor.partitionId(), cursor.group(), SqlArray.bigints(Set.copyOf(offsets)));
-        return items;
+    List<Item> due(CursorKey cursor, List<Long> offsets, HandOutDecision.State read) {
+        Pipeline pipeline = new Pipeline();
+        if (read.unseen().hasExpiredLeases()) {
+            OpenMessageWriteRepository.endExpiredLeases(pipeline, cursor, offsets);
+        }
+        Rows<Item> items = pipeline.query(CHOSEN_DUE, SharedCursorRepository::item, read.now(), cursor.partitionId(), cursor.group(),
+            SqlArray.bigints(Set.copyOf(offsets)));
+        run(pipeline);
+        return items.list();
     }
 
     private static Item item(ResultSet row) throws SQLException {
-        return new Item(Source.valueOf(row.getString("source")), row.getLong("message_offset"), row.getInt("priority"),
+        return new Item(Source.valueOf(row.getString("source")), kind(row), row.getLong("message_offset"), row.getInt("priority"),
             Columns.instant(row, "due_at"), row.getBoolean("is_wanted"), row.getBoolean("is_expired"),
             row.getLong("bytes"), Objects.toString(Columns.uuid(row, "limit_key"), ""), row.getInt("attempts"),
             row.getInt("failures"), row.getObject("expiries", Integer.class));
     }
 
-    private static Locked locked(ResultSet row, List<Item> items, long most, DeliveryRule rule) throws SQLException {
+    /** What a node of an earlier release has given back counts as returned. */
+    private static Kind kind(ResultSet row) throws SQLException {
+        if (row.getBoolean("after_delay")) {
+            return Kind.RETRY;
+        }
+        return row.wasNull() && row.getInt("attempts") == 0 ? Kind.FRESH : Kind.RETURNED;
+    }
+
+    private static Locked locked(ResultSet row, List<Item> items, long most, DeliveryRule rule, boolean hasExpiredLeases)
+            throws SQLException {
         LongSummaryStatistics ranked = offsets(items, Source.RANKED);
         LongSummaryStatistics next = offsets(items, Source.NEXT);
         boolean ordered = row.getBoolean("ordered");
@@ -259,12 +202,16 @@ public class SharedCursorRepository extends PipelineRepository {
         long scanned = Math.max(committed, Math.min(read, end));
         Instant now = Columns.instant(row, "now");
         Instant due = Columns.instant(row, "next_due");
-        Order order = ordered ? Order.BY_OFFSET : scanned < end ? Order.NOT_KNOWN_YET : Order.BY_PRIORITY;
+        Long window = Columns.longOrNull(row, "window_end");
+        boolean hasFewNext = next.getCount() < most;
+        Unseen unseen = new Unseen(!ordered && scanned < end ? row.getInt("unscanned_priority") : Unseen.NONE,
+            window != null && hasFewNext ? window : Unseen.NONE, hasExpiredLeases);
+        int sinceRetry = Objects.requireNonNullElse(row.getObject("since_retry", Integer.class), Turns.JOBS_BETWEEN_RETRIES);
         Map<Boolean, List<Item>> byRipeness = items.stream()
             .collect(Collectors.groupingBy(item -> item.source() == Source.OPEN || item.offset() <= scanned));
         HandOutDecision.State state = new HandOutDecision.State(now, committed, scanned, row.getLong("ahead"),
-            next.getCount() < most || next.getMax() >= scanned, most, rule, order,
-            byRipeness.getOrDefault(true, List.of()));
+            (hasFewNext && window == null) || next.getMax() >= scanned, most, rule, ordered ? Order.BY_OFFSET : Order.BY_PRIORITY, unseen,
+            sinceRetry, byRipeness.getOrDefault(true, List.of()));
         Instant ripeAt = byRipeness.getOrDefault(false, List.of()).stream().filter(item -> item.offset() > end).map(Item::dueAt)
             .findAny().orElse(null);
         return new Locked(state, due != null && !due.isAfter(now), end, ripeAt,

@@ -48,12 +48,12 @@ final class AckSamples {
         /** Makes a partition the one of a work queue. */
         Acked unordered(long id) {
             partitions.compute(id, (key, old) -> new AckedPartition(id, 1, old.tenant(), "q", old.logStart(), old.nextOffset(),
-                old.retryPolicy(), false));
+                old.retryPolicy(), false, false));
             return this;
         }
 
         Acked partition(long id, UUID tenant, RetryPolicy policy, long logStart, long nextOffset) {
-            partitions.put(id, new AckedPartition(id, 1, tenant, "q", logStart, nextOffset, policy, true));
+            partitions.put(id, new AckedPartition(id, 1, tenant, "q", logStart, nextOffset, policy, true, true));
             for (long offset = logStart; offset < nextOffset; offset++) {
                 message(id, "m" + offset, offset);
             }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -98,6 +99,27 @@ class HandlerWorkQueuesIT {
             found -> !found.isEmpty()).get(0);
         assertTrue(broker.http().post("/api/v1/resources/partitions/" + partition + "/retry", Map.of("consumerGroup", "workers")).json()
             .get("wasDelayed").asBoolean());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"scripted", "regular"})
+    void failuresShareTheirCommits(String name) {
+        use(name);
+        String failed = """
+             from lockstep.open_message o join lockstep.message m using (partition_id, message_offset)
+            where o.failures = 1 and strpos(m.payload, ?) > 0""";
+        AtomicInteger pushed = new AtomicInteger();
+        ScriptedMessages.await().until(() -> {
+            push(null, Collections.nCopies(40, "retry:600000;push:" + word + "|completed"));
+            pushed.addAndGet(40);
+            ScriptedMessages.await().until(() -> database.number("select count(*)" + failed, word) == pushed.get());
+            return database.number("select count(distinct o.xmin::text)" + failed, word) < pushed.get();
+        });
+
+        String partition = database.text("select min(partition_id)" + failed, word);
+        assertEquals(200, broker.http().post("/api/v1/resources/partitions/" + partition + "/retry", Map.of("consumerGroup", "workers"))
+            .status());
+        ScriptedMessages.await().until(() -> pushed.addAndGet(-broker.drain(word).size()) == 0);
     }
 
     @Test

@@ -3,9 +3,9 @@ package dev.lockstep.workqueue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.claim.DeliverySamples;
-import dev.lockstep.workqueue.HandOutDecision.Item;
-import dev.lockstep.workqueue.HandOutDecision.Source;
 import dev.lockstep.workqueue.HandOutDecision.State;
+import dev.lockstep.workqueue.HandOutDecision.Unseen;
+import dev.lockstep.workqueue.Item.Source;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -17,12 +17,12 @@ class HandOutDecisionTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
     private static Item item(Source source, long offset, int priority, long dueInSeconds) {
-        return new Item(source, offset, priority, NOW.plusSeconds(dueInSeconds), true, false, 488, "", 0, 0, null);
+        return new Item(source, Item.Kind.FRESH, offset, priority, NOW.plusSeconds(dueInSeconds), true, false, 488, "", 0, 0, null);
     }
 
     private static HandOutDecision upTo(long scanned, boolean hasAllNext, Item... items) {
         return new HandOutDecision(new State(NOW, 9, scanned, 0, hasAllNext, 9, DeliverySamples.rule(60, 0, null),
-            HandOutDecision.Order.BY_PRIORITY, List.of(items)));
+            HandOutDecision.Order.BY_PRIORITY, new Unseen(Unseen.NONE, Unseen.NONE, false), Turns.JOBS_BETWEEN_RETRIES, List.of(items)));
     }
 
     private static List<Long> take(HandOutDecision decision, long messages, long bytes) {

@@ -26,8 +26,9 @@ public class DeferredIndexes {
     public static final String MISSING = "select from lockstep.missing_indexes()";
 
     private static final System.Logger LOG = System.getLogger(DeferredIndexes.class.getName());
-    private static final String COUNTS =
-        "select (select count(*) from lockstep.missing_indexes()), (select count(*) from lockstep.missing_optional_indexes())";
+    private static final String STATE = """
+        select (select count(*) from lockstep.missing_indexes()),
+            (select coalesce(string_agg(name, ' '), '') from lockstep.missing_optional_indexes())""";
     /** A build that was interrupted leaves an invalid index. Nothing while another node builds one. */
     private static final String COMMANDS = """
         select format('drop index concurrently if exists %s.%I', c.relnamespace::regnamespace, m.name),
@@ -46,6 +47,8 @@ public class DeferredIndexes {
 
     private volatile boolean areReady;
     private volatile boolean areComplete;
+    /** Null before the first check. */
+    private volatile @Nullable List<String> missingOptional;
     private volatile @Nullable Statement running;
 
     /** For the container. */
@@ -62,9 +65,10 @@ public class DeferredIndexes {
     public boolean check() {
         if (!areComplete) {
             try (Connection connection = database.getConnection(); Statement statement = connection.createStatement()) {
-                List<String> missing = row(statement, schema.sql(COUNTS));
+                List<String> missing = row(statement, schema.sql(STATE));
                 areReady = missing.get(0).equals("0");
-                areComplete = areReady && missing.get(1).equals("0");
+                missingOptional = List.of(missing.get(1).split(" "));
+                areComplete = areReady && missing.get(1).isEmpty();
             } catch (SQLException e) {
                 throw new DatabaseException(e);
             }
@@ -77,9 +81,10 @@ public class DeferredIndexes {
         return areReady;
     }
 
-    /** Whether the optional ones are ready too, as of the last check. */
-    public boolean areComplete() {
-        return areComplete;
+    /** Whether an optional one is ready, as of the last check. */
+    public boolean has(String name) {
+        List<String> missing = missingOptional;
+        return missing != null && !missing.contains(name);
     }
 
     /** @throws Refusal retry if they are not ready */

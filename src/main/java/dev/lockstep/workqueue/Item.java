@@ -1,0 +1,55 @@
+package dev.lockstep.workqueue;
+
+import dev.lockstep.claim.ClaimDecision;
+import dev.lockstep.step.Push;
+import java.time.Instant;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message that a shared cursor may hand out.
+ *
+ * @param isWanted false if it is not for the group, or retention has removed it
+ * @param expiries null as long as no lease of it has expired; otherwise how many did that had no other message
+ * @param limitValue what it counts for if limits go by a field
+ */
+@NullMarked
+record Item(Source source, Kind kind, long offset, int priority, Instant dueAt, boolean isWanted, boolean isExpired,
+            long bytes, String limitValue, int attempts, int failures, @Nullable Integer expiries) {
+    static final int USUAL_PRIORITY = Push.DEFAULT_PRIORITY;
+
+    /** Where a message was found. */
+    enum Source {
+        /** Among the open messages that are due. */
+        OPEN,
+        /** Beyond what was scanned, with a priority of its own. */
+        RANKED,
+        /** Next behind the cursor. */
+        NEXT
+    }
+
+    /** Why it is due. */
+    enum Kind {
+        /** No consumer has had it. */
+        FRESH,
+        /** It was released, has lost its lease, or was given back without a delay. Or an operator has ended its delay. */
+        RETURNED,
+        /** It was given back, and has waited out its delay. */
+        RETRY
+    }
+
+    Item unwanted() {
+        return new Item(source, kind, offset, priority, dueAt, false, isExpired, bytes, limitValue, attempts, failures, expiries);
+    }
+
+    /** The same as a message that becomes open. */
+    Item ranked() {
+        return new Item(Source.RANKED, kind, offset, priority, dueAt, isWanted, isExpired, bytes, limitValue, attempts, failures, expiries);
+    }
+
+    /** The same while a consumer has it or is settling it, so that it is neither due nor given up. */
+    Item leasedAt(Instant now) {
+        Instant until = ClaimDecision.latest(dueAt, now.plus(ClaimDecision.BUSY));
+        return new Item(source, kind, offset, priority, until, true, false, bytes, limitValue, attempts, failures, null);
+    }
+}

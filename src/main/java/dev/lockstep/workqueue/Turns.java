@@ -1,0 +1,84 @@
+package dev.lockstep.workqueue;
+
+import dev.lockstep.workqueue.Item.Kind;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Decides whose turn it is. A higher priority always comes first. Within a priority, retries and fresh jobs go by the time when they
+ * became due, so that neither starves the other. Every fourth job is a retry if one is due, so that a few retries do not wait for a
+ * backlog. Neither overtakes a job that has returned.
+ */
+@NullMarked
+final class Turns {
+    static final int JOBS_BETWEEN_RETRIES = 3;
+
+    private static final Comparator<Item> URGENCY =
+        Comparator.comparingInt(Item::priority).reversed().thenComparing(Item::dueAt).thenComparingLong(Item::offset);
+
+    private final PriorityQueue<Item> retries = new PriorityQueue<>(URGENCY);
+    private final PriorityQueue<Item> others = new PriorityQueue<>(URGENCY);
+    private int sinceRetry;
+
+    Turns(int sinceRetry) {
+        this.sinceRetry = sinceRetry;
+    }
+
+    /** Adds a message that is due, and is open or about to be. */
+    void add(Item item) {
+        lineOf(item).add(item);
+    }
+
+    /** Keeps only the first of these messages that waits. */
+    void choose(List<Long> offsets) {
+        Optional<Item> chosen = all().filter(item -> offsets.contains(item.offset()))
+            .min(Comparator.comparingInt(item -> offsets.indexOf(item.offset())));
+        retries.clear();
+        others.clear();
+        chosen.ifPresent(this::add);
+    }
+
+    /** The first of those that were added, whatever its kind. */
+    Optional<Item> mostUrgent() {
+        return Stream.concat(Stream.ofNullable(others.peek()), Stream.ofNullable(retries.peek())).min(URGENCY);
+    }
+
+    /** @param usual the next message behind the cursor, if it is due */
+    Optional<Item> first(Optional<Item> usual) {
+        Optional<Item> other = Optional.ofNullable(others.peek()).filter(item -> usual.isEmpty() || item.priority() >= Item.USUAL_PRIORITY)
+            .or(() -> usual);
+        return Optional.ofNullable(retries.peek()).filter(retry -> other.map(item -> goesBefore(retry, item)).orElse(true)).or(() -> other);
+    }
+
+    private boolean goesBefore(Item retry, Item other) {
+        if (retry.priority() != other.priority()) {
+            return retry.priority() > other.priority();
+        }
+        return other.kind() == Kind.FRESH && (sinceRetry == JOBS_BETWEEN_RETRIES || !retry.dueAt().isAfter(other.dueAt()));
+    }
+
+    /** Records that the first message was handed out. */
+    void taken(Item first) {
+        if (first.source() != Item.Source.NEXT) {
+            lineOf(first).remove();
+        }
+        sinceRetry = first.kind() == Kind.RETRY ? 0 : Math.min(JOBS_BETWEEN_RETRIES, sinceRetry + 1);
+    }
+
+    /** How many jobs were handed out since the last retry, up to {@link #JOBS_BETWEEN_RETRIES}. */
+    int sinceRetry() {
+        return sinceRetry;
+    }
+
+    private PriorityQueue<Item> lineOf(Item item) {
+        return item.kind() == Kind.RETRY ? retries : others;
+    }
+
+    private Stream<Item> all() {
+        return Stream.concat(others.stream(), retries.stream());
+    }
+}
