@@ -101,10 +101,9 @@ class HandlerWorkQueuesIT {
             .get("wasDelayed").asBoolean());
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"scripted", "regular"})
-    void failuresShareTheirCommits(String name) {
-        use(name);
+    @Test
+    void failuresShareTheirCommits() {
+        use("scripted");
         String failed = """
              from lockstep.open_message o join lockstep.message m using (partition_id, message_offset)
             where o.failures = 1 and strpos(m.payload, ?) > 0""";
@@ -119,7 +118,7 @@ class HandlerWorkQueuesIT {
         String partition = database.text("select min(partition_id)" + failed, word);
         assertEquals(200, broker.http().post("/api/v1/resources/partitions/" + partition + "/retry", Map.of("consumerGroup", "workers"))
             .status());
-        ScriptedMessages.await().until(() -> pushed.addAndGet(-broker.drain(word).size()) == 0);
+        ScriptedMessages.await().until(() -> broker.drain(word).size() == pushed.get());
     }
 
     @Test

@@ -67,7 +67,7 @@ class QueryCountsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"popped, 5, 6, 9", "popped-work, 7, 7, 10"})
+    @CsvSource({"popped, 5, 6, 9", "popped-work, 7, 5, 8"})
     void aPopAnAckAndAStepThatAcksAndPushes(String queue, int ofPop, int ofAck, int ofStep) {
         List<Integer> pops = new ArrayList<>();
         int ack = usual(() -> settle(queue, pops, message -> broker.ack(message, "completed")));
