@@ -13,6 +13,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -28,6 +29,8 @@ public final class Consumer implements RemoteLockstep.Consuming {
     private static final int FAILURES_PER_WARNING = 12;
     /** For so long a stop waits for the answer to a pop. */
     private static final long MAX_POP_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** For so long an interrupted stop waits for the outstanding acks. */
+    private static final long LAST_ACKS_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** Settles the messages of an assignment. An exception makes its thread wait before it takes more. */
     interface Handler {
@@ -39,25 +42,27 @@ public final class Consumer implements RemoteLockstep.Consuming {
     private final Handler handler;
     private final PrefetchBuffer buffer;
     private final Fetcher fetcher;
+    private final OutstandingAcks outstanding;
     private final ExecutorService fetching;
     private final HandlerThreads threads;
     private final Renewals renewals;
     private final ExecutorService watching;
     private volatile Exception failure;
 
-    Consumer(ConsumerContext context, Consumers options, boolean isTransactional, Handler handler) {
+    Consumer(ConsumerContext context, Consumers options, Function<StepHandling.Sharing, Handler> handlerWith) {
         String queue = context.subscription().queue();
         this.context = context;
-        this.handler = handler;
         this.buffer = new PrefetchBuffer(context);
         this.fetcher = new Fetcher(context, buffer);
+        this.outstanding = new OutstandingAcks(context, named("lockstep-acks-of-" + queue + "-"), e -> noteFailure(e, 1));
+        this.handler = handlerWith.apply(new StepHandling.Sharing(new SharedSteps(context, buffer, fetcher), outstanding));
         this.fetching = Executors.newSingleThreadExecutor(named("lockstep-pops-of-" + queue + "-"));
         this.threads = new HandlerThreads(context, buffer,
             options.threads() != null ? options.threads() : named("lockstep-" + queue + "-"), new Work());
         this.renewals = new Renewals(named("lockstep-renewals-of-" + queue + "-"));
         this.watching = Executors.newFixedThreadPool(3, named("lockstep-leases-of-" + queue + "-"));
-        watching.execute(() -> keepRunning(() -> repeat(() -> renewals.sendDue(buffer.leases()))));
-        watching.execute(() -> keepRunning(() -> repeat(() -> threads.watch(options.timeout(), isTransactional))));
+        watching.execute(() -> keepRunning(() -> repeat(this::renew)));
+        watching.execute(() -> keepRunning(() -> repeat(() -> threads.watch(options.timeout()))));
         watching.execute(() -> keepRunning(() -> repeat(this::releaseStale)));
         threads.start();
         fetching.execute(() -> keepRunning(this::fetch));
@@ -93,15 +98,33 @@ public final class Consumer implements RemoteLockstep.Consuming {
         }
     }
 
-    /** Runs a task at each tick, until the handlers' threads have ended. */
+    /** Runs a task at each tick while there is something to watch, until the handlers' threads have ended and their acks are sent. */
     private void repeat(Runnable task) {
         try {
-            do {
+            while (true) {
+                long rings = context.wakeup().rings();
+                if (hasNothingToWatch()) {
+                    context.wakeup().awaitRingAfter(rings);
+                }
+                if (threads.awaitEnd(TICK_MILLIS) && outstanding.awaitNone(TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS))) {
+                    return;
+                }
                 task.run();
-            } while (!threads.awaitEnd(TICK_MILLIS));
+            }
         } catch (InterruptedException stopped) {
             // only a consumer that is closing interrupts
         }
+    }
+
+    /** Looks in the order in which a message moves, so that it misses none. */
+    private boolean hasNothingToWatch() throws InterruptedException {
+        return !context.isClosing() && buffer.engagedSlots() == 0 && outstanding.awaitNone(0) && !context.releases().hasPending()
+            && !context.timedOutCalls().hasAny();
+    }
+
+    private void renew() {
+        renewals.sendDue(buffer.leases());
+        renewals.sendDue(outstanding.leases());
     }
 
     private void releaseStale() {
@@ -138,6 +161,7 @@ public final class Consumer implements RemoteLockstep.Consuming {
             fetching.shutdownNow();
         }
         boolean interrupted = threads.awaitTermination();
+        interrupted = sendOutstandingAcks(interrupted);
         interrupted |= end(fetching, MAX_POP_NANOS - (System.nanoTime() - start));
         interrupted |= end(watching, MAX_POP_NANOS);
         renewals.close();
@@ -146,6 +170,18 @@ public final class Consumer implements RemoteLockstep.Consuming {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Returns whether this thread was interrupted, now or before. */
+    private boolean sendOutstandingAcks(boolean wasInterrupted) {
+        ExecutorService senders = outstanding.flush();
+        boolean interrupted = wasInterrupted;
+        try {
+            outstanding.awaitNone(interrupted ? 0 : Long.MAX_VALUE);
+        } catch (InterruptedException e) {
+            interrupted = true;
+        }
+        return end(senders, LAST_ACKS_NANOS) || interrupted;
     }
 
     /** Waits for threads, and interrupts them after some time. Returns whether this thread was interrupted. */
@@ -242,9 +278,13 @@ public final class Consumer implements RemoteLockstep.Consuming {
     }
 
     private void pauseAfter(Exception e, int failures) {
+        noteFailure(e, failures);
+        context.awaitClosing(Math.min(5000, 100L << Math.min(failures, 6)));
+    }
+
+    private void noteFailure(Exception e, int failures) {
         failure = e;
         ConsumerContext.LOG.log(failures % FAILURES_PER_WARNING == 1 ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
             "Queue " + context.subscription().queue() + ": " + e, e);
-        context.awaitClosing(Math.min(5000, 100L << Math.min(failures, 6)));
     }
 }

@@ -14,16 +14,19 @@ final class ConsumerContext {
 
     private final Calls calls;
     private final Subscription subscription;
+    private final boolean isTransactional;
     private final RepeatableCalls briefCalls;
     private final RepeatableCalls renewals;
     private final TimedOutCalls timedOutCalls = new TimedOutCalls();
     private final PrefetchPolicy prefetch = new PrefetchPolicy(Duration.ofMillis(400), System::nanoTime);
     private final Releases releases = new Releases();
+    private final Wakeup wakeup = new Wakeup();
     private final CountDownLatch closing = new CountDownLatch(1);
 
-    ConsumerContext(Calls calls, Subscription subscription) {
+    ConsumerContext(Calls calls, Subscription subscription, boolean isTransactional) {
         this.calls = calls;
         this.subscription = subscription;
+        this.isTransactional = isTransactional;
         this.briefCalls = new RepeatableCalls(calls.with(Duration.ofSeconds(2)));
         this.renewals = new RepeatableCalls(calls.waitingAtMost(Duration.ofMillis(Math.max(1000, 250L * subscription.leaseSeconds()))));
     }
@@ -46,6 +49,15 @@ final class ConsumerContext {
         return subscription;
     }
 
+    /** Whether its acks are in the transactions of its handler. */
+    boolean isTransactional() {
+        return isTransactional;
+    }
+
+    Wakeup wakeup() {
+        return wakeup;
+    }
+
     /** Only the {@link PrefetchBuffer} changes it, under its lock. */
     PrefetchPolicy prefetch() {
         return prefetch;
@@ -61,6 +73,7 @@ final class ConsumerContext {
 
     void close() {
         closing.countDown();
+        wakeup.ring();
     }
 
     boolean isClosing() {
@@ -70,6 +83,10 @@ final class ConsumerContext {
     /** A random pause, so that calls which have had a conflict do not meet again. */
     void pauseBeforeRepetition(int repetition) {
         awaitClosing(ThreadLocalRandom.current().nextLong(1L << Math.min(repetition, 8)));
+    }
+
+    void pauseAfterFailedCall(int failures) {
+        awaitClosing(Math.min(1000, 50L << Math.min(failures, 5)));
     }
 
     void awaitClosing(long millis) {

@@ -21,9 +21,10 @@ record Consumers(@Nullable ThreadFactory threads, @Nullable Duration timeout) {
         if (subscription.messagesPerTransaction() > 1) {
             throw new IllegalArgumentException("a step has one message: messagesPerTransaction needs a DataSource or a Transactor");
         }
-        // each step takes the next message
-        ConsumerContext context = new ConsumerContext(calls, subscription.leaseAhead(false));
-        return new Consumer(context, this, false, assignment -> StepHandling.run(context, assignment, handler));
+        // a slot that waits for its step gets its next message with it
+        ConsumerContext context =
+            new ConsumerContext(calls, subscription.batchAcks() ? subscription : subscription.leaseAhead(false), false);
+        return new Consumer(context, this, sharing -> assignment -> StepHandling.run(context, assignment, sharing, handler));
     }
 
     Consumer ofMessages(Calls calls, String schema, Subscription subscription, Transactor transactions, TransactionalHandler handler) {
@@ -39,10 +40,13 @@ record Consumers(@Nullable ThreadFactory threads, @Nullable Duration timeout) {
 
     Consumer ofLists(Calls calls, String schema, Subscription subscription, Transactor transactions, TransactionalListHandler handler) {
         Objects.requireNonNull(handler);
+        if (subscription.batchAcks()) {
+            throw new IllegalArgumentException("the ack of a transactional handler is in its transaction, so remove batchAcks");
+        }
         SqlFunctions sql = new SqlFunctions(schema);
         sql.requireIn(transactions);
-        ConsumerContext context = new ConsumerContext(calls, subscription);
-        return new Consumer(context, this, true,
-            new TransactionalHandling(new AckingTransaction.Plan(context, sql, transactions, handler, new TransactionPolicy())));
+        ConsumerContext context = new ConsumerContext(calls, subscription, true);
+        return new Consumer(context, this,
+            sharing -> new TransactionalHandling(new AckingTransaction.Plan(context, sql, transactions, handler, new TransactionPolicy())));
     }
 }

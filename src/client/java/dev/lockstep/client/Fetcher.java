@@ -79,8 +79,12 @@ final class Fetcher {
     /** Buffers the messages of a pop, which may have been part of a step. */
     void store(JsonNode response) {
         PoppedBatch.of(context, response).ifPresent(popped -> {
-            if (!buffer.add(popped)) {
-                context.releases().release(popped.messages());
+            try {
+                if (!buffer.add(popped)) {
+                    context.releases().release(popped.messages());
+                }
+            } finally {
+                context.wakeup().ring();
             }
             hotPartitionWarning.note(popped);
         });

@@ -68,7 +68,7 @@ final class HandlerThreads {
     }
 
     /** Looks at each running call once. */
-    void watch(@Nullable Duration timeout, boolean isTransactional) {
+    void watch(@Nullable Duration timeout) {
         context.timedOutCalls().newWarning(System.nanoTime())
             .ifPresent(text -> ConsumerContext.LOG.log(Level.WARNING, "Queue " + context.subscription().queue() + ": " + text));
         for (Slot slot : slots) {
@@ -76,7 +76,7 @@ final class HandlerThreads {
                 if (timeout != null) {
                     call.replaceIfOverdue(timeout, () -> factory.newThread(() -> succeed(slot, call, timeout)).start());
                 }
-                if (isTransactional) {
+                if (context.isTransactional()) {
                     call.releaseOthersIfStuck(timeout);
                 } else {
                     call.stopIfLeaseIsLost();

@@ -25,6 +25,7 @@ final class Lease {
     private final String id;
     private final int size;
     private final boolean isOrdered;
+    private final boolean sharesAcks;
     private final long length;
     private final long poppedAt = System.nanoTime();
     private volatile long renewedAt = poppedAt;
@@ -40,11 +41,12 @@ final class Lease {
     private record Held(long partitionId, long offset) {
     }
 
-    Lease(ConsumerContext context, String id, int size, boolean isOrdered) {
+    Lease(ConsumerContext context, String id, int size, boolean isOrdered, boolean sharesAcks) {
         this.context = context;
         this.id = id;
         this.size = size;
         this.isOrdered = isOrdered;
+        this.sharesAcks = sharesAcks;
         this.length = TimeUnit.SECONDS.toNanos(context.subscription().leaseSeconds());
     }
 
@@ -56,6 +58,16 @@ final class Lease {
     /** Whether it covers partitions. On each, it ends with the first outcome other than success. */
     boolean isOrdered() {
         return isOrdered;
+    }
+
+    /** Whether the acks of its messages may share calls with others. */
+    boolean sharesAcks() {
+        return sharesAcks;
+    }
+
+    /** Whether slots need not wait for those acks. An ordered partition gives its next message only after the ack. */
+    boolean batchesAcks() {
+        return sharesAcks && !isOrdered && context.subscription().batchAcks();
     }
 
     long age() {
@@ -73,8 +85,13 @@ final class Lease {
 
     /** Whether the server has said that the lease no longer covers the message, or no renewal was confirmed in time. */
     boolean hasLost(Message message) {
+        return System.nanoTime() - endsAt() > 0 || hasDenied(message);
+    }
+
+    /** Whether the server has said that the lease no longer covers the message. */
+    boolean hasDenied(Message message) {
         Set<Held> known = held;
-        return hasEnded || System.nanoTime() - endsAt() > 0 || known != null
+        return hasEnded || known != null
             && !known.contains(new Held(message.partitionId(), WHOLE_PARTITION))
             && !known.contains(new Held(message.partitionId(), message.offset()));
     }

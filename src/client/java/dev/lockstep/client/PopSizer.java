@@ -13,10 +13,13 @@ final class PopSizer {
     record Sizes(int batch, int partitions, int perPartition) {
     }
 
+    private static final int MAX_AHEAD_OF_BATCHES = 500;
+
     private final Subscription subscription;
     private final PrefetchPolicy policy;
     /** What the last pop said about the queue. While that is unknown, a pop takes one message. */
     private @Nullable Prefetch queue;
+    private int lastWithBatchedAcks;
 
     PopSizer(Subscription subscription, PrefetchPolicy policy) {
         this.subscription = subscription;
@@ -26,6 +29,11 @@ final class PopSizer {
 
     void notePop(@Nullable Prefetch prefetch) {
         queue = prefetch;
+    }
+
+    /** @param messages of the last pop; 0 if slots wait for their acks */
+    void noteBatchedAcks(int messages) {
+        lastWithBatchedAcks = messages;
     }
 
     /**
@@ -38,6 +46,10 @@ final class PopSizer {
         if (queue == null) {
             return idle > 0 ? Optional.of(new Sizes(1, 1, 1)) : Optional.empty();
         }
+        if (subscription.batchAcks()) {
+            int wanted = Math.min(PrefetchPolicy.MAX_MESSAGES, idle + aheadOfBatches(waiting));
+            return wanted == 0 ? Optional.empty() : Optional.of(new Sizes(wanted, wanted, 1));
+        }
         boolean prefetches = subscription.leaseAhead() && queue.allowed();
         int ahead = prefetches ? policy.prefetchCount(waiting, subscription.concurrency()) : 0;
         if (idle + ahead == 0) {
@@ -47,5 +59,18 @@ final class PopSizer {
         int perPartition = Math.max(perTransaction, prefetches ? policy.messagesPerTimeSlice() : 1);
         int batch = queue.ordered() ? Math.max(perPartition, idle * perPartition + ahead) : idle * perTransaction + ahead;
         return Optional.of(new Sizes(Math.min(batch, PrefetchPolicy.MAX_MESSAGES), idle + ahead, perPartition));
+    }
+
+    /**
+     * Such slots finish a pop long before the next has arrived, so their recent rate only shows the size of the last one. A pop therefore
+     * doubles while the queue fills it, up to what the slots can do in half a time slice.
+     */
+    private int aheadOfBatches(int waiting) {
+        if (!subscription.leaseAhead() || lastWithBatchedAcks == 0) {
+            return 0;
+        }
+        int slots = subscription.concurrency();
+        int target = Math.min(MAX_AHEAD_OF_BATCHES, Math.min(2 * lastWithBatchedAcks, slots * (policy.messagesPerTimeSlice() / 2)));
+        return Math.max(waiting <= target / 2 ? target : 0, policy.prefetchCount(waiting, slots));
     }
 }

@@ -41,7 +41,8 @@ record PoppedBatch(Lease lease, List<Leased> messages, @Nullable Prefetch prefet
         JsonNode mark = response.path("prefetch");
         Prefetch prefetch = mark.isMissingNode() ? null
             : new Prefetch(mark.path("ordered").asBoolean(), mark.path("allowed").asBoolean(), mark.path("backlog").asLong());
-        Lease lease = new Lease(context, all.get(0).path("leaseId").asText(), all.size(), prefetch != null && prefetch.ordered());
+        Lease lease = new Lease(context, all.get(0).path("leaseId").asText(), all.size(), prefetch != null && prefetch.ordered(),
+            !context.isTransactional() && mark.path("sharedAcks").asBoolean());
         List<ReceivedMessage> received = StepJson.receivedAll(all);
         List<Leased> messages = IntStream.range(0, all.size())
             .mapToObj(i -> Leased.of(received.get(i), all.get(i), mark.path("ttlMs").path(i).asLong(), lease)).toList();
@@ -50,9 +51,13 @@ record PoppedBatch(Lease lease, List<Leased> messages, @Nullable Prefetch prefet
 
     /**
      * Splits the messages into runs, each of which one thread handles in order. A run has the messages of an ordered partition. On a work
-     * queue it has those with the same transactionId, because servers of earlier releases apply an ack to the oldest of them.
+     * queue it has those with the same transactionId, because servers of earlier releases apply an ack to the oldest of them. Those
+     * do not offer shared acks.
      */
     List<List<Leased>> runs() {
+        if (lease.sharesAcks() && !lease.isOrdered()) {
+            return messages.stream().map(List::of).toList();
+        }
         Map<Object, List<Leased>> runs = new LinkedHashMap<>();
         for (Leased one : messages) {
             Message message = one.received().message();

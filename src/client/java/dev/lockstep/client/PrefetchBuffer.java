@@ -40,6 +40,8 @@ final class PrefetchBuffer {
     /** A message whose lease has expired may be popped again while a thread still has it. The new delivery then waits in the buffer. */
     private final Set<UUID> inWork = new HashSet<>();
     private int waiting;
+    /** Whether a slot has passed over such a delivery. */
+    private boolean hasBlockedRun;
     private boolean isClosed;
 
     PrefetchBuffer(ConsumerContext context) {
@@ -73,6 +75,7 @@ final class PrefetchBuffer {
         List<List<Leased>> added = popped.runs();
         return locked(() -> {
             sizer.notePop(popped.prefetch());
+            sizer.noteBatchedAcks(popped.lease().batchesAcks() ? popped.messages().size() : 0);
             if (popped.prefetch() == null && popped.messages().size() > 1) {
                 return false;
             }
@@ -95,6 +98,7 @@ final class PrefetchBuffer {
                         all.remove();
                         return taken(slot, run);
                     }
+                    hasBlockedRun = true;
                 }
                 hasWork.awaitUninterruptibly();
             }
@@ -146,6 +150,10 @@ final class PrefetchBuffer {
                 inWork.remove(one.id());
             }
         }
+        if (hasBlockedRun) {
+            hasBlockedRun = false;
+            hasWork.signalAll();
+        }
         wakeFetcher();
     }
 
@@ -175,6 +183,16 @@ final class PrefetchBuffer {
 
     boolean isIdle() {
         return locked(busy::isEmpty);
+    }
+
+    /** How many messages wait for a slot. */
+    int waiting() {
+        return locked(() -> waiting);
+    }
+
+    /** How many slots are busy, or find a run. */
+    int engagedSlots() {
+        return locked(() -> Math.min(context.subscription().concurrency(), busy.size() + runs.size()));
     }
 
     /** Hands the messages that have waited too long to {@link Releases}, or all once the buffer is closed. */

@@ -36,6 +36,10 @@ final class Releases {
         pending.addAll(byLease(messages));
     }
 
+    boolean hasPending() {
+        return !pending.isEmpty();
+    }
+
     /** Returns false at the first release that has to be retried. */
     synchronized boolean sendPending() {
         for (List<Leased> next = pending.peek(); next != null; next = pending.peek()) {

@@ -1,7 +1,6 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepFailedException;
@@ -9,21 +8,21 @@ import dev.lockstep.step.StepRefusedException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the outcome of one delivery over HTTP, for any kind of handler. */
 @NullMarked
 final class Settlement {
-    /** Failures that the step itself may cause, on the server or on a gateway. Waiting could block the partition for ever. */
-    private static final Set<String> FAULTS_OF_STEP = Set.of("internal", "http_400", "http_403", "http_413", "http_500");
-    /** Refusals that are no fault of the message. */
-    private static final Set<String> PASSING = Set.of("kv_disabled", "timers_disabled", "queue_full", "http_401", "body_too_slow");
-
     /** What has become of the step that settles a message. */
     sealed interface Result {
         record Committed(JsonNode response) implements Result {
+        }
+
+        /** Its ack goes in a batch, for which the slot does not wait. */
+        record Outstanding() implements Result {
         }
 
         /** Nothing was committed, and another consumer may have the message. */
@@ -34,15 +33,21 @@ final class Settlement {
     private final ConsumerContext context;
     private final ReceivedMessage received;
     private final Leased leased;
-    private final boolean takesNext;
+    private final StepSender sender;
+    /** Empty if its steps neither pop nor are shared. */
+    private final Optional<SharedSteps> shared;
     private @Nullable Throwable cause;
 
-    /** @param takesNext whether its steps also pop a message */
-    Settlement(ConsumerContext context, Leased leased, boolean takesNext) {
+    Settlement(ConsumerContext context, Leased leased) {
+        this(context, leased, Optional.empty());
+    }
+
+    Settlement(ConsumerContext context, Leased leased, Optional<SharedSteps> shared) {
         this.context = context;
         this.received = leased.received();
         this.leased = leased;
-        this.takesNext = takesNext;
+        this.sender = new StepSender(context);
+        this.shared = shared;
     }
 
     String subject() {
@@ -76,7 +81,7 @@ final class Settlement {
 
     Result settle(Ack outcome) {
         try {
-            return commit(submission(new Step().ack(outcome)));
+            return prepare(new Step().ack(outcome)).get();
         } catch (StepRefusedException e) {
             if (e.reason() != StepRefusedException.Reason.REJECTED_ACK) {
                 throw e;
@@ -106,40 +111,39 @@ final class Settlement {
         return new Result.LeaseLost();
     }
 
-    Submission submission(Step step) {
-        return submission(context.calls(), step);
+    /**
+     * Returns the commit of a step, which waits for the end of a pause, an overload or an outage, until the consumer is closed.
+     *
+     * @throws IllegalArgumentException if HTTP cannot express the step
+     */
+    Supplier<Result> prepare(Step step) {
+        Optional<Ack> ack = sharableAck(step);
+        if (shared.isPresent() && ack.isPresent()) {
+            return () -> committed(step, shared.get().commit(leased, ack.get(),
+                () -> sender.commit(submission(context.calls(), step), this::subject)));
+        }
+        Submission submission = submission(context.calls(), step);
+        return () -> committed(step, sender.commit(submission, this::subject));
+    }
+
+    /** Empty unless the step is only an ack of this delivery, and may go in one call with those of other jobs. */
+    Optional<Ack> sharableAck(Step step) {
+        boolean isOneOperation = step.operations().size() == 1 && step.leases().isEmpty() && step.keys().isEmpty()
+            && step.timers().isEmpty() && step.positions().isEmpty() && step.tenant() == null && step.producer() == null;
+        Ack own = received.ack();
+        return isOneOperation && step.operations().get(0) instanceof Ack ack && new Conflicts(own).isOwnAck(ack)
+            && Objects.equals(ack.leaseId(), own.leaseId()) && ack.offset().equals(own.offset()) && leased.mayShareCall()
+            ? Optional.of(ack) : Optional.empty();
     }
 
     /** Its pushes continue the trace of the message. */
     private Submission submission(Calls calls, Step step) {
-        ObjectNode body = StepJson.body(step);
-        if (context.subscription().group().isEmpty()) {
-            // without an explicit group, the server warns of a missing one whenever a lease is lost
-            StepJson.stream(body.path("operations")).filter(part -> part.path("type").asText().equals("ack") && !part.has("consumerGroup"))
-                .forEach(ack -> ((ObjectNode) ack).put("consumerGroup", Ack.QUEUE_MODE));
-        }
-        if (takesNext && !context.isClosing() && !context.timedOutCalls().areTooMany()) {
-            body.set("pop", context.subscription().popOfStep());
-        }
-        return new Submission(calls, step, body, calls.newKey(), received.message().traceparent());
+        return sender.submission(calls, step, shared.map(steps -> steps.popFor(1)).orElse(0), received.message().traceparent());
     }
 
-    /** Waits for the end of a pause, an overload or an outage, until the consumer is closed. */
-    Result commit(Submission submission) {
-        for (int failures = 1;; failures++) {
-            try {
-                JsonNode response = submission.commit();
-                noteDeadLetter(submission.step(), response);
-                return new Result.Committed(response);
-            } catch (StepRefusedException | StepFailedException e) {
-                if (!willPass(e) || context.isClosing()) {
-                    throw e;
-                }
-                ConsumerContext.LOG.log(failures == 1 ? Level.WARNING : Level.DEBUG,
-                    "The step of " + subject() + " waits: " + e.getMessage());
-                context.awaitClosing(Math.min(1000, 50L << Math.min(failures, 5)));
-            }
-        }
+    private Result committed(Step step, JsonNode response) {
+        noteDeadLetter(step, response);
+        return new Result.Committed(response);
     }
 
     private void noteDeadLetter(Step step, JsonNode response) {
@@ -155,11 +159,5 @@ final class Settlement {
                 return;
             }
         }
-    }
-
-    static boolean willPass(RuntimeException failure) {
-        return failure instanceof StepRefusedException refusal ? PASSING.contains(refusal.code())
-            : failure instanceof StepFailedException failed && !FAULTS_OF_STEP.contains(failed.code())
-                && !failed.code().equals(MissingRight.CODE);
     }
 }

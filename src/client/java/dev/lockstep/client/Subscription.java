@@ -22,13 +22,17 @@ import java.util.UUID;
  * @param maxDelay the longest wait
  * @param observer surrounds the calls of the handler, and learns of dead letters
  * @param messagesPerTransaction the most messages that a {@link TransactionalListHandler} gets in one call, 1 to 1000
- * @param leaseAhead whether a busy consumer with such transactions leases what it will get done soon
+ * @param leaseAhead whether a busy consumer with such transactions, or with {@link #batchAcks(boolean)}, leases what it will get done soon
  */
 public record Subscription(String queue, String group, boolean fromStart, int concurrency, int leaseSeconds, String where,
                            Duration firstDelay, Duration maxDelay, ConsumerObserver observer, int messagesPerTransaction,
                            boolean leaseAhead) {
     private static final ConsumerObserver LOGGING = new ConsumerObserver() { };
     private static final int MAX_PARTITIONS = 64;
+
+    /** A released record cannot get another component, so the field {@code observer} holds this mark around the real one. */
+    private record BatchingAcks(ConsumerObserver observer) implements ConsumerObserver {
+    }
 
     /** @throws IllegalArgumentException if a number is out of range, or the queue has no name */
     public Subscription {
@@ -109,8 +113,31 @@ public record Subscription(String queue, String group, boolean fromStart, int co
 
     /** The same with another observer. */
     public Subscription observer(ConsumerObserver other) {
-        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, where, firstDelay, maxDelay, other,
-            messagesPerTransaction, leaseAhead);
+        return with(other, batchAcks());
+    }
+
+    /** Surrounds the calls of the handler, and learns of dead letters. */
+    @Override
+    public ConsumerObserver observer() {
+        return observer instanceof BatchingAcks mark ? mark.observer() : observer;
+    }
+
+    /**
+     * The same, but with true a thread takes the next job of a work queue without waiting for the ack of one that has succeeded and
+     * returned no step. A crash repeats up to 1,000 such jobs. Only for a {@link StepHandler}. The constructors do not copy this option.
+     */
+    public Subscription batchAcks(boolean isOn) {
+        return with(observer(), isOn);
+    }
+
+    /** Whether {@link #batchAcks(boolean)} is on. */
+    public boolean batchAcks() {
+        return observer instanceof BatchingAcks;
+    }
+
+    private Subscription with(ConsumerObserver other, boolean batchesAcks) {
+        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, where, firstDelay, maxDelay,
+            batchesAcks ? new BatchingAcks(Objects.requireNonNull(other, "observer")) : other, messagesPerTransaction, leaseAhead);
     }
 
     /** The same with up to so many messages in each list of {@code consumeLists}. Other handlers get one message at a time. */
@@ -134,9 +161,10 @@ public record Subscription(String queue, String group, boolean fromStart, int co
         return fromStart ? "all" : "new";
     }
 
-    /** The field {@code pop} of a step that takes the next message. */
-    ObjectNode popOfStep() {
-        return JsonNodeFactory.instance.objectNode().put("queue", queue).put("consumerGroup", group).put("batch", 1).put("perPartition", 1)
+    /** The field {@code pop} of a step that takes the next messages, one at most of each ordered partition. */
+    ObjectNode popOfStep(int batch) {
+        return JsonNodeFactory.instance.objectNode().put("queue", queue).put("consumerGroup", group).put("batch", batch)
+            .put("partitions", Math.min(batch, MAX_PARTITIONS)).put("perPartition", 1)
             .put("leaseSeconds", leaseSeconds).put("subscriptionMode", mode()).put("where", where.isBlank() ? null : where);
     }
 

@@ -28,6 +28,10 @@ final class TimedOutCalls {
         count.decrementAndGet();
     }
 
+    boolean hasAny() {
+        return count.get() > 0;
+    }
+
     /** Each of them holds a thread, so the consumer then pops no more. */
     boolean areTooMany() {
         return count.get() >= LIMIT;

@@ -68,7 +68,7 @@ final class TransactionalHandling implements Consumer.Handler {
             this.turn = turn;
             this.leased = turn.message();
             this.ack = leased.received().ack();
-            this.settlement = new Settlement(plan.context(), leased, false);
+            this.settlement = new Settlement(plan.context(), leased);
             if (leased.receipt() == null) {
                 throw new IllegalStateException("the server gave " + settlement.subject() + " no receipt: it is too old for an ack in SQL");
             }

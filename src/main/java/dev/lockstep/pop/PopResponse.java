@@ -29,15 +29,18 @@ public record PopResponse(boolean success, String queue, @Nullable String partit
      * @param allowed whether messages may wait in the consumer
      * @param backlog of the first ordered partition, with the popped messages
      * @param ttlMs how long each message may wait before it expires, or 0 for no limit; absent if all have 0
+     * @param sharedAcks true if nobody can see that the acks of several jobs share a call; otherwise absent
      */
     public record Prefetch(boolean ordered, boolean allowed, long backlog,
-                           @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Long> ttlMs) {
-        static Prefetch of(Delivery delivery) {
+                           @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Long> ttlMs,
+                           @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean sharedAcks) {
+        static Prefetch of(Delivery delivery, boolean recordsSteps) {
             Claim first = delivery.claims().get(0);
             boolean ordered = delivery.decision().shared() == null;
             List<Long> ttls = delivery.messages().stream().map(PoppedMessage::ttlMillis).toList();
-            return new Prefetch(ordered, !first.candidate().rule().countsDeliveries(),
-                ordered ? first.candidate().nextOffset() - first.start() : 0, ttls.stream().anyMatch(ttl -> ttl > 0) ? ttls : null);
+            boolean allowed = !first.candidate().rule().countsDeliveries();
+            return new Prefetch(ordered, allowed, ordered ? first.candidate().nextOffset() - first.start() : 0,
+                ttls.stream().anyMatch(ttl -> ttl > 0) ? ttls : null, allowed && !recordsSteps ? true : null);
         }
     }
 
@@ -53,7 +56,7 @@ public record PopResponse(boolean success, String queue, @Nullable String partit
         }
         PoppedMessage first = delivery.messages().get(0);
         return new PopResponse(true, queue, first.partition(), first.partitionId(), delivery.leaseId(), request.group(),
-            delivery.messages(), delivery.claims().size(), marks, request.perPartition() > 0 ? Prefetch.of(delivery) : null,
+            delivery.messages(), delivery.claims().size(), marks, request.perPartition() > 0 ? Prefetch.of(delivery, pops.recordsSteps()) : null,
             () -> pops.release(request, delivery));
     }
 }

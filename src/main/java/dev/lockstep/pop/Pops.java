@@ -77,6 +77,10 @@ public class Pops {
         return switches.isOn(Switch.POP_MAINTENANCE);
     }
 
+    boolean recordsSteps() {
+        return switches.isOn(Switch.RECORD_STEPS);
+    }
+
     /** Claims what can be delivered now; the delivery is empty if there is nothing. Must not be called inside a transaction. */
     public Delivery attempt(Caller caller, PopTarget target, PopRequest request) {
         if (areClosed()) {

@@ -157,18 +157,20 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
         boolean isRegular = listener.mode() == Mode.REGULAR;
         int batchSize = setting(listener.messagesPerTransaction(), Integer::valueOf, isRegular ? 1 : defaults.messagesPerTransaction());
         Assert.isTrue(!isRegular || batchSize == 1, "in regular mode it has no transaction, so remove messagesPerTransaction");
+        boolean batchesAcks = setting(listener.batchAcks(), text -> flag("batchAcks", text), false);
+        Assert.isTrue(isRegular || !batchesAcks, "its ack is in its transaction, so remove batchAcks, or set mode = REGULAR");
         return new Subscription(text(listener.queue()), text(listener.group()), !listener.fromNow(),
             setting(listener.concurrency(), Integer::valueOf, defaults.concurrency()),
             setting(listener.leaseSeconds(), Integer::valueOf, defaults.leaseSeconds()), text(listener.where()), first, longest)
-            .messagesPerTransaction(batchSize)
-            .leaseAhead(setting(listener.leaseAhead(), ListenerDiscovery::flag, defaults.leaseAhead()));
+            .messagesPerTransaction(batchSize).batchAcks(batchesAcks)
+            .leaseAhead(setting(listener.leaseAhead(), text -> flag("leaseAhead", text), defaults.leaseAhead()));
     }
 
-    private static boolean flag(String text) {
+    private static boolean flag(String name, String text) {
         try {
             return Boolean.TRUE.equals(DefaultConversionService.getSharedInstance().convert(text, Boolean.class));
         } catch (ConversionException e) {
-            throw new IllegalArgumentException("leaseAhead is true or false, not " + text, e);
+            throw new IllegalArgumentException(name + " is true or false, not " + text, e);
         }
     }
 

@@ -63,6 +63,12 @@ public @interface LockstepListener {
     /** Whether a busy listener prefetches messages: {@code true} or {@code false}. */
     String leaseAhead() default "";
 
+    /**
+     * With {@code true}, a listener in regular mode takes the next job of a work queue without waiting for the ack of one that has
+     * succeeded. A crash repeats up to 1,000 such jobs.
+     */
+    String batchAcks() default "false";
+
     /** Seconds until the messages of a crashed application are delivered again. */
     String leaseSeconds() default "";
 

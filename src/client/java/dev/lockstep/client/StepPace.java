@@ -1,0 +1,64 @@
+package dev.lockstep.client;
+
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Decides when a shared step is sent beside those under way. A server that is only distant must cost no slot a second round trip, and a
+ * busy one must get few calls. Times are in nanoseconds. It is not thread-safe.
+ */
+@NullMarked
+final class StepPace {
+    /** The largest step that the server still commits together with others. */
+    private static final int MAX_ACKS = 40;
+    /** A pop returns about twice as much at most, and the step has to pop for all of its slots. */
+    private static final long MAX_CHARACTERS = 500_000;
+    private static final long GAP_FOR_EACH_SLOT = TimeUnit.MICROSECONDS.toNanos(250);
+    private static final long MAX_GAP = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long MAX_JOINING = TimeUnit.MILLISECONDS.toNanos(4);
+    private static final long MAX_CONGESTION = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /**
+     * What the other slots do.
+     *
+     * @param calls how many steps are under way
+     * @param inCalls how many slots wait for those
+     * @param working how many have a job
+     */
+    record Others(int calls, int inCalls, int working) {
+    }
+
+    private final int concurrency;
+    /** Of recent steps; 0 before the first. */
+    private long fastest;
+    /** The moving average of how much longer they took. */
+    private long congestion;
+
+    StepPace(int concurrency) {
+        this.concurrency = concurrency;
+    }
+
+    /** Half of the slots fill a step, so that the other half work while it is under way. */
+    boolean isFull(int acks, long payloadCharacters) {
+        return acks >= Math.min(MAX_ACKS, (concurrency + 1) / 2) || payloadCharacters >= MAX_CHARACTERS;
+    }
+
+    void noteStep(long took) {
+        long beyond = Math.min(took - fastest, MAX_CONGESTION);
+        // it creeps up, in case the way to the server has become longer
+        fastest = fastest == 0 || beyond < 0 ? took : fastest + beyond / 1024;
+        congestion = (7 * congestion + Math.min(took - fastest, MAX_CONGESTION)) / 8;
+    }
+
+    /**
+     * How much longer a step waits; 0 or less for not at all. It waits while slots keep joining it. If calls hold the slots up more than
+     * their jobs do, it also waits as long as it would probably wait in the server.
+     */
+    long waitOf(Others others, long sinceFirstAck, long sinceLastAck) {
+        if (others.calls() == 0 || others.calls() == 1 && others.working() <= 0) {
+            return 0;
+        }
+        long joining = Math.min(MAX_JOINING - sinceFirstAck, Math.min(MAX_GAP, others.working() * GAP_FOR_EACH_SLOT) - sinceLastAck);
+        return others.working() > others.inCalls() ? joining : Math.max(joining, congestion - sinceFirstAck);
+    }
+}
