@@ -36,6 +36,7 @@ final class Settlement {
     private final StepSender sender;
     /** Empty if its steps neither pop nor are shared. */
     private final Optional<SharedSteps> shared;
+    private final long begunAt = System.nanoTime();
     private @Nullable Throwable cause;
 
     Settlement(ConsumerContext context, Leased leased) {
@@ -119,7 +120,7 @@ final class Settlement {
     Supplier<Result> prepare(Step step) {
         Optional<Ack> ack = sharableAck(step);
         if (shared.isPresent() && ack.isPresent()) {
-            return () -> committed(step, shared.get().commit(leased, ack.get(),
+            return () -> committed(step, shared.get().commit(leased, ack.get(), System.nanoTime() - begunAt,
                 () -> sender.commit(submission(context.calls(), step), this::subject)));
         }
         Submission submission = submission(context.calls(), step);

@@ -48,11 +48,16 @@ final class SharedSteps {
     /** It changes under the lock, and only while it is {@link #next}. */
     private static final class Call {
         private final List<Member> members = new ArrayList<>();
+        private final long firstJob;
         private final long firstAckAt = System.nanoTime();
         private long lastAckAt = firstAckAt;
         private long startedAt;
         private long characters;
         private volatile @Nullable Outcome outcome;
+
+        Call(long firstJob) {
+            this.firstJob = firstJob;
+        }
     }
 
     private final Lock lock = new ReentrantLock();
@@ -80,14 +85,15 @@ final class SharedSteps {
     /**
      * Returns the response to a step of this ack. If the step was shared, it has no pop: those messages are in the buffer already.
      *
+     * @param job how many nanoseconds the job took
      * @param alone commits the ack in a step of its own
      */
-    JsonNode commit(Leased leased, Ack ack, Supplier<JsonNode> alone) {
+    JsonNode commit(Leased leased, Ack ack, long job, Supplier<JsonNode> alone) {
         Call call;
         int place;
         lock.lock();
         try {
-            call = next == null ? new Call() : next;
+            call = next == null ? new Call(job) : next;
             place = call.members.size();
             call.members.add(new Member(ack, Thread.currentThread()));
             call.characters += leased.received().message().payload().length();
@@ -119,7 +125,8 @@ final class SharedSteps {
     private long startIfDue(Call call) {
         long now = System.nanoTime();
         int working = buffer.engagedSlots() - membersUnderWay - call.members.size();
-        long wait = pace.waitOf(new StepPace.Others(callsUnderWay, membersUnderWay, working), now - call.firstAckAt, now - call.lastAckAt);
+        long wait = pace.waitOf(new StepPace.Others(callsUnderWay, membersUnderWay, working), call.firstJob, now - call.firstAckAt,
+            now - call.lastAckAt);
         if (wait <= 0) {
             start(call);
         }

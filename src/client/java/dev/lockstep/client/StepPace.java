@@ -53,12 +53,14 @@ final class StepPace {
     /**
      * How much longer a step waits; 0 or less for not at all. It waits while slots keep joining it. If calls hold the slots up more than
      * their jobs do, it also waits as long as it would probably wait in the server.
+     *
+     * @param job how long the job of its first slot took. Slots with long jobs drift apart, and would wait again at each ack
      */
-    long waitOf(Others others, long sinceFirstAck, long sinceLastAck) {
+    long waitOf(Others others, long job, long sinceFirstAck, long sinceLastAck) {
         if (others.calls() == 0 || others.calls() == 1 && others.working() <= 0) {
             return 0;
         }
         long joining = Math.min(MAX_JOINING - sinceFirstAck, Math.min(MAX_GAP, others.working() * GAP_FOR_EACH_SLOT) - sinceLastAck);
-        return others.working() > others.inCalls() ? joining : Math.max(joining, congestion - sinceFirstAck);
+        return others.working() > others.inCalls() ? joining : Math.max(joining, congestion - job - sinceFirstAck);
     }
 }
