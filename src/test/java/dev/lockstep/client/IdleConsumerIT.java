@@ -74,6 +74,22 @@ class IdleConsumerIT extends ConsumerFixture {
         }
     }
 
+    /** A thread that is due to wake by itself is {@code TIMED_WAITING}. */
+    @Test
+    void itsWatchingThreadsSleepBeforeAndAfterAJob() {
+        consumers.add(client.consume(subscription, (message, delivery) -> null));
+        awaitSleep();
+        queue.push(1);
+        awaitRows();
+        awaitSleep();
+    }
+
+    private void awaitSleep() {
+        await().during(Duration.ofMillis(300)).until(() -> Thread.getAllStackTraces().keySet().stream()
+            .filter(thread -> thread.getName().startsWith("lockstep-leases-of-" + queue.name()))
+            .filter(thread -> thread.getState() == Thread.State.WAITING).count() == 3);
+    }
+
     @Test
     void theRouteSaysWhetherToPop() {
         String path = "/api/v1/pop/queue/" + queue.name() + "/ready?consumerGroup=g&timeout=";

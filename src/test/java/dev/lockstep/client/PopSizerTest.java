@@ -68,6 +68,27 @@ class PopSizerTest {
     }
 
     @Test
+    void withBatchedAcksAPopDoublesUpToWhatTheThreadsDoIn50Millis() {
+        PopSizer sizer = busy(FOUR.concurrency(32).batchAcks(true), WORK_QUEUE);
+        now = 1000 * MILLI;
+        sizer.noteBatchedAcks(30);
+        assertEquals(Optional.of(new Sizes(60, 60, 1)), sizer.next(0, 30));
+        assertEquals(Optional.empty(), sizer.next(0, 31));
+        sizer.noteBatchedAcks(300);
+        assertEquals(320, sizer.next(0, 0).orElseThrow().batch());
+        sizer.noteBatchedAcks(0);
+        assertEquals(Optional.empty(), sizer.next(0, 0));
+        assertEquals(Optional.of(new Sizes(3, 3, 1)), sizer.next(3, 0));
+    }
+
+    @Test
+    void batchedAcksLeaseNothingAheadIfThatIsTurnedOff() {
+        PopSizer sizer = busy(FOUR.batchAcks(true).leaseAhead(false), WORK_QUEUE);
+        sizer.noteBatchedAcks(30);
+        assertEquals(Optional.empty(), sizer.next(0, 0));
+    }
+
+    @Test
     void aTransactionHas1To1000MessagesAndAStepOne() {
         assertEquals(1000, busy(FOUR.messagesPerTransaction(1000), WORK_QUEUE).next(4, 0).orElseThrow().batch());
         assertThrows(IllegalArgumentException.class, () -> FOUR.messagesPerTransaction(1001));

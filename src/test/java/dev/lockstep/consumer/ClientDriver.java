@@ -11,6 +11,7 @@ import dev.lockstep.queues.Queues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import javax.sql.DataSource;
@@ -25,8 +26,12 @@ final class ClientDriver implements Driver, AutoCloseable {
         Variant regular = Variant.of(Trait.STOP_SIGNAL);
         Variant plain = regular.with(Trait.TRANSACTIONAL, Trait.RESULTS);
         Variant lists = plain.with(Trait.LISTS);
-        return Variant.onBothQueues(regular, plain, plain.with(Trait.PREFETCH, Trait.UNUSED_LIST_OPTION), lists, lists.with(Trait.PREFETCH),
-            regular.with(Trait.TIMEOUT), plain.with(Trait.PREFETCH, Trait.TIMEOUT), lists.with(Trait.TIMEOUT));
+        List<Variant> all = new ArrayList<>(Variant.onBothQueues(regular, plain, plain.with(Trait.PREFETCH, Trait.UNUSED_LIST_OPTION),
+            lists, lists.with(Trait.PREFETCH), regular.with(Trait.TIMEOUT), plain.with(Trait.PREFETCH, Trait.TIMEOUT),
+            lists.with(Trait.TIMEOUT)));
+        Variant batching = regular.with(Trait.PREFETCH, Trait.BATCH_ACKS);
+        all.addAll(List.of(regular.with(Trait.UNSHARED_ACKS), batching, batching.with(Trait.ORDERED), batching.with(Trait.TIMEOUT)));
+        return all;
     }
 
     @Override

@@ -28,7 +28,8 @@ public interface Driver {
         /** For consumers that are built on the Java client. */
         public Subscription subscription(Variant variant) {
             return new Subscription(queue, group, true, concurrency, leaseSeconds).backoff(FIRST_DELAY, MAX_DELAY)
-                .leaseAhead(variant.has(Trait.PREFETCH)).messagesPerTransaction(variant.messagesPerTransaction());
+                .leaseAhead(variant.has(Trait.PREFETCH)).messagesPerTransaction(variant.messagesPerTransaction())
+                .batchAcks(variant.has(Trait.BATCH_ACKS));
         }
     }
 

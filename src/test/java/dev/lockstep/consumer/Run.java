@@ -55,6 +55,9 @@ public final class Run implements AutoCloseable {
         queue = driver.queue(variant);
         group = driver.group(variant);
         client.configure(queue, Map.of("ordered", has(Trait.ORDERED), "retryLimit", 1, "leaseTime", leaseSeconds));
+        if (has(Trait.UNSHARED_ACKS)) {
+            client.configure(queue, Map.of("maxDeliveries", 100));
+        }
     }
 
     boolean has(Trait trait) {

@@ -5,6 +5,10 @@ public enum Trait {
     /** It reads an ordered queue, and not a work queue. */
     ORDERED,
     PREFETCH,
+    /** Its threads do not wait for the acks of successful jobs. */
+    BATCH_ACKS,
+    /** Its queue has {@code maxDeliveries}, so each ack has a call of its own. */
+    UNSHARED_ACKS,
     /** A handler in regular mode whose {@code maxInFlight} is above its concurrency. */
     MAX_IN_FLIGHT,
     /** Its method takes a list of up to {@link Driver#MESSAGES_PER_TRANSACTION} messages, and runs their jobs in turn. */

@@ -23,6 +23,7 @@ import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceContext;
 import java.sql.Connection;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -60,9 +61,11 @@ public final class SpringDriver implements Driver, AutoCloseable {
         Variant regular = Variant.of(Trait.SPRING, Trait.RESULTS, Trait.STOP_SIGNAL);
         Variant plain = regular.with(Trait.TRANSACTIONAL, Trait.CALLBACKS);
         Variant lists = plain.with(Trait.PREFETCH, Trait.LISTS);
-        return Variant.onBothQueues(regular, plain.with(Trait.PREFETCH, Trait.UNUSED_LIST_OPTION), plain.with(Trait.JPA), lists,
-            lists.with(Trait.JPA), regular.with(Trait.TIMEOUT), plain.with(Trait.JPA, Trait.PREFETCH, Trait.TIMEOUT),
-            lists.with(Trait.TIMEOUT));
+        List<Variant> all = new ArrayList<>(Variant.onBothQueues(regular, plain.with(Trait.PREFETCH, Trait.UNUSED_LIST_OPTION),
+            plain.with(Trait.JPA), lists, lists.with(Trait.JPA), regular.with(Trait.TIMEOUT),
+            plain.with(Trait.JPA, Trait.PREFETCH, Trait.TIMEOUT), lists.with(Trait.TIMEOUT)));
+        all.add(regular.with(Trait.PREFETCH, Trait.BATCH_ACKS));
+        return all;
     }
 
     @Override

@@ -102,6 +102,18 @@ class SpringRegularIT extends OnSharedServer {
         }
     }
 
+    static class Batching {
+        @LockstepListener(queue = "${queue}", group = "g", mode = Mode.REGULAR, batchAcks = "${batch}")
+        void run() {
+        }
+    }
+
+    static class BatchingInTransaction {
+        @LockstepListener(queue = "${queue}", batchAcks = "true")
+        void run() {
+        }
+    }
+
     static class WantsTransaction {
         @LockstepListener(queue = "${queue}", mode = Mode.REGULAR)
         void run(Transaction transaction) {
@@ -208,9 +220,22 @@ class SpringRegularIT extends OnSharedServer {
     }
 
     @SpringTest
+    void withBatchAcksAnotherThreadSendsTheAcks() {
+        queue.configure("ordered", false);
+        queue.pushAll(List.of(1, 2, 3));
+        try (ConfigurableApplicationContext context = application.with("batch", true).start(Batching.class)) {
+            await().until(() -> queue.depth("g") == 0);
+            assertTrue(context.isRunning() && Thread.getAllStackTraces().keySet().stream()
+                .anyMatch(thread -> thread.getName().startsWith("lockstep-acks-of-" + queue.name())));
+        }
+    }
+
+    @SpringTest
     void whatCannotWorkStopsTheStart() {
         application.with("first", "b").assertRefused("two listeners have the id b", Two.class);
         application.with("most", 2).assertRefused("remove messagesPerTransaction", Slow.class);
         application.assertRefused("a StepHandler.Delivery in regular mode", WantsTransaction.class);
+        application.assertRefused("remove batchAcks", BatchingInTransaction.class);
+        application.with("batch", "often").assertRefused("batchAcks is true or false", Batching.class);
     }
 }

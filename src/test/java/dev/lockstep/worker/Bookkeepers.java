@@ -7,6 +7,7 @@ import dev.lockstep.client.LockstepClient;
 import dev.lockstep.client.RemoteLockstep.Consuming;
 import dev.lockstep.client.Subscription;
 import dev.lockstep.client.TransactionalHandler.Transaction;
+import dev.lockstep.step.Step;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.worker.bank.Debit;
 import dev.lockstep.worker.spi.HandlerResult;
@@ -18,17 +19,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * The client's transactional consumers in a {@link BankHistory}. Each keeps a book of the credits, which are in order, or of the fees,
- * which are a work queue, with one message in a transaction or several.
+ * which are a work queue, with one message in a transaction or several. Two more consumers mail the fees without a transaction, and share
+ * their acks in steps or in batches.
  */
 final class Bookkeepers implements AutoCloseable {
     private static final List<String> QUEUES = List.of("credits", "fees");
     private static final List<Integer> PER_TRANSACTION = List.of(1, 5);
+    private static final List<String> MAILERS = List.of("steps", "batches");
 
+    private final Set<String> mailed = ConcurrentHashMap.newKeySet();
     private final TestDatabase database;
     private final HikariDataSource pool = new HikariDataSource();
     private final List<Consuming> consumers = new ArrayList<>();
@@ -51,6 +56,20 @@ final class Bookkeepers implements AutoCloseable {
                 consumers.add(client.consume(subscription, pool, (message, transaction) -> keep(book, message, transaction)));
             }
         }
+        for (String group : MAILERS) {
+            client.queues().open("fees", group, List.of(), 0);
+            Subscription subscription = Subscription.to("fees", group).concurrency(6).leaseSeconds(3).batchAcks(group.equals("batches"))
+                .backoff(Duration.ofMillis(5), Duration.ofMillis(5));
+            consumers.add(client.consume(subscription, (message, delivery) -> mail(group, message.as(Debit.class))));
+        }
+    }
+
+    private Step mail(String group, Debit debit) {
+        if (calls.merge(group + debit.id(), 1, Integer::sum) < debit.endings().size()) {
+            throw new IllegalStateException("as ordered");
+        }
+        mailed.add(group + debit.id());
+        return null;
     }
 
     private HandlerResult keep(String book, Message message, Transaction transaction) throws SQLException {
@@ -82,7 +101,7 @@ final class Bookkeepers implements AutoCloseable {
         return HandlerResult.completed();
     }
 
-    /** Each book must have these debits of the account once, and the credits in this order. */
+    /** Each book must have these debits of the account once, and the credits in this order. Each fee must be mailed at least once. */
     void check(String account, List<String> debits) {
         String entries = "select debit from bank_book where account = ? and book = ? order by ";
         for (int size : PER_TRANSACTION) {
@@ -92,6 +111,8 @@ final class Bookkeepers implements AutoCloseable {
                     "fees-" + size);
             });
         }
+        MAILERS.forEach(group -> ScriptedMessages.await().pollDelay(Duration.ZERO).untilAsserted(
+            () -> assertEquals(List.of(), debits.stream().filter(debit -> !mailed.contains(group + debit)).toList(), group)));
     }
 
     @Override

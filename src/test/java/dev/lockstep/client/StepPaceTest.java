@@ -1,0 +1,68 @@
+package dev.lockstep.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.client.StepPace.Others;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StepPaceTest {
+    private static final long MILLI = 1_000_000;
+
+    private final StepPace pace = new StepPace(32);
+
+    private void note(int steps, long millis) {
+        IntStream.range(0, steps).forEach(step -> pace.noteStep(millis * MILLI));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 1", "3, 2", "32, 16", "1000, 40"})
+    void halfOfTheSlotsFillAStep(int slots, int acks) {
+        assertFalse(new StepPace(slots).isFull(acks - 1, 0));
+        assertTrue(new StepPace(slots).isFull(acks, 0));
+    }
+
+    @Test
+    void soDoPayloadsThatOnePopCouldNotReplace() {
+        assertFalse(pace.isFull(1, 499_999));
+        assertTrue(pace.isFull(1, 500_000));
+    }
+
+    @Test
+    void noSlotWaitsUnlessAStepIsUnderWay() {
+        note(1, 5);
+        note(50, 60);
+        assertEquals(0, pace.waitOf(new Others(0, 0, 31), 0, 0, 0));
+    }
+
+    @Test
+    void aDistantServerCostsOnlyTheMomentInWhichOthersJoin() {
+        note(50, 25);
+        assertEquals(0, pace.waitOf(new Others(3, 31, 0), 0, 0, 0));
+        assertEquals(MILLI / 4, pace.waitOf(new Others(3, 30, 1), 0, 0, 0));
+        assertEquals(2 * MILLI, pace.waitOf(new Others(1, 16, 15), 0, 0, 0));
+        assertEquals(0, pace.waitOf(new Others(1, 16, 15), 0, 2 * MILLI, 2 * MILLI));
+        assertEquals(0, pace.waitOf(new Others(1, 16, 10), 0, 4 * MILLI, 0));
+    }
+
+    @Test
+    void aBusyServerGetsFewerCallsUnlessTheJobsAreWhatTakesTime() {
+        note(1, 5);
+        note(50, 45);
+        assertEquals(38, pace.waitOf(new Others(3, 31, 0), 0, 0, 0) / MILLI);
+        assertEquals(0, pace.waitOf(new Others(3, 31, 0), 40 * MILLI, 0, 0));
+        assertEquals(2 * MILLI, pace.waitOf(new Others(3, 5, 26), 0, 0, 0));
+        assertEquals(0, pace.waitOf(new Others(1, 31, 0), 0, 0, 0));
+    }
+
+    @Test
+    void anotherStepStartsBesideThoseThatHang() {
+        note(1, 5);
+        note(50, 60_000);
+        assertTrue(pace.waitOf(new Others(3, 31, 0), 0, 100 * MILLI, 100 * MILLI) <= 0);
+    }
+}

@@ -1,0 +1,48 @@
+package dev.lockstep.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.worker.spi.HandlerResult;
+import java.net.URI;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class SubscriptionTest {
+    private final Subscription plain = Subscription.to("q", "g");
+    private final Subscription batching = plain.batchAcks(true);
+
+    @Test
+    void batchAcksIsPartOfItsValue() {
+        assertFalse(plain.batchAcks());
+        assertNotEquals(plain, batching);
+        assertEquals(batching, batching.batchAcks(true));
+        assertEquals(plain, batching.batchAcks(false));
+        assertSame(plain.observer(), batching.observer());
+    }
+
+    @Test
+    void theOtherOptionsKeepBatchAcks() {
+        ConsumerObserver observer = new ConsumerObserver() { };
+        Subscription changed = batching.observer(observer).fromNow().concurrency(2).leaseSeconds(5).where("a = 1")
+            .backoff(Duration.ZERO, Duration.ZERO).backoffOfQueue().messagesPerTransaction(1).leaseAhead(false);
+        assertTrue(changed.batchAcks());
+        assertSame(observer, changed.observer());
+        assertThrows(NullPointerException.class, () -> batching.observer(null));
+    }
+
+    @Test
+    void aTransactionalConsumerRefusesBatchAcks() {
+        LockstepClient client = new LockstepClient(URI.create("http://localhost"));
+        Transactor unused = work -> {
+            throw new AssertionError("the database is not needed");
+        };
+        Exception refusal = assertThrows(IllegalArgumentException.class,
+            () -> client.consume(batching, unused, (message, transaction) -> HandlerResult.completed()));
+        assertTrue(refusal.getMessage().contains("batchAcks"));
+    }
+}
