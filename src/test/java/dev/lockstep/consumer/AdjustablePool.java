@@ -11,7 +11,7 @@ public class AdjustablePool extends HikariDataSource {
     public AdjustablePool() {
         setDataSource(TestDatabase.ofTestServer().dataSource());
         setMinimumIdle(0);
-        setMaximumPoolSize(20);
+        setMaximumPoolSize(22);
     }
 
     public int busyConnections() {
