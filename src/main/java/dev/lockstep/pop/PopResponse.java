@@ -56,7 +56,7 @@ public record PopResponse(boolean success, String queue, @Nullable String partit
         }
         PoppedMessage first = delivery.messages().get(0);
         return new PopResponse(true, queue, first.partition(), first.partitionId(), delivery.leaseId(), request.group(),
-            delivery.messages(), delivery.claims().size(), marks, request.perPartition() > 0 ? Prefetch.of(delivery, pops.recordsSteps()) : null,
-            () -> pops.release(request, delivery));
+            delivery.messages(), delivery.claims().size(), marks,
+            request.perPartition() > 0 ? Prefetch.of(delivery, pops.recordsSteps()) : null, () -> pops.release(request, delivery));
     }
 }
