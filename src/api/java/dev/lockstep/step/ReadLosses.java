@@ -25,6 +25,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ReadLosses extends SimpleModule {
     private static final long serialVersionUID = 1;
+    /** Jackson reads longer text in pieces, and then copies each long string three times. From an array it copies it once. */
+    private static final int MOST_COPIED_BY_JACKSON = 1 << 15;
+    /** Limits the memory of that array. */
+    private static final int MOST_COPIED = 1 << 22;
 
     private final transient Map<Class<?>, List<Field>> hidden = new ConcurrentHashMap<>();
 
@@ -40,7 +44,8 @@ final class ReadLosses extends SimpleModule {
 
     /** A parser for the text. If the mapper has this module, it cuts off no fraction. */
     static JsonParser parser(ObjectMapper mapper, String text) throws IOException {
-        JsonParser parser = mapper.createParser(text);
+        boolean isLarge = text.length() > MOST_COPIED_BY_JACKSON && text.length() <= MOST_COPIED;
+        JsonParser parser = isLarge ? mapper.createParser(text.toCharArray()) : mapper.createParser(text);
         return mapper.getRegisteredModuleIds().contains(ReadLosses.class.getName()) ? new WholeNumbers(parser) : parser;
     }
 

@@ -12,17 +12,22 @@ import dev.lockstep.step.StepRefusedException.FailedPrecondition;
 import dev.lockstep.step.StepResult;
 import dev.lockstep.worker.spi.Message;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** Steps, their results and messages in the JSON of the HTTP API. */
 final class StepJson {
+    private static final Pattern MICROS = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{6}Z");
+
     private StepJson() {
     }
 
@@ -125,6 +130,16 @@ final class StepJson {
 
     static Instant instant(JsonNode node, String field) {
         String text = text(node, field);
-        return text == null ? null : OffsetDateTime.parse(text).toInstant();
+        if (text == null) {
+            return null;
+        }
+        // each message has a time in this form, and the general parser takes as long for it as reading the rest of the message
+        return !MICROS.matcher(text).matches() ? OffsetDateTime.parse(text).toInstant()
+            : LocalDateTime.of(number(text, 0, 4), number(text, 5, 7), number(text, 8, 10), number(text, 11, 13), number(text, 14, 16),
+                number(text, 17, 19), 1000 * number(text, 20, 26)).toInstant(ZoneOffset.UTC);
+    }
+
+    private static int number(String text, int start, int end) {
+        return Integer.parseInt(text, start, end, 10);
     }
 }
