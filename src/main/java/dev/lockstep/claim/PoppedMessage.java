@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import dev.lockstep.cursor.LeaseId;
+import dev.lockstep.platform.json.RawText;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.trace.TraceContext;
 import java.time.Instant;
@@ -22,7 +23,8 @@ import java.util.UUID;
  * @param previous the offset of the message that has to be settled before it, or -1
  * @param ttlMillis how long it may wait in a consumer before it expires; 0 for no limit
  */
-public record PoppedMessage(UUID id, String transactionId, UUID traceId, @JsonRawValue String data, String producerSub,
+public record PoppedMessage(UUID id, String transactionId, UUID traceId,
+                            @JsonRawValue @JsonSerialize(using = RawText.class) String data, String producerSub,
                             @JsonSerialize(using = WireTime.Micros.class) Instant createdAt,
                             String partitionId, String partition, String queue, String leaseId,
                             String consumerGroup, int deliveryAttempt, long offset,
