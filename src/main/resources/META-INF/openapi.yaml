@@ -66,6 +66,14 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '422': {$ref: '#/components/responses/IdempotencyKeyReused'}
+  /api/v1/intake/hint:
+    post:
+      operationId: hintAtPush
+      tags: [Messages]
+      summary: Makes the node look for pushes in SQL now
+      description: For every token of the default tenant that has a role. Without a hint, the node finds the pushes at its next poll.
+      responses:
+        '204': {description: The node has the hint}
   /api/v1/pop/queue/{queue}:
     get:
       operationId: pop

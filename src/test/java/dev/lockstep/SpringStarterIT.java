@@ -17,6 +17,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.spring.SpringFallbackIT",
     "dev.lockstep.spring.SpringGivenUpIT",
     "dev.lockstep.spring.SpringHibernateIT",
+    "dev.lockstep.spring.SpringHintIT",
     "dev.lockstep.spring.SpringInterruptIT",
     "dev.lockstep.spring.SpringKotlinIT",
     "dev.lockstep.spring.SpringLifecycleIT",

@@ -73,6 +73,11 @@ final class Calls {
         return traceparent.get();
     }
 
+    /** Whether a call of this client, or of one that was made from it, has had a response of success. */
+    boolean hasSucceeded() {
+        return http.hasSucceeded();
+    }
+
     String server() {
         return String.join(" or ", servers);
     }

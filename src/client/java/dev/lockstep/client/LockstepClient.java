@@ -45,7 +45,7 @@ public final class LockstepClient implements RemoteLockstep {
     private static final Duration MAX_WAIT = Duration.ofSeconds(60);
     private static final String STANDARD_SCHEMA = "lockstep";
 
-    private final Calls calls;
+    final Calls calls;
     private final RepeatableCalls repeatable;
     /** Only the methods with SQL may touch {@link SqlFunctions}: the others work on a runtime without the module {@code java.sql}. */
     private final String schema;

@@ -82,6 +82,7 @@ final class Transport {
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
     private volatile Client current;
     private volatile boolean isWatched;
+    private volatile boolean hasSucceeded;
 
     /** @param factory returns the same client each time if that belongs to the application */
     Transport(Supplier<HttpClient> factory) {
@@ -91,6 +92,10 @@ final class Transport {
 
     boolean hasAuthenticator() {
         return current.http().authenticator().isPresent();
+    }
+
+    boolean hasSucceeded() {
+        return hasSucceeded;
     }
 
     /** Sends a request that has a timeout. */
@@ -104,7 +109,11 @@ final class Transport {
                 if (!isWatched) {
                     startWatchdog();
                 }
-                return call.client.http().send(request, HttpResponse.BodyHandlers.ofString());
+                HttpResponse<String> response = call.client.http().send(request, HttpResponse.BodyHandlers.ofString());
+                if (response.statusCode() < 300) {
+                    hasSucceeded = true;
+                }
+                return response;
             } finally {
                 wasAborted = call.end();
                 calls.remove(call);

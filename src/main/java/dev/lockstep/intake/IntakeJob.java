@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Looks for new rows of the intake, and moves them. It polls, because a notification in each commit would make the commits of all
- * applications wait for each other.
+ * applications wait for each other. An application may {@linkplain #hint hint} at a push after its commit.
  */
 @NullMarked
 @ApplicationScoped
@@ -46,6 +46,7 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
     @Inject
     private ReadinessIndexes consumers;
 
+    private final HintedRuns hinted = new HintedRuns(BUSY_PAUSE, System.nanoTime());
     private Progress progress = new Progress();
     private long progressSince = System.nanoTime();
     private volatile long usedAt = System.nanoTime() - UNUSED_AFTER;
@@ -76,8 +77,14 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
         }
     }
 
+    /** Polls now, in the job's own thread. */
+    void hint() {
+        hinted.hint(System.nanoTime());
+    }
+
     @Override
     public void run(Run run) {
+        hinted.began(run);
         if (gathering.continues(System.nanoTime(), queue -> consumers.hasWaiting(Caller.DEFAULT_TENANT, queue))) {
             return;
         }

@@ -61,10 +61,13 @@ public class LockstepAutoConfiguration {
     LockstepClient lockstepClient(LockstepProperties properties, ObjectProvider<LockstepConnectionDetails> details, Environment environment,
                                   Telemetry telemetry) {
         String token = StringUtils.hasText(properties.token()) ? properties.token() : null;
-        boolean isNamed = Binder.get(environment).bind("lockstep.url", URI[].class).isBound();
-        List<URI> url = isNamed ? properties.url() : details.getIfAvailable(() -> properties::url).url();
+        List<URI> url = namesUrl(environment) ? properties.url() : details.getIfAvailable(() -> properties::url).url();
         return LockstepClient.builder(url.toArray(URI[]::new)).token(() -> token).schema(properties.schema())
             .traceparent(telemetry::traceparent).build();
+    }
+
+    static boolean namesUrl(Environment environment) {
+        return Binder.get(environment).bind("lockstep.url", URI[].class).isBound();
     }
 
     @Bean

@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.core.env.Environment;
 import org.springframework.transaction.IllegalTransactionStateException;
 
 /**
- * Pushes messages in the current JDBC or JPA transaction. The messages are sent only if the transaction commits. The template talks to the
- * database, not to the server.
+ * Pushes messages in the current JDBC or JPA transaction. The messages are sent only if the transaction commits. The template writes to the
+ * database, and works while no server runs.
  *
  * <p>Listeners use the template's data source too. If the application has several data sources, define this bean with the one for
  * Lockstep's database.
@@ -47,9 +48,13 @@ public class LockstepTemplate {
 
     /** Also reaches a template that the application defines. */
     @Autowired
-    void join(ObjectProvider<RecordedPushes> recording, ObjectProvider<Telemetry> telemetry, BeanFactory beans) {
+    void join(ObjectProvider<RecordedPushes> recording, ObjectProvider<Telemetry> telemetry, BeanFactory beans,
+              Environment environment) {
         recorded = recording.getIfAvailable();
         observations = telemetry.getIfAvailable(() -> new Telemetry(beans))::registry;
+        if (sql != null) {
+            sql.sendHints(LockstepAutoConfiguration.namesUrl(environment));
+        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.lockstep.spring;
 
+import dev.lockstep.client.PushHints;
 import dev.lockstep.client.RemoteLockstep;
 import dev.lockstep.client.SqlQueueFullException;
 import dev.lockstep.step.Push;
@@ -23,6 +24,7 @@ final class SqlPushes {
     private final RemoteLockstep client;
     private final DataSource database;
     private final JdbcTemplate jdbc;
+    private @Nullable HintAfterCommit hint;
 
     SqlPushes(RemoteLockstep client, DataSource database) {
         this.client = client;
@@ -35,6 +37,11 @@ final class SqlPushes {
         return database instanceof TransactionAwareDataSourceProxy proxy ? Objects.requireNonNull(proxy.getTargetDataSource()) : database;
     }
 
+    /** Lets commits with pushes send {@link PushHints}. */
+    void sendHints(boolean isAddressKnown) {
+        hint = PushHints.of(client, isAddressKnown).map(HintAfterCommit::new).orElse(null);
+    }
+
     void push(Push message, @Nullable String traceparent) {
         write(message.queue(), connection -> {
             if (traceparent == null) {
@@ -44,6 +51,7 @@ final class SqlPushes {
             }
             return true;
         });
+        hintAfterCommit();
     }
 
     void pushAll(String queue, List<Push> messages, @Nullable String traceparent) {
@@ -59,6 +67,13 @@ final class SqlPushes {
                 check.setRollbackOnly();
             }
             throw e;
+        }
+        hintAfterCommit();
+    }
+
+    private void hintAfterCommit() {
+        if (hint != null) {
+            hint.watch();
         }
     }
 

@@ -62,6 +62,11 @@ public final class Application {
         return this;
     }
 
+    Application without(String property) {
+        properties.remove(property);
+        return this;
+    }
+
     Application using(String... autoConfigurations) {
         automatic.addAll(List.of(autoConfigurations));
         return this;

@@ -4,7 +4,7 @@ package dev.lockstep.platform.security;
 public enum AccessLevel {
     /** Open to everybody, without a token. */
     PUBLIC,
-    /** Tells the caller about itself. */
+    /** Shows nothing but the caller itself, and changes no data. */
     ANY_ROLE,
     /** Reads and changes nothing. */
     READ_ONLY,

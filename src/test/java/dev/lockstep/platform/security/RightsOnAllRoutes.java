@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Sends the example of every operation of the OpenAPI document with roles that have patterns. */
 interface RightsOnAllRoutes {
-    String OPEN = "GET /(health|metrics.*|api/v1/me)";
+    String OPEN = "GET /(health|metrics.*|api/v1/me)|POST /api/v1/intake/hint";
     /** What the manual says of each role. The operations that match none of these name no queue. */
     String ANY = "GET /api/v1/resources/queues/\\{queue}";
     String PUSHES = "POST /api/v1/(push|timers)";

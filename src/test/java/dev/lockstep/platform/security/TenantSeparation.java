@@ -286,6 +286,12 @@ interface TenantSeparation {
     }
 
     @Test
+    default void takesAHintAtAPushInSqlFromTheDefaultTenantOnly() {
+        assertEquals(403, red().post("/api/v1/intake/hint", Map.of()).status());
+        assertEquals(204, admin().post("/api/v1/intake/hint", Map.of()).status());
+    }
+
+    @Test
     default void limitsAStepToItsTenant() {
         push(red(), "walls-step", "red");
         JsonNode step = blue().post("/api/v1/transaction", Map.of(
