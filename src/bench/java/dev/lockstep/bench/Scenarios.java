@@ -41,6 +41,8 @@ final class Scenarios {
         all.addAll(JobScenario.all());
         // after jobs-queues, in whose queues it leaves messages
         all.add(new BurstScenario("jobs-burst"));
+        all.addAll(PlainScenario.all());
+        all.addAll(BadDayScenario.all());
         all.add(new MdbScenario("mdb"));
         all.add(new SqlPushScenario());
         all.add(new SqlWakeScenario("sql-wake", Duration.ZERO, 100));

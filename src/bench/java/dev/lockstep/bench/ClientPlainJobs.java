@@ -1,0 +1,80 @@
+package dev.lockstep.bench;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.client.LockstepClient;
+import dev.lockstep.client.Subscription;
+import dev.lockstep.step.Push;
+import dev.lockstep.step.Step;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+import java.util.logging.Logger;
+import org.jspecify.annotations.NullMarked;
+
+/** Plain jobs in a work queue, for the client's {@code consume}. */
+@NullMarked
+class ClientPlainJobs implements PlainJobs {
+    static final String GROUP = "plain";
+    private static final int PER_CALL = 500;
+    private static final int LEASED_PER_SECOND = 6000;
+    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Logger LOG = Logger.getLogger("dev.lockstep.client.Consumer");
+
+    record Job(int number, String pad) {
+    }
+
+    final Bench bench;
+    final String queue = "plain-" + UUID.randomUUID();
+    private final LockstepClient client;
+
+    ClientPlainJobs(Bench bench) {
+        this.bench = bench;
+        this.client = new LockstepClient(URI.create("http://localhost:" + bench.httpPort()));
+        client.configure(queue, Map.of("ordered", false, "retryLimit", 1000));
+        // neither side logs a failed job
+        LOG.setFilter(entry -> !entry.getMessage().startsWith("The handler of queue"));
+    }
+
+    @Override
+    public void add(int jobs, int priorities) {
+        for (int first = 0; first < jobs; first += PER_CALL) {
+            Step step = new Step();
+            for (int number = first; number < Math.min(jobs, first + PER_CALL); number++) {
+                step.push(Push.to(queue, new Job(number, Jobs.PAYLOAD)).priority(number % priorities));
+            }
+            client.apply(step);
+        }
+    }
+
+    @Override
+    public void abandon(int jobs) throws InterruptedException {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(5 + jobs / LEASED_PER_SECOND);
+        int leased = 0;
+        while (leased < jobs) {
+            int seconds = (int) TimeUnit.NANOSECONDS.toSeconds(end - System.nanoTime());
+            assertTrue(seconds > 0, "the machine is too slow to lease all jobs at once");
+            leased += client.pop(Subscription.to(queue, GROUP).leaseSeconds(seconds), PER_CALL, RETRY).size();
+        }
+        TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
+    }
+
+    @Override
+    public AutoCloseable start(IntConsumer job) {
+        return client.consume(Subscription.to(queue, GROUP).concurrency(Jobs.AT_ONCE).backoff(RETRY, RETRY), (message, delivery) -> {
+            job.accept(message.as(Job.class).number());
+            return null;
+        });
+    }
+
+    @Override
+    public long left() {
+        return bench.postgres().number("""
+            select p.next_offset - 1 - c.committed + (select count(*) from lockstep.open_message o where o.partition_id = p.id)
+            from lockstep.queue q join lockstep.partition p on p.queue_id = q.id join lockstep.cursor c on c.partition_id = p.id
+            where q.name = ?""", queue);
+    }
+}

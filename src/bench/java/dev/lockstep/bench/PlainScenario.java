@@ -1,0 +1,67 @@
+package dev.lockstep.bench;
+
+import dev.lockstep.bench.PlainJobs.Side;
+import dev.lockstep.bench.PlainTurn.Backlog;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** Jobs without a transaction that do nothing, by turns with db-scheduler. */
+@NullMarked
+record PlainScenario(String name, Side product) implements Scenario {
+    static final Side CLIENT = ClientPlainJobs::new;
+    /** Only the profile {@code bench} has the peer's library, and compiles this class. */
+    static final Side SCHEDULER = bench -> (PlainJobs) Class.forName(Jobs.class.getPackageName() + ".SchedulerPlainJobs")
+        .getDeclaredConstructor(Bench.class).newInstance(bench);
+    private static final int LEAST_JOBS = 500;
+    private static final Duration WARMING_TURN = Duration.ofSeconds(3);
+    /** Jobs a second in the last turn of each side. */
+    private static final Map<Side, Double> RATES = new HashMap<>();
+
+    static List<PlainScenario> all() {
+        return List.of(new PlainScenario("plain-client", CLIENT), new PlainScenario("plain-spring", SpringPlainJobs::new));
+    }
+
+    @Override
+    public boolean inShortMode() {
+        return false;
+    }
+
+    @Override
+    public Needs needs() {
+        return Needs.SERVER;
+    }
+
+    @Override
+    public Result measure(Bench bench) throws Exception {
+        warmUp(bench, product);
+        Totals products = Totals.none();
+        Totals peers = Totals.none();
+        for (int i = 0; i < bench.options().slices(); i++) {
+            products = products.plus(turn(bench, product, bench.options().slice()));
+            peers = peers.plus(turn(bench, SCHEDULER, bench.options().slice()));
+        }
+        return Result.of(name, "jobs", JobScenario.SCHEDULER, Jobs.AT_ONCE, products, peers);
+    }
+
+    /** Warms this side up, and db-scheduler. */
+    static void warmUp(Bench bench, Side product) throws Exception {
+        Duration length = RATES.isEmpty() ? bench.options().firstWarmUp() : bench.options().warmUp();
+        for (Side side : List.of(product, SCHEDULER)) {
+            long end = System.nanoTime() + length.toNanos();
+            do {
+                turn(bench, side, WARMING_TURN);
+            } while (System.nanoTime() - end < 0);
+        }
+    }
+
+    /** Runs as many jobs as take about so long. */
+    private static Totals turn(Bench bench, Side side, Duration length) throws Exception {
+        int jobs = (int) Math.max(LEAST_JOBS, RATES.getOrDefault(side, 0.0) * length.toMillis() / 1000);
+        Totals totals = PlainTurn.take(bench, side, Backlog.calm(jobs)).fromFirstJob();
+        RATES.put(side, totals.items() / totals.seconds());
+        return totals;
+    }
+}

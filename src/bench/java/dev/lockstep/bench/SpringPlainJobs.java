@@ -1,0 +1,31 @@
+package dev.lockstep.bench;
+
+import dev.lockstep.spring.Application;
+import dev.lockstep.spring.LockstepListener;
+import dev.lockstep.worker.spi.Mode;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.NullMarked;
+
+/** Plain jobs for a listener of Spring Boot in regular mode. */
+@NullMarked
+final class SpringPlainJobs extends ClientPlainJobs {
+    /** The listener starts with its application, before a bean could be given this. */
+    private static volatile IntConsumer current = number -> { };
+
+    static final class Listener {
+        @LockstepListener(queue = "${jobs}", group = GROUP, mode = Mode.REGULAR, concurrency = "" + Jobs.AT_ONCE)
+        void run(Job job) {
+            current.accept(job.number());
+        }
+    }
+
+    SpringPlainJobs(Bench bench) {
+        super(bench);
+    }
+
+    @Override
+    public AutoCloseable start(IntConsumer job) {
+        current = job;
+        return new Application("http://localhost:" + bench.httpPort(), bench.postgres()).with("jobs", queue).start(Listener.class);
+    }
+}
