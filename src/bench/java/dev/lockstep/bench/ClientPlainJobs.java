@@ -29,10 +29,12 @@ class ClientPlainJobs implements PlainJobs {
 
     final Bench bench;
     final String queue = "plain-" + UUID.randomUUID();
+    final boolean batchesAcks;
     private final LockstepClient client;
 
-    ClientPlainJobs(Bench bench) {
+    ClientPlainJobs(Bench bench, boolean batchesAcks) {
         this.bench = bench;
+        this.batchesAcks = batchesAcks;
         this.client = new LockstepClient(URI.create("http://localhost:" + bench.httpPort()));
         client.configure(queue, Map.of("ordered", false, "retryLimit", 1000));
         // neither side logs a failed job
@@ -64,7 +66,8 @@ class ClientPlainJobs implements PlainJobs {
 
     @Override
     public AutoCloseable start(IntConsumer job) {
-        return client.consume(Subscription.to(queue, GROUP).concurrency(Jobs.AT_ONCE).backoff(RETRY, RETRY), (message, delivery) -> {
+        Subscription subscription = Subscription.to(queue, GROUP).concurrency(Jobs.AT_ONCE).backoff(RETRY, RETRY).batchAcks(batchesAcks);
+        return client.consume(subscription, (message, delivery) -> {
             job.accept(message.as(Job.class).number());
             return null;
         });

@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 /** Jobs without a transaction that do nothing, by turns with db-scheduler. */
 @NullMarked
 record PlainScenario(String name, Side product) implements Scenario {
-    static final Side CLIENT = ClientPlainJobs::new;
+    static final Side CLIENT = bench -> new ClientPlainJobs(bench, false);
     /** Only the profile {@code bench} has the peer's library, and compiles this class. */
     static final Side SCHEDULER = bench -> (PlainJobs) Class.forName(Jobs.class.getPackageName() + ".SchedulerPlainJobs")
         .getDeclaredConstructor(Bench.class).newInstance(bench);
@@ -21,7 +21,10 @@ record PlainScenario(String name, Side product) implements Scenario {
     private static final Map<Side, Double> RATES = new HashMap<>();
 
     static List<PlainScenario> all() {
-        return List.of(new PlainScenario("plain-client", CLIENT), new PlainScenario("plain-spring", SpringPlainJobs::new));
+        return List.of(new PlainScenario("plain-client", CLIENT),
+            new PlainScenario("plain-client-batched", bench -> new ClientPlainJobs(bench, true)),
+            new PlainScenario("plain-spring", bench -> new SpringPlainJobs(bench, false)),
+            new PlainScenario("plain-spring-batched", bench -> new SpringPlainJobs(bench, true)));
     }
 
     @Override

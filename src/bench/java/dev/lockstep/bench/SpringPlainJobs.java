@@ -13,19 +13,20 @@ final class SpringPlainJobs extends ClientPlainJobs {
     private static volatile IntConsumer current = number -> { };
 
     static final class Listener {
-        @LockstepListener(queue = "${jobs}", group = GROUP, mode = Mode.REGULAR, concurrency = "" + Jobs.AT_ONCE)
+        @LockstepListener(queue = "${jobs}", group = GROUP, mode = Mode.REGULAR, concurrency = "" + Jobs.AT_ONCE, batchAcks = "${batch}")
         void run(Job job) {
             current.accept(job.number());
         }
     }
 
-    SpringPlainJobs(Bench bench) {
-        super(bench);
+    SpringPlainJobs(Bench bench, boolean batchesAcks) {
+        super(bench, batchesAcks);
     }
 
     @Override
     public AutoCloseable start(IntConsumer job) {
         current = job;
-        return new Application("http://localhost:" + bench.httpPort(), bench.postgres()).with("jobs", queue).start(Listener.class);
+        return new Application("http://localhost:" + bench.httpPort(), bench.postgres()).with("jobs", queue).with("batch", batchesAcks)
+            .start(Listener.class);
     }
 }
