@@ -5,15 +5,19 @@ import { setTimeout } from 'node:timers/promises';
 
 const server = process.env.LOCKSTEP_URL ?? 'http://localhost:6632';
 const token = process.env.LOCKSTEP_TOKEN;
-const wait = '/api/v1/pop/queue/orders?consumerGroup=billing&subscriptionMode=all&batch=1&wait=true&timeout=30000';
-const next = { queue: 'orders', consumerGroup: 'billing', subscriptionMode: 'all', batch: 1 };
+const LEASE_SECONDS = 60;
+const pop = { consumerGroup: 'billing', subscriptionMode: 'all', batch: 1, leaseSeconds: LEASE_SECONDS };
+let held, stopping = false;
 
-/** Returns what the step writes. If it throws, the order is delivered again, and becomes a dead letter after the queue's retries. */
+/**
+ * Returns what the step writes. If it throws, the order is delivered again, and becomes a dead letter after the queue's retries.
+ * The lease is not renewed while it blocks the event loop.
+ */
 async function handle({ transactionId, data }) {
   if (data.total <= 0) throw new Error('nothing to pay');
   return {
     operations: [{ type: 'push', queue: 'receipts', transactionId: `receipt-${transactionId}`, payload: { total: data.total } }],
-    kv: [{ op: 'put', ns: 'paid', key: transactionId, value: true, ttlSeconds: 86400 }],
+    kv: [{ op: 'putIfAbsent', ns: 'paid', key: transactionId, value: true, ttlSeconds: 86400, required: true }],
   };
 }
 
@@ -21,27 +25,66 @@ async function handle({ transactionId, data }) {
 async function call(path, body) {
   const headers = { 'Content-Type': 'application/json', 'Idempotency-Key': crypto.randomUUID() };
   if (token) headers.Authorization = `Bearer ${token}`;
+  const request = { headers, method: body ? 'POST' : 'GET', body: body && JSON.stringify(body) };
   for (;;) {
-    const response = await fetch(server + path, { headers, method: body ? 'POST' : 'GET', body: body && JSON.stringify(body) }).catch(() => null);
+    const response = await fetch(server + path, { ...request, signal: AbortSignal.timeout(60000) }).catch(() => null);
     const text = await response?.text().catch(() => null);
-    if (text != null && response.ok) return JSON.parse(text || '{}');
-    if (text != null && response.status < 500 && response.status !== 429) throw new Error(text);
+    if (text != null && response.ok) {
+      const answer = JSON.parse(text || '{}');
+      if (answer.reason !== 'reserved') return answer;
+    } else if (text != null && response.status < 500 && response.status !== 429) throw new Error(text);
     await setTimeout(1000);
   }
 }
 
-for (let orders = []; ;) {
-  if (orders.length === 0) {
-    orders = (await call(wait)).messages ?? [];
-    continue;
-  }
-  const { transactionId, partitionId, leaseId, consumerGroup } = orders[0];
-  const ack = { type: 'ack', transactionId, partitionId, leaseId, consumerGroup };
-  const step = await handle(orders[0]).catch((error) => {
-    Object.assign(ack, { status: 'failed', error: error.message });
-    return { operations: [] };
-  });
-  const result = await call('/api/v1/transaction', { ...step, operations: [ack, ...step.operations], pop: next });
-  if (!result.success) console.error(`${transactionId} was not settled: ${result.error}`);
-  orders = result.pop?.messages ?? [];
+/** Commits a step with the ack of the held order, and takes the next order in the same call. */
+function commit(step, outcome) {
+  const { transactionId, partitionId, leaseId, consumerGroup } = held;
+  const operations = [{ type: 'ack', transactionId, partitionId, leaseId, consumerGroup, ...outcome }, ...step.operations ?? []];
+  return call('/api/v1/transaction', { ...step, operations, pop: stopping ? undefined : { queue: 'orders', ...pop } });
 }
+
+/** Whether the step was refused for a duplicate push or for its marker. failedIndex counts the ack and each pushed item first. */
+function wasAppliedBefore({ operations = [], kv }, { reason, failedIndex }) {
+  if (reason !== 'kv_precondition') return reason === 'duplicate';
+  return kv[failedIndex - 1 - operations.flatMap((part) => part.items ?? part).length].op === 'putIfAbsent';
+}
+
+async function work() {
+  let step;
+  try {
+    step = await handle(held);
+  } catch (error) {
+    return commit({}, { status: 'failed', error: error.message });
+  }
+  const result = await commit(step);
+  if (result.success || result.reason === 'rejected_ack') return result;
+  // the ack has rolled back with the step
+  return wasAppliedBefore(step, result) ? commit({}) : commit({}, { status: 'failed', error: result.error });
+}
+
+async function renew() {
+  for (;;) {
+    await setTimeout(1000 * (LEASE_SECONDS / 3));
+    if (!held) continue;
+    await call(`/api/v1/lease/${held.leaseId}/extend`, { seconds: LEASE_SECONDS })
+      .catch((error) => console.error(`The lease was not renewed: ${error.message}`));
+  }
+}
+
+// a running job is finished, and an order that has not begun is given back
+process.on('SIGTERM', () => {
+  stopping = true;
+  if (!held) process.exit(0);
+});
+renew();
+while (held || !stopping) {
+  if (held) {
+    const settled = await (stopping ? commit({}, { status: 'retry' }) : work());
+    if (!settled.success) console.error(`${held.transactionId} was not settled: ${settled.error}`);
+    held = settled.pop?.messages?.[0];
+  } else {
+    held = (await call(`/api/v1/pop/queue/orders?wait=true&timeout=30000&${new URLSearchParams(pop)}`)).messages?.[0];
+  }
+}
+process.exit(0);

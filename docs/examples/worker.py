@@ -6,26 +6,29 @@ import json
 import os
 import signal
 import sys
+import threading
 import time
 import uuid
-from urllib.error import HTTPError, URLError
+from http.client import HTTPException
+from urllib.error import HTTPError
+from urllib.parse import urlencode
 from urllib.request import Request, urlopen
 
 SERVER = os.environ.get("LOCKSTEP_URL", "http://localhost:6632")
 TOKEN = os.environ.get("LOCKSTEP_TOKEN")
-WAIT = "/api/v1/pop/queue/orders?consumerGroup=billing&subscriptionMode=all&batch=1&wait=true&timeout=30000"
-NEXT = {"queue": "orders", "consumerGroup": "billing", "subscriptionMode": "all", "batch": 1}
+LEASE_SECONDS = 60
+POP = {"consumerGroup": "billing", "subscriptionMode": "all", "batch": 1, "leaseSeconds": LEASE_SECONDS}
+held, stopping = None, False
 
 
 def handle(order):
     """Returns what the step writes. If it raises, the order is delivered again, and becomes a dead letter after the queue's retries."""
-    total = order["data"]["total"]
+    name, total = order["transactionId"], order["data"]["total"]
     if total <= 0:
         raise ValueError("nothing to pay")
-    name = order["transactionId"]
     return {
         "operations": [{"type": "push", "queue": "receipts", "transactionId": "receipt-" + name, "payload": {"total": total}}],
-        "kv": [{"op": "put", "ns": "paid", "key": name, "value": True, "ttlSeconds": 86400}],
+        "kv": [{"op": "putIfAbsent", "ns": "paid", "key": name, "value": True, "ttlSeconds": 86400, "required": True}],
     }
 
 
@@ -37,34 +40,70 @@ def call(path, body=None):
     while True:
         try:
             with urlopen(Request(SERVER + path, body and json.dumps(body).encode(), headers), timeout=60) as response:
-                return json.loads(response.read() or "{}")
+                answer = json.loads(response.read() or "{}")
+            if answer.get("reason") != "reserved":
+                return answer
         except HTTPError as error:
             if error.code < 500 and error.code != 429:
                 raise RuntimeError(error.read().decode()) from error
-        except (URLError, OSError):
+        except (HTTPException, OSError):
             pass
         time.sleep(1)
 
 
-def work():
-    orders = []
+def commit(step, **outcome):
+    """Commits a step with the ack of the held order, and takes the next order in the same call."""
+    ack = {"type": "ack", **{name: held[name] for name in ("transactionId", "partitionId", "leaseId", "consumerGroup")}, **outcome}
+    pop = {} if stopping else {"pop": {"queue": "orders", **POP}}
+    return call("/api/v1/transaction", {**step, "operations": [ack, *step.get("operations", [])], **pop})
+
+
+def was_applied_before(step, result):
+    """Whether the step was refused for a duplicate push or for its marker. failedIndex counts the ack and each pushed item first."""
+    if result["reason"] != "kv_precondition":
+        return result["reason"] == "duplicate"
+    first_key = 1 + sum(len(part.get("items", [part])) for part in step.get("operations", []))
+    return step["kv"][result["failedIndex"] - first_key]["op"] == "putIfAbsent"
+
+
+def process():
+    try:
+        step = handle(held)
+    except Exception as error:
+        return commit({}, status="failed", error=str(error))
+    result = commit(step)
+    if result["success"] or result["reason"] == "rejected_ack":
+        return result
+    # the ack has rolled back with the step
+    return commit({}) if was_applied_before(step, result) else commit({}, status="failed", error=result["error"])
+
+
+def renew():
     while True:
-        if not orders:
-            orders = call(WAIT).get("messages", [])
-            continue
-        order = orders[0]
-        ack = {"type": "ack", **{name: order[name] for name in ("transactionId", "partitionId", "leaseId", "consumerGroup")}}
+        time.sleep(LEASE_SECONDS / 3)
         try:
-            step = handle(order)
-        except Exception as error:
-            ack.update(status="failed", error=str(error))
-            step = {"operations": []}
-        result = call("/api/v1/transaction", {**step, "operations": [ack, *step["operations"]], "pop": NEXT})
-        if not result["success"]:
-            print(f"{order['transactionId']} was not settled: {result['error']}", file=sys.stderr)
-        orders = result.get("pop", {}).get("messages", [])
+            if order := held:
+                call(f"/api/v1/lease/{order['leaseId']}/extend", {"seconds": LEASE_SECONDS})
+        except RuntimeError as error:
+            print(f"The lease was not renewed: {error}", file=sys.stderr)
 
 
-# a leased order is delivered again when its lease ends
-signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
-work()
+def stop(*_):
+    """A running job is finished, and an order that has not begun is given back."""
+    global stopping
+    stopping = True
+    if not held:
+        sys.exit(0)
+
+
+signal.signal(signal.SIGTERM, stop)
+threading.Thread(target=renew, daemon=True).start()
+while held or not stopping:
+    if held:
+        settled = commit({}, status="retry") if stopping else process()
+        if not settled["success"]:
+            print(f"{held['transactionId']} was not settled: {settled['error']}", file=sys.stderr)
+        popped = settled.get("pop", {})
+    else:
+        popped = call("/api/v1/pop/queue/orders?wait=true&timeout=30000&" + urlencode(POP))
+    held = next(iter(popped.get("messages", [])), None)
