@@ -17,6 +17,11 @@ services:
       LOCKSTEP_PG_PASSWORD: ${DATABASE_PASSWORD:?choose a password}
       # there is no other node for clients to move to
       LOCKSTEP_STOP_DELAY_S: "0"
+      # As it is, every message is kept for ever (docs/storage.md). With the next setting, new queues delete a message that is
+      # 7 days old once every group has settled it, and a failed message waits 1 second, doubling up to 1 minute, for its retry.
+      # LOCKSTEP_QUEUE_DEFAULTS: '{"retentionEnabled":true,"completedRetentionSeconds":604800,"retryBackoff":{"initialMs":1000,"maxMs":60000}}'
+      # This one deletes dead letters 30 days after their failure, also those that exist already.
+      # LOCKSTEP_DEAD_LETTER_RETENTION_S: "2592000"
     # read docs/security.md before you open it to other machines
     ports: ["127.0.0.1:6632:6632"]
     mem_limit: 1536m

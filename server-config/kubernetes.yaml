@@ -42,6 +42,12 @@ spec:
             - {name: LOCKSTEP_WORK_DIR, value: /tmp}
             - {name: LOCKSTEP_LOG_FORMAT, value: json}
             - {name: LOCKSTEP_STOP_DELAY_S, value: "10"}
+            # As it is, every message is kept for ever (docs/storage.md). With the next setting, new queues delete a message that is
+            # 7 days old once every group has settled it, and a failed message waits 1 second, doubling up to 1 minute, for its retry.
+            # - name: LOCKSTEP_QUEUE_DEFAULTS
+            #   value: '{"retentionEnabled":true,"completedRetentionSeconds":604800,"retryBackoff":{"initialMs":1000,"maxMs":60000}}'
+            # This one deletes dead letters 30 days after their failure, also those that exist already.
+            # - {name: LOCKSTEP_DEAD_LETTER_RETENTION_S, value: "2592000"}
           ports:
             - {name: http, containerPort: 6632}
             - {name: management, containerPort: 9990}
