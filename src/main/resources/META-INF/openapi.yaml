@@ -1149,7 +1149,7 @@ paths:
         The most urgent items first, 200 at most. The verdict is `attention` if one of them is urgent: work stands still, or is lost, until
         somebody acts. Kinds: stuck, retrying, behind, unread, paused, dead_letters, timers_overdue, maintenance, statistics_old, old_snapshot,
         job_failed, unreadable_payload, unopened_data, older_nodes, stalled, storage_full, storage_low, keeps_settled, cannot_start,
-        second_data_source, plain_text, schedule_stalled, lock_held, blocks_retention.
+        second_data_source, plain_text, schedule_stalled, lock_held, blocks_retention, foreign_tokens.
       parameters:
         - {name: queue, in: query, description: What concerns this queue only, schema: {type: string}}
         - {name: limit, in: query, description: Items, schema: {type: integer, default: 200, minimum: 1, maximum: 200}, example: 10}
@@ -3320,9 +3320,9 @@ components:
       content: {application/json: {schema: {$ref: '#/components/schemas/Error'}, example: {error: internal error, code: internal}}}
     Unavailable:
       description: >-
-        The database connection was lost (`retry`), the database was too slow (`timeout`), the connection was lost during the commit
-        (`outcome_unknown`), or an operator has paused the operation (`kv_disabled`, `timers_disabled`). Try again after Retry-After
-        seconds
+        The database connection was lost or the node has no keys for tokens yet (`retry`), the database was too slow (`timeout`), the
+        connection was lost during the commit (`outcome_unknown`), or an operator has paused the operation (`kv_disabled`,
+        `timers_disabled`). Try again after Retry-After seconds
       content: {application/json: {schema: {anyOf: [{$ref: '#/components/schemas/Error'}, {$ref: '#/components/schemas/Refusal'}]}}}
     StorageFull:
       description: The database's disk is full

@@ -10,6 +10,7 @@ import dev.lockstep.platform.maintenance.Switch;
 import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.platform.rest.Page;
 import dev.lockstep.platform.rest.Parameters;
+import dev.lockstep.platform.security.AccessControl;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.PayloadCipher;
@@ -53,6 +54,8 @@ public class Verdicts {
     private ShownFaults faults;
     @Inject
     private CurrentCaller caller;
+    @Inject
+    private AccessControl access;
 
     /**
      * What needs a person.
@@ -147,6 +150,7 @@ public class Verdicts {
             faults.all().forEach(fault -> items.add(Item.of(fault)));
             storage.warning().ifPresent(text -> items.add(Item.ofServer(Kind.STORAGE_LOW, null, text)));
             unopened.advice().ifPresent(advice -> items.add(Item.ofServer(Kind.UNOPENED_DATA, null, advice)));
+            access.foreignTokens().ifPresent(advice -> items.add(Item.ofServer(Kind.FOREIGN_TOKENS, null, advice)));
             if (olderNodes.mayBeRunning()) {
                 items.add(Item.ofServer(Kind.OLDER_NODES, null, "Nodes of the previous release may still be running. Features that they "
                     + "do not support are unavailable until the upgrade is finished (docs/upgrading.md)"));

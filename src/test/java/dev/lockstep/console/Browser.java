@@ -156,7 +156,7 @@ public final class Browser implements AutoCloseable {
         resize(1280, 860, theme);
     }
 
-    void phone(String theme) {
+    public void phone(String theme) {
         resize(PHONE, 740, theme);
     }
 
@@ -166,7 +166,7 @@ public final class Browser implements AutoCloseable {
     }
 
     /** How far the page can scroll sideways, in pixels. Not by innerWidth, which a phone lets grow with the page. */
-    long overflow() {
+    public long overflow() {
         return (Long) run("return document.documentElement.scrollWidth - document.documentElement.clientWidth");
     }
 

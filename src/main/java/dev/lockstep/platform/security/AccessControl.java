@@ -13,6 +13,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,6 +24,7 @@ import java.util.regex.Pattern;
 public class AccessControl {
     static final String TENANT_HEADER = "x-queen-tenant";
 
+    private static final System.Logger LOG = System.getLogger(AccessControl.class.getName());
     private static final Pattern BEARER = Pattern.compile("(?i)bearer +(\\S+) *");
     private static final Pattern UUID_TEXT = Pattern.compile("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}");
     /** Characters that could make a path mean another one to the router. */
@@ -69,9 +71,15 @@ public class AccessControl {
 
     /** Fetches the keys that the identity provider publishes, if there are any. */
     void start() {
+        foreignTokens().ifPresent(advice -> LOG.log(System.Logger.Level.WARNING, advice));
         if (keys != null) {
             keys.load();
         }
+    }
+
+    /** What to set, if a token that the identity provider has issued for somebody else would pass. */
+    public Optional<String> foreignTokens() {
+        return tokens == null ? Optional.empty() : tokens.foreignTokens();
     }
 
     void refreshKeys() {

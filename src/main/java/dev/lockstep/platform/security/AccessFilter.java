@@ -104,7 +104,7 @@ public class AccessFilter implements ContainerRequestFilter, ContainerResponseFi
         } catch (AccessRefusedException e) {
             Response refused = e.response();
             response.getHeaders().remove(HttpHeaders.ALLOW);
-            response.getHeaders().putSingle(HttpHeaders.WWW_AUTHENTICATE, refused.getHeaderString(HttpHeaders.WWW_AUTHENTICATE));
+            response.getHeaders().putAll(refused.getHeaders());
             response.setStatus(refused.getStatus());
             response.setEntity(refused.getEntity(), new Annotation[0], MediaType.APPLICATION_JSON_TYPE);
         }

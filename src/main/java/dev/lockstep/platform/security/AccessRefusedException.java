@@ -1,5 +1,7 @@
 package dev.lockstep.platform.security;
 
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.RetryAfter;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -22,7 +24,8 @@ final class AccessRefusedException extends Exception {
         INVALID_ISSUER(401, "Invalid token issuer"),
         INVALID_AUDIENCE(401, "Invalid token audience"),
         INSUFFICIENT_PERMISSIONS(403, "Insufficient permissions"),
-        INVALID_TENANT(400, "invalid x-queen-tenant header (must be a UUID)");
+        INVALID_TENANT(400, "invalid x-queen-tenant header (must be a UUID)"),
+        KEYS_UNAVAILABLE(503, "this node has not yet been able to fetch the keys for tokens from the identity provider");
 
         private final int status;
         private final String message;
@@ -44,8 +47,14 @@ final class AccessRefusedException extends Exception {
         return reason;
     }
 
-    /** The response: one field and no error code. */
+    /** The response: one field and no error code, unless the call should be repeated. */
     Response response() {
+        if (reason == Reason.KEYS_UNAVAILABLE) {
+            // by the code, clients know that nothing was written
+            return Response.status(reason.status).type(MediaType.APPLICATION_JSON)
+                .header(HttpHeaders.RETRY_AFTER, new RetryAfter(1, ErrorCode.RETRY))
+                .entity(Map.of("error", reason.message, "code", ErrorCode.RETRY.wireName())).build();
+        }
         Response.ResponseBuilder response = Response.status(reason.status).type(MediaType.APPLICATION_JSON)
             .entity(Map.of("error", reason.message));
         return reason.status == 401 ? response.header(HttpHeaders.WWW_AUTHENTICATE, "Bearer").build() : response.build();

@@ -19,7 +19,7 @@ import org.jose4j.lang.UnresolvableKeyException;
  *
  * <p>A call never waits for the provider. A token with an unknown key id is refused at once and starts a fetch in the background, at
  * most one every five seconds. So a new key works within seconds, and invented key ids cost no worker thread. The last keys stay valid
- * while the provider cannot be reached.
+ * while the provider cannot be reached. Until the provider has answered once, it is asked every five seconds.
  */
 final class PublishedKeys implements VerificationKeyResolver {
     private static final System.Logger LOG = System.getLogger(PublishedKeys.class.getName());
@@ -36,6 +36,15 @@ final class PublishedKeys implements VerificationKeyResolver {
     private record Fetched(JwksVerificationKeyResolver resolver, long version) {
     }
 
+    /** The provider has never answered, so nobody can tell whether a token is valid. */
+    static final class NeverFetchedException extends UnresolvableKeyException {
+        private static final long serialVersionUID = 1;
+
+        NeverFetchedException() {
+            super("the keys have not been fetched yet");
+        }
+    }
+
     /** @param refresh the age at which the keys are fetched again */
     PublishedKeys(HttpsJwks provider, Duration refresh, Executor background) {
         this.provider = provider;
@@ -46,6 +55,9 @@ final class PublishedKeys implements VerificationKeyResolver {
     @Override
     public Key resolveKey(JsonWebSignature token, List<JsonWebStructure> nesting) throws UnresolvableKeyException {
         refresh();
+        if (version() == 0) {
+            throw new NeverFetchedException();
+        }
         try {
             return keys.resolver().resolveKey(token, nesting);
         } catch (UnresolvableKeyException e) {
@@ -59,9 +71,9 @@ final class PublishedKeys implements VerificationKeyResolver {
         return keys.version();
     }
 
-    /** Fetches the keys in the background if they are old. */
+    /** Fetches the keys in the background if they are old or missing. */
     void refresh() {
-        if (System.nanoTime() - fetchedAt >= refreshNanos) {
+        if (version() == 0 || System.nanoTime() - fetchedAt >= refreshNanos) {
             fetchInBackground();
         }
     }
@@ -70,8 +82,13 @@ final class PublishedKeys implements VerificationKeyResolver {
         long now = System.nanoTime();
         if (!fetching && now - startedAt >= PAUSE_NANOS) {
             fetching = true;
+            try {
+                background.execute(this::fetch);
+            } catch (RuntimeException e) {
+                fetching = false;
+                throw e;
+            }
             startedAt = now;
-            background.execute(this::fetch);
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jose4j.jwa.AlgorithmConstraints;
@@ -50,6 +51,7 @@ final class TokenCheck {
     private final String rolesClaim;
     private final RoleNames roleNames;
     private final TokenKeys keys;
+    private final List<String> unchecked;
     private final RecentTokens<User> recent = new RecentTokens<>();
 
     TokenCheck(Settings settings, TokenKeys keys) {
@@ -72,6 +74,15 @@ final class TokenCheck {
         roleClaim = settings.text(Setting.JWT_ROLES_CLAIM);
         rolesClaim = settings.text(Setting.JWT_ROLES_ARRAY_CLAIM);
         roleNames = new RoleNames(settings);
+        unchecked = Stream.of(Setting.JWT_ISSUER, Setting.JWT_AUDIENCE).filter(setting -> settings.text(setting).isEmpty())
+            .map(Setting::name).toList();
+    }
+
+    /** What to set, if a token that the identity provider has issued for somebody else would pass. */
+    Optional<String> foreignTokens() {
+        return !keys.trustsProvider() || unchecked.isEmpty() ? Optional.empty()
+            : Optional.of("A token that your identity provider has issued for another tenant or application may be accepted here, even as"
+                + " an administrator. Set " + String.join(" and ", unchecked));
     }
 
     RoleNames roleNames() {
@@ -94,6 +105,9 @@ final class TokenCheck {
     private static Reason reason(InvalidJwtException e) {
         if (e.getCause() instanceof InvalidAlgorithmException) {
             return Reason.UNSUPPORTED_ALGORITHM;
+        }
+        if (e.getCause() instanceof PublishedKeys.NeverFetchedException) {
+            return Reason.KEYS_UNAVAILABLE;
         }
         if (e.getCause() instanceof UnresolvableKeyException) {
             return Reason.UNKNOWN_KEY_ID;

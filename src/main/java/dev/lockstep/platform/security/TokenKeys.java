@@ -90,6 +90,11 @@ final class TokenKeys implements VerificationKeyResolver {
         return algorithms;
     }
 
+    /** Whether it accepts tokens that the identity provider has signed. */
+    boolean trustsProvider() {
+        return published != null && algorithms.stream().anyMatch(name -> KEY_TYPES.get(name) != HmacKey.class);
+    }
+
     /** Changes whenever the keys may have. */
     long version() {
         return published == null ? 0 : published.version();
@@ -102,7 +107,7 @@ final class TokenKeys implements VerificationKeyResolver {
         }
     }
 
-    /** Fetches the published keys in the background if they are old. */
+    /** Fetches the published keys in the background if they are old or missing. */
     void refresh() {
         if (published != null) {
             published.refresh();
@@ -120,7 +125,7 @@ final class TokenKeys implements VerificationKeyResolver {
         try {
             return published.resolveKey(token, nesting);
         } catch (UnresolvableKeyException e) {
-            if (own == null) {
+            if (own == null || e instanceof PublishedKeys.NeverFetchedException) {
                 throw e;
             }
             return own;

@@ -19,6 +19,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.awaitility.Awaitility;
 import org.jose4j.jwk.HttpsJwks;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -144,7 +147,8 @@ class PublishedKeysTest {
 
             assertTimeoutPreemptively(Duration.ofSeconds(30), () -> {
                 for (int i = 0; i < 10; i++) {
-                    assertRefused(Reason.UNKNOWN_KEY_ID, tokens, Tokens.key("EdDSA", EDWARDS.getPrivate()).with("kid", "invented-" + i).of(Map.of()));
+                    assertRefused(Reason.KEYS_UNAVAILABLE, tokens,
+                        Tokens.key("EdDSA", EDWARDS.getPrivate()).with("kid", "invented-" + i).of(Map.of()));
                 }
             });
         }
@@ -152,10 +156,74 @@ class PublishedKeysTest {
 
     @Test
     void fetchesOldKeysWithoutAToken() {
-        new PublishedKeys(new HttpsJwks(provider.url()), Duration.ofHours(1), Runnable::run).refresh();
-        assertEquals(0, provider.calls());
-        new PublishedKeys(new HttpsJwks(provider.url()), Duration.ZERO, Runnable::run).refresh();
+        PublishedKeys fresh = new PublishedKeys(new HttpsJwks(provider.url()), Duration.ofHours(1), background::add);
+        fresh.fetch();
+        fresh.refresh();
+        assertEquals(0, background.size());
+        PublishedKeys old = new PublishedKeys(new HttpsJwks(provider.url()), Duration.ZERO, background::add);
+        old.fetch();
+        old.refresh();
+        assertEquals(1, background.size());
+    }
+
+    @Test
+    void fetchesWithoutATokenUntilItHasKeys() {
+        provider.respond(500, "down");
+        PublishedKeys keys = new PublishedKeys(new HttpsJwks(provider.url()), Duration.ofHours(1), background::add);
+        keys.fetch();
+
+        keys.refresh();
+        keys.refresh();
+        assertEquals(1, background.size());
+        background.get(0).run();
+
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
+            keys.refresh();
+            return background.size() == 2;
+        });
+    }
+
+    /** The server's executor rejects tasks while the server is suspended. */
+    @Test
+    void fetchesAlthoughItsExecutorHasRejectedATask() {
+        AtomicBoolean rejects = new AtomicBoolean(true);
+        PublishedKeys keys = new PublishedKeys(new HttpsJwks(provider.url()), Duration.ZERO, task -> {
+            if (rejects.getAndSet(false)) {
+                throw new RejectedExecutionException();
+            }
+            task.run();
+        });
+
+        assertThrows(RejectedExecutionException.class, keys::refresh);
+        keys.refresh();
+
         assertEquals(1, provider.calls());
+    }
+
+    @Test
+    void asksForARepetitionOnlyOfTokensThatNeedTheKeysItHasNeverHad() throws Exception {
+        provider.respond(500, "down");
+        KeyPair configured = Tokens.newPair("RSA");
+        Settings settings = Settings.of(Map.of("JWT_ALGORITHM", "auto", "JWT_JWKS_URL", provider.url(), "JWT_SECRET", TestCaller.SECRET,
+            "JWT_PUBLIC_KEY", Tokens.pem(configured.getPublic())));
+        TokenKeys keys = new TokenKeys(settings, background::add);
+        keys.load();
+        TokenCheck tokens = new TokenCheck(settings, keys);
+        String ofRsa = Tokens.key("RS256", RSA.getPrivate()).with("kid", "r").of(Map.of("sub", "x"));
+        String ofEdwards = Tokens.key("EdDSA", EDWARDS.getPrivate()).with("kid", "e").of(Map.of("sub", "x"));
+
+        assertRefused(Reason.KEYS_UNAVAILABLE, tokens, ofRsa);
+        assertRefused(Reason.KEYS_UNAVAILABLE, tokens, ofEdwards);
+        assertEquals("x", tokens.check(Tokens.key("RS256", configured.getPrivate()).of(Map.of("sub", "x"))).subject());
+        assertEquals("x", tokens.check(TestCaller.token(Map.of("sub", "x"))).subject());
+        assertRefused(Reason.INVALID_SIGNATURE, tokens, Tokens.secret("HS256", "wrong").of(Map.of()));
+        assertRefused(Reason.BAD_TOKEN_HEADER, tokens, "none");
+
+        provider.respond(200, Json.write(Map.of("keys", List.of(JwksServer.jwk("r", RSA.getPublic())))));
+        background.get(0).run();
+
+        assertEquals("x", tokens.check(ofRsa).subject());
+        assertRefused(Reason.UNKNOWN_KEY_ID, tokens, ofEdwards);
     }
 
     @Test

@@ -11,14 +11,16 @@ import org.junit.jupiter.api.BeforeAll;
 /** A server with tokens and tenants. It starts once for all tests. */
 class SecurityIT implements RoleMatrix, TenantSeparation, TenantLists, ProducerNames, KeyRotation, QueueLimits,
     ConsoleOfReaders, BehindProxy, ConfiguredInputLimits, MessagingTokens, RightsOnAllRoutes, RightsOnQueues, RandomRights,
-    LibrariesWithLeastRights {
+    LibrariesWithLeastRights, IdentityProvider {
     private static JwksServer provider;
     private static CountingProxy wire;
     private static ServerProcess server;
+    private static IdentityProvider.WithoutKeys withoutKeys;
 
     @BeforeAll
     static void start() {
         provider = new JwksServer();
+        provider.respond(500, "down");
         TestDatabase database = TestDatabase.create("security");
         wire = CountingProxy.to(database.port());
         server = ServerProcess.named("security").on(database).with("LOCKSTEP_PG_PORT", Integer.toString(wire.port()))
@@ -30,6 +32,7 @@ class SecurityIT implements RoleMatrix, TenantSeparation, TenantLists, ProducerN
                 .with("QUEEN_MAX_BODY_BYTES", Integer.toString(RoleMatrix.LONGEST_BODY));
         LIMITS.forEach(server::with);
         server.withApiDocument().start();
+        withoutKeys = IdentityProvider.callUntilItIsUp(server, provider);
     }
 
     @AfterAll
@@ -47,6 +50,11 @@ class SecurityIT implements RoleMatrix, TenantSeparation, TenantLists, ProducerN
     @Override
     public CountingProxy wire() {
         return wire;
+    }
+
+    @Override
+    public WithoutKeys withoutKeys() {
+        return withoutKeys;
     }
 
     @Override

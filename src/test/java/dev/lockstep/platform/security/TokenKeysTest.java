@@ -54,6 +54,16 @@ class TokenKeysTest {
         assertFalse(keys("JWT_ALGORITHM", algorithm, setting, value).algorithms().isEmpty());
     }
 
+    @ParameterizedTest
+    @CsvSource({"RS256," + URL + ",'','',JWT_ISSUER and JWT_AUDIENCE", "auto," + URL + ",i,'',JWT_AUDIENCE",
+        "auto," + URL + ",'',a,JWT_ISSUER", "auto," + URL + ",i,a,", "HS256," + URL + ",'','',", "auto,'','','',"})
+    void namesWhatKeepsOutTheOtherTokensOfAProvider(String algorithm, String url, String issuer, String audience, String missing) {
+        AccessControl access = new AccessControl(Settings.of(Map.of("JWT_ENABLED", "true", "JWT_SECRET", Tokens.SECRET,
+            "JWT_ALGORITHM", algorithm, "JWT_JWKS_URL", url, "JWT_ISSUER", issuer, "JWT_AUDIENCE", audience)));
+
+        assertEquals(missing, access.foreignTokens().map(advice -> advice.replaceFirst(".* Set ", "")).orElse(null));
+    }
+
     @Test
     void allowsTheAlgorithmsThatHaveAKey() {
         assertEquals(List.of("RS512"), keys("JWT_ALGORITHM", "RS512", "JWT_PUBLIC_KEY", Tokens.pem(RSA)).algorithms());
