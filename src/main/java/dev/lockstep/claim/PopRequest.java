@@ -121,7 +121,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
             return new Subscription(SubscriptionMode.NEW, null);
         }
         String word = text(query, "subscriptionMode");
-        SubscriptionMode mode = SubscriptionMode.of(word.isEmpty() ? settings.text(Setting.DEFAULT_SUBSCRIPTION_MODE) : word);
+        SubscriptionMode mode = word.isEmpty() ? SubscriptionMode.byDefault(settings) : SubscriptionMode.of(word);
         if (!from.isEmpty()) {
             if (mode != SubscriptionMode.ALL || WireTime.parse(from).isPresent()) {
                 return new Subscription(SubscriptionMode.TIMESTAMP, WireTime.read("subscriptionFrom", from));
@@ -193,7 +193,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
      * group, so nothing else says which messages are new.
      */
     public PopRequest waitingFrom(Instant start) {
-        return subscription.mode() != SubscriptionMode.NEW ? this : new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck,
+        return !subscription.mode().isNew() ? this : new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck,
             leaseSeconds, new Subscription(SubscriptionMode.NEW, start), conflation, where, autopilot, perPartition);
     }
 

@@ -42,17 +42,21 @@ public class GroupRepository extends PipelineRepository {
     private TenantLimitRepository limits;
     @Inject
     private OlderNodes olderNodes;
+    @Inject
+    private LateStartWarning lateStarts;
 
     /** Adds the statement that registers groups. In the lock order it comes after the cursors and before the partitions. */
     public Rows<Long> register(Pipeline pipeline, UUID tenant, Collection<Registration> registrations) {
         if (registrations.stream().anyMatch(registration -> registration.filter() != null)) {
             olderNodes.requireNone(OlderFormat.TWO, "filtered groups");
         }
-        return limits.insertGroups(pipeline, tenant, REGISTER,
+        Rows<Long> made = limits.insertGroups(pipeline, tenant, REGISTER,
             SqlArray.texts(registrations, Registration::queue), SqlArray.texts(registrations, Registration::group),
             SqlArray.texts(registrations, registration -> registration.mode().wireName()),
             SqlArray.instants(registrations, Registration::startAt), SqlArray.booleans(registrations, Registration::conflation),
             SqlArray.texts(registrations, Registration::filter), tenant);
+        lateStarts.watch(tenant, registrations, made);
+        return made;
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.lockstep.group;
 
+import dev.lockstep.platform.configuration.Setting;
+import dev.lockstep.platform.configuration.Settings;
 import java.util.Locale;
 import java.util.Set;
 
@@ -9,6 +11,8 @@ public enum SubscriptionMode {
     ALL,
     /** At the first message created at or after the group's registration. */
     NEW,
+    /** The same, but neither the consumer nor the operator has asked for it. It is stored as {@link #NEW}. */
+    NEW_UNASKED,
     /** At the first message created at or after an instant that the group names. */
     TIMESTAMP;
 
@@ -20,6 +24,17 @@ public enum SubscriptionMode {
         return NAMES_OF_NEW.contains(text.toLowerCase(Locale.ROOT)) ? NEW : ALL;
     }
 
+    /** The mode of a consumer that names none. */
+    public static SubscriptionMode byDefault(Settings settings) {
+        SubscriptionMode mode = of(settings.text(Setting.DEFAULT_SUBSCRIPTION_MODE));
+        return mode == NEW && !settings.isGiven(Setting.DEFAULT_SUBSCRIPTION_MODE) ? NEW_UNASKED : mode;
+    }
+
+    /** Whether the group starts at its registration. */
+    public boolean isNew() {
+        return this == NEW || this == NEW_UNASKED;
+    }
+
     /** Whether the word says which mode is meant. */
     public static boolean isKnown(String text) {
         return of(text) == NEW || NAMES_OF_ALL.contains(text.toLowerCase(Locale.ROOT));
@@ -27,6 +42,6 @@ public enum SubscriptionMode {
 
     /** The name in the table and on the wire. */
     public String wireName() {
-        return name().toLowerCase(Locale.ROOT);
+        return (isNew() ? NEW : this).name().toLowerCase(Locale.ROOT);
     }
 }

@@ -7,7 +7,6 @@ import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.hold.HeldMessage.LeasedBatch;
-import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.json.CallMemory;
@@ -62,7 +61,7 @@ public final class HandlerQueue {
          */
         public HandlerQueue of(String queue, String group, @Nullable Boolean fromStart, int batch, long leaseSeconds,
                                @Nullable String where) {
-            SubscriptionMode mode = fromStart == null ? SubscriptionMode.of(settings.text(Setting.DEFAULT_SUBSCRIPTION_MODE))
+            SubscriptionMode mode = fromStart == null ? SubscriptionMode.byDefault(settings)
                 : fromStart ? SubscriptionMode.ALL : SubscriptionMode.NEW;
             return new HandlerQueue(this, PopTarget.queue(queue), PopRequest.ofHandler(group, mode, batch, leaseSeconds, where));
         }

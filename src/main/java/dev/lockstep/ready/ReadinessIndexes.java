@@ -300,7 +300,7 @@ public class ReadinessIndexes implements PeriodicJob {
         }
         SubscriptionMode mode = request.subscription().mode();
         // a group that was deleted while its consumers went on has missed nothing
-        Instant startAt = mode == SubscriptionMode.NEW ? index.refill().registeredUntil() : request.subscription().from();
+        Instant startAt = mode.isNew() ? index.refill().registeredUntil() : request.subscription().from();
         groups.register(pipeline, index.tenant(),
             queues.stream().map(queue -> new Registration(queue, index.group(), mode, startAt, request.conflation(), request.where()))
                 .toList());

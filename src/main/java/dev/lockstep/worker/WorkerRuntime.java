@@ -11,6 +11,7 @@ import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.metrics.ConnectionPool;
 import dev.lockstep.pop.ReleaseRetries;
 import dev.lockstep.pull.Pulls;
+import dev.lockstep.queue.IgnoredBackoffWarning;
 import dev.lockstep.schedule.ScheduleDefinition;
 import dev.lockstep.schedule.ScheduleJob;
 import dev.lockstep.worker.spi.DeployedHandler;
@@ -73,6 +74,8 @@ public class WorkerRuntime extends HandlerHost {
     @Inject
     private DeclaredQueues declared;
     @Inject
+    private IgnoredBackoffWarning ignoredBackoff;
+    @Inject
     private HeldMessages messages;
     @Inject
     private LeaseService leases;
@@ -131,6 +134,8 @@ public class WorkerRuntime extends HandlerHost {
         declared.declare(queuesOf(deployment));
         markStarted(starting, () -> deployed.put(deployment, workers));
         handlers.forEach(handler -> HandlerWarnings.of(handler).forEach(text -> LOG.log(System.Logger.Level.WARNING, text)));
+        workers.stream().map(Worker::plan).forEach(plan -> ignoredBackoff.check(plan.name(), plan.queue(), plan.retry().delayMillis(),
+            plan.retry().multiplier(), plan.retry().maxDelayMillis()));
         starting.forEach(this::open);
         scheduling.declare(nameOf(deployment), schedules);
     }

@@ -44,7 +44,7 @@ class PopRequestTest {
 
     @Test
     void hasDefaults() {
-        assertEquals(new PopRequest(200, 1, false, 30_000, "__QUEUE_MODE__", false, 0, new Subscription(SubscriptionMode.NEW, null),
+        assertEquals(new PopRequest(200, 1, false, 30_000, "__QUEUE_MODE__", false, 0, new Subscription(SubscriptionMode.NEW_UNASKED, null),
             false), request());
         assertEquals(request(), request("autopilot", "true", "batch", "", "partitions", "", "wait", "", "timeout", "", "consumerGroup",
             "", "autoAck", "",
@@ -140,6 +140,7 @@ class PopRequestTest {
     void takesTheServersModeByDefault() {
         Map<String, String> all = Map.of("DEFAULT_SUBSCRIPTION_MODE", "all");
         assertEquals(SubscriptionMode.ALL, requestWith(all).subscription().mode());
+        assertEquals(SubscriptionMode.NEW, requestWith(Map.of("DEFAULT_SUBSCRIPTION_MODE", "new")).subscription().mode());
         assertEquals(SubscriptionMode.NEW, requestWith(all, "subscriptionMode", "new").subscription().mode());
     }
 
