@@ -99,7 +99,8 @@ class AdviceIT {
     }
 
     private List<String> awaitWarnings(String queue, String last) {
-        return await().atMost(Duration.ofMinutes(1)).until(() -> about(queue), lines -> lines.stream().anyMatch(line -> line.contains(last)));
+        return await().atMost(Duration.ofMinutes(1))
+            .until(() -> about(queue), lines -> lines.stream().anyMatch(line -> line.contains(last)));
     }
 
     private List<String> about(String queue) {
