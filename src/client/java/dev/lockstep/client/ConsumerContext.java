@@ -21,6 +21,7 @@ final class ConsumerContext {
     private final PrefetchPolicy prefetch = new PrefetchPolicy(Duration.ofMillis(400), System::nanoTime);
     private final Releases releases = new Releases();
     private final Wakeup wakeup = new Wakeup();
+    private final DroppedStepWarning droppedSteps = new DroppedStepWarning(LOG);
     private final CountDownLatch closing = new CountDownLatch(1);
 
     ConsumerContext(Calls calls, Subscription subscription, boolean isTransactional) {
@@ -52,6 +53,10 @@ final class ConsumerContext {
     /** Whether its acks are in the transactions of its handler. */
     boolean isTransactional() {
         return isTransactional;
+    }
+
+    DroppedStepWarning droppedSteps() {
+        return droppedSteps;
     }
 
     Wakeup wakeup() {

@@ -21,6 +21,7 @@ final class Fetcher {
     private final ConsumerContext context;
     private final PrefetchBuffer buffer;
     private final HotPartitionWarning hotPartitionWarning;
+    private final IgnoredBackoffWarning backoffWarning;
     private long nextIdleWaitAt = System.nanoTime();
     private volatile boolean isInIdleWait;
 
@@ -28,6 +29,7 @@ final class Fetcher {
         this.context = context;
         this.buffer = buffer;
         this.hotPartitionWarning = new HotPartitionWarning(context.subscription());
+        this.backoffWarning = new IgnoredBackoffWarning(context.calls(), context.subscription());
     }
 
     /** Returns whether it has got messages. */
@@ -44,6 +46,7 @@ final class Fetcher {
             throw new IOException("a pop was answered " + response.statusCode() + " " + response.body());
         }
         store(body);
+        backoffWarning.notePop();
         return !body.path("messages").isEmpty();
     }
 

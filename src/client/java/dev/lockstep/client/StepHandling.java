@@ -155,6 +155,7 @@ final class StepHandling {
     }
 
     private Optional<Result> refused(Step step, StepRefusedException refusal) {
+        context.droppedSteps().note(leased.subject(), step, refusal);
         return switch (conflicts.judge(step, refusal)) {
             case APPLIED_BEFORE -> Optional.of(settlement.settle(ack));
             case RUN_AGAIN -> Optional.empty();

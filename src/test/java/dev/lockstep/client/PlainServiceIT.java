@@ -1,7 +1,9 @@
 package dev.lockstep.client;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.step.Expiry;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.testing.Broker;
@@ -13,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
@@ -73,6 +76,54 @@ class PlainServiceIT {
         }
     }
 
+    /** Handles two messages of each queue whose name has one of these endings, and waits for its checks. */
+    public static final class BackingOff {
+        public static void main(String[] arguments) throws InterruptedException {
+            LockstepClient client = new LockstepClient(URI.create(arguments[0]));
+            for (String ending : List.of("-none", "-off", "-alike", "-own", "-followed", "-ignored")) {
+                Subscription usual = Subscription.to(arguments[1] + ending, "g");
+                Semaphore handled = new Semaphore(0);
+                Consumer consumer = client.consume(switch (ending) {
+                    case "-own" -> usual.backoff(Duration.ofSeconds(5), Duration.ofMinutes(1));
+                    case "-followed" -> usual.backoffOfQueue();
+                    default -> usual;
+                }, (message, delivery) -> {
+                    handled.release();
+                    return null;
+                });
+                for (int i = 0; i < 2; i++) {
+                    client.apply(new Step().push(usual.queue(), i));
+                    System.out.println("handled: " + handled.tryAcquire(60, TimeUnit.SECONDS));
+                }
+                consumer.close();
+            }
+            for (Thread thread : Thread.getAllStackTraces().keySet()) {
+                if (thread.getName().startsWith("lockstep-advice")) {
+                    thread.join();
+                }
+            }
+        }
+    }
+
+    /** The step of each message pushes the receipt that its payload names. All but those called "alone" also write a marker. */
+    public static final class Duplicating {
+        public static void main(String[] arguments) throws InterruptedException {
+            LockstepClient client = new LockstepClient(URI.create(arguments[0]));
+            String queue = arguments[1];
+            client.apply(new Step().push(Push.to(queue, "a").transactionId("first")).push(Push.to(queue, "a").transactionId("alone"))
+                .push(Push.to(queue, "b").transactionId("marked")).push(Push.to(queue, "a").transactionId("dropped"))
+                .push(Push.to(queue, "a").transactionId("again")));
+            CountDownLatch handled = new CountDownLatch(5);
+            Consumer consumer = client.consume(Subscription.to(queue, "g"), (message, delivery) -> {
+                handled.countDown();
+                Step step = new Step().push(Push.to(queue + "-receipts", 1).transactionId(message.as(String.class)));
+                return message.transactionId().equals("alone") ? step : step.once("plain", queue, Expiry.after(Duration.ofHours(1)));
+            });
+            System.out.println("handled: " + handled.await(60, TimeUnit.SECONDS));
+            consumer.close();
+        }
+    }
+
     private final String queue = Broker.unique("plain");
 
     @Deployment(testable = false)
@@ -94,6 +145,28 @@ class PlainServiceIT {
     @Test
     void warnsIfItsThreadsShareOneOrderedPartition() throws IOException {
         assertPrints(run(Crowded.class), "WARNING: Queue " + queue + ": only one of 4 threads works", "partition Default");
+    }
+
+    @Test
+    void warnsOnceIfItIgnoresTheBackoffOfItsQueue() throws IOException {
+        Map<String, Integer> longer = Map.of("initialMs", 1000);
+        Map.of("-off", Map.of("initialMs", 0), "-alike", Map.of("initialMs", 1000, "maxMs", 60_000), "-own", longer, "-followed", longer,
+            "-ignored", longer).forEach((ending, backoff) -> assertEquals(200, Broker.ofTestServer().http()
+                .post("/api/v1/configure", Map.of("queue", queue + ending, "options", Map.of("retryBackoff", backoff))).status()));
+
+        assertWarnsOnce(run(BackingOff.class), "Queue " + queue + "-ignored: this consumer ignores", "backoffOfQueue()");
+    }
+
+    @Test
+    void warnsOnceIfADuplicatePushDropsOtherPartsOfAStep() throws IOException {
+        assertWarnsOnce(run(Duplicating.class), "message dropped of queue " + queue + " has a duplicate push", "transactionId");
+    }
+
+    private static void assertWarnsOnce(String printed, String... texts) {
+        List<String> warnings = printed.lines().filter(line -> line.startsWith("WARNING: ")).toList();
+        assertTrue(printed.contains("handled: true") && !printed.contains("handled: false"), printed);
+        assertEquals(1, warnings.size(), printed);
+        assertPrints(warnings.get(0), texts);
     }
 
     private static void assertPrints(String printed, String... texts) {
