@@ -35,8 +35,9 @@ final class IgnoredBackoffWarning {
 
     private void check() {
         try {
-            JsonNode backoff = new RepeatableCalls(calls.with(Duration.ZERO).waitingAtMost(PATIENCE))
-                .get("/api/v1/resources/queues/" + Calls.encoded(queue) + "?limit=1").at("/options/retryBackoff");
+            JsonNode found = new RepeatableCalls(calls.with(Duration.ZERO).waitingAtMost(PATIENCE))
+                .get("/api/v1/resources/queues/" + Calls.encoded(queue) + "?limit=1");
+            JsonNode backoff = ResponseJson.value(found.required("options")).tree().path("retryBackoff");
             if (backoff.path("initialMs").asLong() > 0 && !isLikeDefault(backoff)) {
                 ConsumerContext.LOG.log(Level.WARNING, "Queue " + queue + ": this consumer ignores the queue's retryBackoff " + backoff
                     + ". After a failure it waits 1 second, doubling up to 1 minute. Use Subscription.backoffOfQueue() or backoff(first,"
