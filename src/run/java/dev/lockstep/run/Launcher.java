@@ -62,7 +62,8 @@ public final class Launcher {
         requireFree(Setting.BIND_ADDRESS, Setting.PORT);
         requireFree(Setting.MANAGEMENT_BIND_ADDRESS, Setting.MANAGEMENT_PORT);
         if (settings.text(Setting.LOG_FORMAT).equals("text")) {
-            System.out.println("Lockstep is starting. It is ready when the log says \"Lockstep listens on\".");
+            // must not quote that line, because scripts wait for its words
+            System.out.println("Lockstep is starting. It is ready when a line of the log names its address.");
         }
         if (build != null) {
             folder.deploy(Path.of(System.getProperty("launcher.war")));

@@ -64,6 +64,7 @@ class DistributionIT {
         await().failFast(() -> !launcher.isAlive()).until(() -> Files.exists(home.resolve("standalone/deployments/lockstep.war.deployed")));
         await().until(() -> http.get("/health").status() == 200);
         assertTrue(Files.readString(home.resolve("served.log")).contains("Lockstep is starting"));
+        assertFalse(Files.readString(home.resolve("served.log")).matches("(?s).*Lockstep listens on(?! http).*"), "scripts wait for it");
         assertTrue(Files.readString(home.resolve("README.md")).contains("bin/lockstep"));
         assertTrue(Files.exists(home.resolve("server-config/kubernetes.yaml")));
         assertFalse(Files.exists(home.resolve("server-config/compose.yaml")), "it builds the image from the sources");
