@@ -8,6 +8,10 @@ import java.util.Objects;
  * What happens to a message after its handler has returned. Create it with the static methods: the constructor checks nothing, and a
  * result that they would refuse counts as a failure and makes the message a dead letter.
  *
+ * <p>After {@link #retry}, {@link #deadLetter}, {@link #abandon} and {@link #snooze}, the step that the handler has collected in its
+ * context is dropped. In {@link Mode#TRANSACTIONAL} mode, its transaction is rolled back too. In {@link Mode#REGULAR} mode there is no such
+ * transaction, so whatever the handler has committed itself stays.
+ *
  * @param delay of a retry or a {@link #snooze}, otherwise null
  * @param reason why the message is a dead letter or was abandoned, otherwise null
  */
@@ -31,8 +35,8 @@ public record HandlerResult(Kind kind, Duration delay, String reason) {
     }
 
     /**
-     * The handler's work is rolled back, and the message is delivered again after the delay, by the database's clock. This counts as a
-     * failed attempt: after the queue's last retry the message becomes a dead letter.
+     * The message is delivered again after the delay, by the database's clock. This counts as a failed attempt:
+     * after the queue's last retry the message becomes a dead letter.
      *
      * @param delay 0 to {@value #MAX_DELAY_MILLIS} ms, rounded up to milliseconds
      * @throws IllegalArgumentException if the delay is negative or longer
@@ -41,19 +45,19 @@ public record HandlerResult(Kind kind, Duration delay, String reason) {
         return new HandlerResult(Kind.RETRY, requireDelay(delay), null);
     }
 
-    /** The handler's work is rolled back, and the message becomes a dead letter. */
+    /** The message becomes a dead letter. */
     public static HandlerResult deadLetter(String reason) {
         return new HandlerResult(Kind.DEAD_LETTER, null, Objects.requireNonNull(reason, "reason"));
     }
 
-    /** Everything is rolled back, and the attempt does not count. */
+    /** The message is delivered again, and the attempt does not count. */
     public static HandlerResult abandon(String reason) {
         return new HandlerResult(Kind.ABANDON, null, Objects.requireNonNull(reason, "reason"));
     }
 
     /**
-     * Everything is rolled back, as for {@link #abandon}, and the message is delivered again after the delay. This is no failure, so it
-     * uses none of the queue's retries. The result's kind is {@link Kind#ABANDON}.
+     * The message is delivered again after the delay. This is no failure, so it uses none of the queue's retries.
+     * The result's kind is {@link Kind#ABANDON}.
      *
      * @param delay 0 to {@value #MAX_DELAY_MILLIS} ms, rounded up to milliseconds
      * @throws IllegalArgumentException if the delay is negative or longer
