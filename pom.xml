@@ -333,7 +333,7 @@
                     <reportNameSuffix>payara-server</reportNameSuffix>
                     <includes combine.children="append">
                       <include>CallerEntitiesIT, QuickstartIT, UndoneWorkIT, ApplicationSetupIT, HandlerConsumersIT, MessagingOnPayara</include>
-                      <include>PeakLoadIT, LargerPoolOnPayara</include>
+                      <include>InjectionIT, PeakLoadIT, LargerPoolOnPayara</include>
                     </includes>
                     <classpathDependencyExcludes>
                       <classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude>

@@ -162,19 +162,12 @@
             <configuration><packagingExcludes>WEB-INF/classes/META-INF/openapi.yaml,WEB-INF/classes/META-INF/services/io.opentelemetry.*</packagingExcludes></configuration>
           </plugin>
           <plugin>
-            <!-- applications beside Lockstep need its API from a class loader that they share, with the entry that finds their handlers -->
-            <artifactId>maven-jar-plugin</artifactId>
+            <artifactId>maven-assembly-plugin</artifactId>
             <executions>
               <execution>
-                <id>api</id><phase>package</phase><goals><goal>jar</goal></goals>
+                <id>api</id><phase>package</phase><goals><goal>single</goal></goals>
                 <configuration>
-                  <classifier>api</classifier>
-                  <classesDirectory>${output.directory}/lockstep/WEB-INF/classes</classesDirectory>
-                  <includes>
-                    <include>dev/lockstep/step/**</include><include>dev/lockstep/worker/spi/**</include><include>dev/lockstep/queues/**</include>
-                    <include>dev/lockstep/internal/**</include>
-                    <include>META-INF/services/jakarta.servlet.ServletContainerInitializer</include>
-                  </includes>
+                  <descriptors><descriptor>payara-api.xml</descriptor></descriptors>
                   <outputDirectory>${payara.libraries}</outputDirectory>
                 </configuration>
               </execution>

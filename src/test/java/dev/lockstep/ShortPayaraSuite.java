@@ -14,6 +14,7 @@ import org.junit.platform.suite.api.Suite;
     "class:dev.lockstep.pop.SlowClaimsIT",
     "class:dev.lockstep.peak.PeakLoadIT",
     "method:dev.lockstep.step.CallerEntitiesIT#commitOrRollBackWithTheStep",
+    "method:dev.lockstep.worker.setup.InjectionIT#theInjectedLockstepJoinsTheTransaction",
     "method:dev.lockstep.consumer.HandlerConsumersIT#aFailureIsUndoneAndRetriedUpToTheLimit",
     "method:dev.lockstep.consumer.HandlerConsumersIT#aFailedListCountsAgainstNoMessage",
     "method:dev.lockstep.consumer.HandlerConsumersIT#aListThatFailsAtItsCommitCountsAgainstNoMessage",

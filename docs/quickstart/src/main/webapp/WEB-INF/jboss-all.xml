@@ -4,7 +4,7 @@
   <jboss-deployment-dependencies xmlns="urn:jboss:deployment-dependencies:1.0">
     <dependency name="lockstep.war"/>
   </jboss-deployment-dependencies>
-  <!-- uses Lockstep's classes, and lets it find the handlers. If you have a jboss-deployment-structure.xml, this belongs there -->
+  <!-- uses Lockstep's classes, and lets it find the handlers and be injected. If you have a jboss-deployment-structure.xml, this belongs there -->
   <jboss-deployment-structure xmlns="urn:jboss:deployment-structure:1.3">
     <deployment>
       <dependencies>

@@ -1,8 +1,8 @@
 package dev.lockstep.step;
 
 /**
- * Applies steps for Java code in the same server. Inject it with {@code @EJB(lookup = Lockstep.JNDI_NAME)}. On WildFly, the deployment
- * must depend on the module {@code deployment.lockstep.war}.
+ * Applies steps for Java code in the same server. Get it with {@code @Inject}, or with {@code @EJB(lookup = Lockstep.JNDI_NAME)}. On
+ * WildFly, the deployment must depend on the module {@code deployment.lockstep.war}, for {@code @Inject} with {@code services="import"}.
  *
  * <p>The caller is trusted: no token is needed, and the step belongs to the default tenant unless it names another one.
  */

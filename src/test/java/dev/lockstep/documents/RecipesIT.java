@@ -14,7 +14,7 @@ import dev.lockstep.testing.Race;
 import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testkit.TestedLockstep;
-import dev.lockstep.worker.BesideArchive;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
@@ -55,10 +56,12 @@ class RecipesIT {
 
     @Deployment(name = "recipes", order = 2, testable = false)
     static WebArchive recipes() {
-        return BesideArchive.named("recipes.war").addPackage("dev.lockstep.documents.recipes").addAsResource(new StringAsset("""
+        return ShrinkWrap.create(WebArchive.class, "recipes.war").addPackage("dev.lockstep.documents.recipes")
+            .addAsResource(new StringAsset("""
             dev.lockstep.documents.recipes.TripHandler/Retry/delayMillis=0
             dev.lockstep.documents.recipes.WebhookHandler/Retry/delayMillis=0
-            """), "META-INF/microprofile-config.properties");
+            """), "META-INF/microprofile-config.properties")
+            .addAsWebInfResource(new File("docs/quickstart/src/main/webapp/WEB-INF/jboss-all.xml"));
     }
 
     private List<JsonNode> payloads(String queue, String partition) {

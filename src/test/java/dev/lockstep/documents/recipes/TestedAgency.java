@@ -4,13 +4,13 @@ import dev.lockstep.step.Lockstep;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepRefusedException;
-import jakarta.ejb.EJB;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 
 /** Keeps a list of what it has done in a queue. The response to each call is lost, so that the handler has to repeat it. */
 @ApplicationScoped
 public class TestedAgency implements Agency {
-    @EJB(lookup = Lockstep.JNDI_NAME)
+    @Inject
     private Lockstep lockstep;
 
     @Override

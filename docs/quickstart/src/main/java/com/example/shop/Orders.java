@@ -5,8 +5,8 @@ import dev.lockstep.step.Lockstep;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.Timer;
-import jakarta.ejb.EJB;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
@@ -17,7 +17,7 @@ import java.time.Duration;
 public class Orders {
     @PersistenceContext
     private EntityManager entities;
-    @EJB(lookup = Lockstep.JNDI_NAME)
+    @Inject
     private Lockstep lockstep;
 
     /**
