@@ -10,6 +10,10 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <version.lockstep>1.5.0</version.lockstep>
+    <!-- The profiles change these. Lockstep's address may be relative to the shop's. -->
+    <arquillian.launch>test-server</arquillian.launch>
+    <lockstep.url>/</lockstep.url>
+    <undeploy.phase>none</undeploy.phase>
   </properties>
 
   <dependencies>
@@ -18,6 +22,7 @@
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId><version>10.0.0</version><scope>provided</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>5.14.1</version><scope>test</scope></dependency>
     <dependency><groupId>org.jboss.arquillian.junit5</groupId><artifactId>arquillian-junit5-container</artifactId><version>1.10.2.Final</version><scope>test</scope></dependency>
+    <dependency><groupId>org.jboss.arquillian.protocol</groupId><artifactId>arquillian-protocol-servlet-jakarta</artifactId><version>10.0.0.Final</version><scope>test</scope></dependency>
     <dependency><groupId>org.wildfly.arquillian</groupId><artifactId>wildfly-arquillian-container-managed</artifactId><version>5.1.0.Final</version><scope>test</scope></dependency>
   </dependencies>
 
@@ -31,19 +36,54 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
         <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
+        <configuration>
+          <systemPropertyVariables>
+            <arquillian.launch>${arquillian.launch}</arquillian.launch>
+            <lockstep.url>${lockstep.url}</lockstep.url>
+          </systemPropertyVariables>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.wildfly.plugins</groupId><artifactId>wildfly-maven-plugin</artifactId><version>6.0.1.Final</version>
-        <!-- the test deploys the shop itself -->
-        <executions><execution><phase>pre-integration-test</phase><goals><goal>undeploy</goal></goals></execution></executions>
+        <!-- the tests deploy the shop themselves -->
+        <executions><execution><phase>${undeploy.phase}</phase><goals><goal>undeploy</goal></goals></execution></executions>
       </plugin>
     </plugins>
   </build>
 
+  <!-- where `mvn verify` runs the tests: see arquillian.xml -->
   <profiles>
-    <!-- `mvn verify -Ppayara` tests on a Payara Server instead of WildFly -->
+    <!-- without -P: on a Lockstep that the tests start -->
+    <profile>
+      <id>test-server</id>
+      <activation><activeByDefault>true</activeByDefault></activation>
+      <dependencies>
+        <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-test-server</artifactId><version>${version.lockstep}</version><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+    <!-- the same, but from the archive that -Dlockstep.archive names -->
+    <profile>
+      <id>archive</id>
+      <activation><property><name>lockstep.archive</name></property></activation>
+    </profile>
+    <!-- on the Lockstep of `mvn -Prun` or bin/lockstep -->
+    <profile>
+      <id>running</id>
+      <properties><arquillian.launch>running</arquillian.launch><undeploy.phase>pre-integration-test</undeploy.phase></properties>
+    </profile>
+    <!-- on a WildFly of your own, where Lockstep has another port than the shop -->
+    <profile>
+      <id>wildfly</id>
+      <properties>
+        <arquillian.launch>wildfly</arquillian.launch>
+        <undeploy.phase>pre-integration-test</undeploy.phase>
+        <lockstep.url>http://localhost:6632</lockstep.url>
+      </properties>
+    </profile>
+    <!-- on a Payara Server -->
     <profile>
       <id>payara</id>
+      <properties><arquillian.launch>payara</arquillian.launch><lockstep.url>/lockstep</lockstep.url></properties>
       <dependencies>
         <dependency><groupId>fish.payara.arquillian</groupId><artifactId>arquillian-payara-server-remote</artifactId><version>3.1</version><scope>test</scope></dependency>
       </dependencies>
@@ -53,15 +93,7 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <classpathDependencyExcludes><classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude></classpathDependencyExcludes>
-              <systemPropertyVariables>
-                <arquillian.launch>payara</arquillian.launch>
-                <lockstep.path>/lockstep</lockstep.path>
-              </systemPropertyVariables>
             </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.wildfly.plugins</groupId><artifactId>wildfly-maven-plugin</artifactId>
-            <executions><execution><id>default</id><phase>none</phase></execution></executions>
           </plugin>
         </plugins>
       </build>

@@ -14,6 +14,7 @@
     <version.wildfly.oldest>35.0.1.Final</version.wildfly.oldest>
     <version.wildfly.refused>31.0.1.Final</version.wildfly.refused>
     <test.wildfly.phase>none</test.wildfly.phase>
+    <test.preview.phase>none</test.preview.phase>
     <test.unit.phase>test</test.unit.phase>
     <test.includes>dev/lockstep/quick/*Suite.java</test.includes>
     <!-- the tag of the tests that are left out, and a further pattern of classes -->
@@ -181,6 +182,17 @@
               <markersDirectory>${output.directory}/unpacked</markersDirectory>
             </configuration>
           </execution>
+          <execution>
+            <!-- Jakarta EE 11 -->
+            <id>wildfly-preview</id><phase>${test.preview.phase}</phase><goals><goal>unpack</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>org.wildfly</groupId><artifactId>wildfly-preview-dist</artifactId><version>${version.wildfly}</version><type>zip</type></artifactItem>
+              </artifactItems>
+              <outputDirectory>${output.directory}</outputDirectory>
+              <markersDirectory>${output.directory}/unpacked</markersDirectory>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -213,6 +225,7 @@
             <test.wildfly.home>${output.directory}/wildfly-${version.wildfly}</test.wildfly.home>
             <test.wildfly.oldest>${output.directory}/wildfly-${version.wildfly.oldest}</test.wildfly.oldest>
             <test.wildfly.refused>${output.directory}/wildfly-${version.wildfly.refused}</test.wildfly.refused>
+            <test.wildfly.preview>${output.directory}/wildfly-preview-${version.wildfly}</test.wildfly.preview>
             <test.server.base>${test.directory}/server</test.server.base>
             <test.management.port>${surefire.forkNumber}${test.ports}2</test.management.port>
             <test.http.port>${surefire.forkNumber}${test.ports}1</test.http.port>
@@ -224,7 +237,7 @@
             <test.maven.repository>${settings.localRepository}</test.maven.repository>
             <test.maven.settings>settings=${session.request.userSettingsFile}</test.maven.settings>
             <test.maven.mode>offline=${settings.offline}</test.maven.mode>
-            <test.quickstart.options>-Dwildfly.port=${surefire.forkNumber}${test.ports}2</test.quickstart.options>
+            <test.quickstart.options>-Prunning -Dwildfly.port=${surefire.forkNumber}${test.ports}2</test.quickstart.options>
             <test.server.log>${test.directory}/server/log/server.log</test.server.log>
             <test.build.directory>${test.directory}</test.build.directory>
           </systemPropertyVariables>
@@ -275,6 +288,7 @@
         <test.includes>**/*IT.java</test.includes>
         <test.includes.more>**/*BeforeRelease.java</test.includes.more>
         <test.excluded/>
+        <test.preview.phase>pre-integration-test</test.preview.phase>
         <test.wildfly.phase>pre-integration-test</test.wildfly.phase>
         <failsafe.printSummary>true</failsafe.printSummary>
       </properties>
@@ -326,6 +340,7 @@
         <test.forks>1</test.forks>
         <test.tier>full</test.tier>
         <test.wildfly.phase>none</test.wildfly.phase>
+        <test.preview.phase>none</test.preview.phase>
         <!-- the classes are the ones that the build without this profile tests -->
         <test.unit.phase>none</test.unit.phase>
         <test.includes>

@@ -8,12 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Copies an example of {@code docs} out of the checkout, and builds it with the libraries for applications. */
-final class ExampleBuild {
+public final class ExampleBuild {
     private final Path folder;
 
-    ExampleBuild(String example) throws IOException {
+    public ExampleBuild(String example) throws IOException {
         Path project = Path.of(System.getProperty("test.project.directory"));
         folder = Path.of(System.getProperty("test.build.directory"), example);
         Folders.delete(folder);
@@ -38,6 +39,12 @@ final class ExampleBuild {
         List<String> arguments = new ArrayList<>(List.of("verify", "-Dchecks.skip=true", "-Dmodule.target=target"));
         arguments.addAll(List.of(options));
         return Maven.run(folder, arguments);
+    }
+
+    /** The same for the example and the libraries that it needs, without their sources and Javadoc. */
+    public String verifyExample(String... options) throws IOException, InterruptedException {
+        return verify(Stream.concat(Stream.of("-pl", "example", "-am", "-Dmaven.javadoc.skip=true", "-Dmaven.source.skip=true"),
+            Stream.of(options)).toArray(String[]::new));
     }
 
     static String read(Path log) {

@@ -17,11 +17,22 @@ import java.util.jar.JarFile;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
-/** Builds the libraries for applications and the project in docs/quickstart, whose own test runs beside Lockstep. */
+/** Builds the libraries for applications and the project in docs/quickstart, whose own tests run beside Lockstep. */
 @ArquillianTest
 class QuickstartIT {
+    private static final String ALL_PASSED = "Tests run: 4, Failures: 0, Errors: 0, Skipped: 0";
+
+    private static ExampleBuild build;
+
+    @BeforeAll
+    static void copy() throws IOException {
+        build = new ExampleBuild("quickstart");
+    }
+
     @Deployment(testable = false)
     static WebArchive lockstep() {
         return LockstepArchive.with();
@@ -29,7 +40,6 @@ class QuickstartIT {
 
     @Test
     void passesItsTestBesideLockstep() throws IOException, InterruptedException {
-        ExampleBuild build = new ExampleBuild("quickstart");
         Path server = Path.of(System.getProperty("test.server.log"));
         int logged = read(server).length();
 
@@ -37,6 +47,7 @@ class QuickstartIT {
         // the shop makes the first push, in its own naming context
         assertFalse(read(server).substring(logged).contains("an action after a commit failed"), () -> read(server).substring(logged));
         assertTrue(log.contains("ShopIT"));
+        assertTrue(log.contains(ALL_PASSED), log);
         for (String library : List.of("api", "client", "jms", "spring", "testkit")) {
             String name = "lockstep-" + library.replace("spring", "spring-boot-starter") + "-" + BuildVersion.application();
             for (String content : List.of("", "-sources", "-javadoc")) {
@@ -48,6 +59,14 @@ class QuickstartIT {
         String bom = read(build.lockstep().resolve("src/bom/target/flat.pom"));
         assertTrue(bom.contains("lockstep-client") && bom.contains("<version>" + BuildVersion.application() + "<"), bom);
         assertFalse(bom.contains("jackson") || bom.contains("${revision}"), bom);
+    }
+
+    /** The archive stands in for the jar of the test server, which would have to be installed. */
+    @Test
+    @DisabledIfSystemProperty(named = "test.server", matches = "payara")
+    void startsLockstepForItsTests() throws IOException, InterruptedException {
+        String log = build.verifyExample("-Dlockstep.archive=" + System.getProperty("test.distribution"));
+        assertTrue(log.contains(ALL_PASSED), log);
     }
 
     private static void assertDescribesItself(Path library) throws IOException {

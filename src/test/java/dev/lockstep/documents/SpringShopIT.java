@@ -63,8 +63,7 @@ class SpringShopIT {
     @BeforeAll
     static void build() throws IOException, InterruptedException {
         ExampleBuild build = new ExampleBuild("spring-shop");
-        String log = build.verify("-pl", "example", "-am", "-Dmaven.javadoc.skip=true", "-Dmaven.source.skip=true",
-            "-Dlockstep.archive=" + System.getProperty("test.distribution"));
+        String log = build.verifyExample("-Dlockstep.archive=" + System.getProperty("test.distribution"));
         assertTrue(log.contains("Tests run: 3, Failures: 0, Errors: 0, Skipped: 0"), log);
         built = build.example().resolve("target");
     }

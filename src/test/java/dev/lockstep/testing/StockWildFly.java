@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -18,7 +19,17 @@ import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 /** A WildFly as it is distributed, with Artemis and a PostgreSQL of its own. It gets Lockstep from the installer of the archive. */
 public final class StockWildFly implements AutoCloseable {
     private final int applicationsPort = FreePorts.next();
-    private final ServerProcess server = ServerProcess.distributed("stock-wildfly", applicationsPort).withArtemis().withOwnPostgres();
+    private final ServerProcess server;
+
+    /** The newest supported one. */
+    public StockWildFly() {
+        this(Path.of(System.getProperty("test.wildfly.home")), "stock-wildfly");
+    }
+
+    /** The one that is unpacked in this folder. */
+    public StockWildFly(Path unpacked, String name) {
+        server = ServerProcess.distributed(unpacked, name, applicationsPort).withArtemis().withOwnPostgres();
+    }
 
     public StockWildFly start() {
         server.launch();

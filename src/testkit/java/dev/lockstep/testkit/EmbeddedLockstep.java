@@ -38,6 +38,11 @@ public final class EmbeddedLockstep implements BeforeAllCallback {
         return server().url();
     }
 
+    /** WildFly's management port on 127.0.0.1, through which Arquillian deploys an application beside Lockstep. */
+    public int managementPort() {
+        return server().managementPort();
+    }
+
     /** Returns an unpooled data source for Lockstep's database, which may also hold the application's tables. */
     public DataSource dataSource() {
         PGSimpleDataSource source = new PGSimpleDataSource();

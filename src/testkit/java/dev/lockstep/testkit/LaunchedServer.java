@@ -67,6 +67,7 @@ final class LaunchedServer {
 
     private final Path folder;
     private final int port;
+    private final int managementPort;
     private final int databasePort;
     /** Held, because the collector would close its input. */
     private final Process keeper;
@@ -89,9 +90,10 @@ final class LaunchedServer {
         environment.putAll(settings);
         try (ServerSocket http = freePort(); ServerSocket management = freePort(); ServerSocket database = freePort()) {
             port = http.getLocalPort();
+            managementPort = management.getLocalPort();
             databasePort = database.getLocalPort();
             environment.putAll(Map.of("LOCKSTEP_PORT", Integer.toString(port), "LOCKSTEP_EMBEDDED_PORT", Integer.toString(databasePort),
-                "LOCKSTEP_MANAGEMENT_PORT", Integer.toString(management.getLocalPort()),
+                "LOCKSTEP_MANAGEMENT_PORT", Integer.toString(managementPort),
                 "LOCKSTEP_DATA_DIR", folder.resolve("data").toString(), "LOCKSTEP_WORK_DIR", folder.toString()));
         }
         startLog = Files.newInputStream(Files.createFile(log()));
@@ -206,6 +208,10 @@ final class LaunchedServer {
 
     URI url() {
         return URI.create("http://127.0.0.1:" + port);
+    }
+
+    int managementPort() {
+        return managementPort;
     }
 
     String jdbcUrl() {

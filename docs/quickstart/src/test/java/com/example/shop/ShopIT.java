@@ -20,7 +20,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Deploys the shop beside a running Lockstep, and removes it at the end. */
+/** Deploys the shop beside Lockstep, calls it over HTTP, and removes it at the end. */
 @ArquillianTest
 class ShopIT {
     @ArquillianResource
@@ -35,7 +35,7 @@ class ShopIT {
 
     @BeforeEach
     void connect() {
-        lockstep = TestedLockstep.at(URI.create(shop.toString()).resolve(System.getProperty("lockstep.path", "/")));
+        lockstep = TestedLockstep.at(URI.create(shop.toString()).resolve(System.getProperty("lockstep.url", "/")));
     }
 
     @Test
