@@ -49,11 +49,13 @@ public class DelayedMessageRepository extends PipelineRepository {
         set has_delayed = true
         from unnest(?) as a (id) cross join lateral %s newest
         where p.ctid = newest.place and not p.has_delayed""".formatted(Newest.of("lockstep.partition", "id", "a.id"));
+    /** The test of {@code encrypted} keeps a plan for an empty table from reading and sorting the whole primary key. */
     private static final String FIRST = """
         select p.id, q.tenant, q.name as queue, p.name as partition, f.messages,
           ceil(extract(epoch from f.due_at - statement_timestamp()) * 1000)::bigint as millis
         from (select partition_id, min(due_at) as due_at, count(*) filter (where due_at <= statement_timestamp()) as messages
-              from (select d.partition_id, d.due_at from lockstep.delayed_message d where d.partition_id <> all (?)
+              from (select d.partition_id, d.due_at from lockstep.delayed_message d
+                    where d.partition_id <> all (?) and d.encrypted in (true, false)
                     order by d.due_at at time zone 'UTC' limit ?) d
               group by partition_id) f
         cross join lateral %s p

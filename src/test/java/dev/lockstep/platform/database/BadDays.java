@@ -4,13 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.message.DelayedMessageRepository;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -80,6 +86,22 @@ interface BadDays {
 
         remove(queue);
         assertTrue(read > 0 && read < MORE / 2, read + " rows");
+    }
+
+    /** A connection keeps the plan that it has made while no job was delayed. */
+    @Test
+    default void theSearchForDueJobsIsPlannedForManyWhileThereAreNone() throws ReflectiveOperationException, SQLException {
+        database().execute("insert into lockstep.delayed_message (partition_id, due_at, message_id, transaction_id, encrypted, payload) "
+            + "select 0, 'infinity', gen_random_uuid(), n, false, '1' from generate_series(1, 20000) n");
+        database().execute("delete from lockstep.delayed_message");
+        database().execute("vacuum analyze lockstep.delayed_message");
+        String search = PortableStatementsIT.statementsOfRepositories().get(DelayedMessageRepository.class.getName() + ".FIRST");
+        try (Connection connection = database().open(); Statement statement = connection.createStatement()) {
+            statement.execute("set enable_seqscan = off; set enable_bitmapscan = off; set plan_cache_mode = force_generic_plan; "
+                + "prepare search (bigint[], int) as " + search.replaceFirst("\\?", "\\$1").replace("?", "$2"));
+            ResultSet plan = statement.executeQuery("explain (format json) execute search ('{}', 1)");
+            assertTrue(plan.next() && plan.getString(1).contains("delayed_message_due"), plan.getString(1));
+        }
     }
 
     private static void assertSame(long amongFew, long amongMore) {
