@@ -109,6 +109,11 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
         return LeaseId.isOfOpenMessages(ack.leaseId()) || cursor != null && cursor.isShared();
     }
 
+    /** Whether settling an open message of this cursor may let others be delivered. */
+    boolean holdsOthersBack(CursorKey cursor) {
+        return partitions.get(cursor.partitionId()).holdsOthersBack();
+    }
+
     /** The offsets that acks without a lease may mean although their group has not got them, by cursor. */
     Map<CursorKey, Set<Long>> undelivered(List<Ack> acks) {
         Map<CursorKey, Set<Long>> offsets = new HashMap<>();

@@ -72,7 +72,7 @@ public final class OpenAcks {
     /** The cursors whose consumers may get more now. */
     Stream<CursorKey> released() {
         return Stream.concat(givenBack.stream().map(GivenBack::cursor),
-            closed.stream().map(Open::cursor).filter(cursor -> state.partitions().get(cursor.partitionId()).holdsOthersBack()));
+            closed.stream().map(Open::cursor).filter(state::holdsOthersBack));
     }
 
     /**

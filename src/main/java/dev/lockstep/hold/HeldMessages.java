@@ -141,7 +141,7 @@ public class HeldMessages {
         reservations.reserve(message.taken());
     }
 
-    /** Holds a message of an ordered partition again whose transaction has rolled back, at the same attempt. False if somebody else has had it since. */
+    /** Holds an ordered message again after its rollback, at the same attempt. False if somebody else has had it since. */
     public boolean takeBack(HeldMessage message) {
         return reservations.takeBack(message.taken());
     }

@@ -82,7 +82,8 @@ public class SharedCursorRepository extends PipelineRepository {
 
         private Locked with(boolean hasAllNext, List<Item> items) {
             return new Locked(new HandOutDecision.State(state.now(), state.committed(), state.scanned(), state.ahead(), hasAllNext,
-                state.page(), state.rule(), state.order(), state.unseen(), state.sinceRetry(), items), hasDue, end, ripeAt, hasGaps, logStart);
+                state.page(), state.rule(), state.order(), state.unseen(), state.sinceRetry(), items),
+                hasDue, end, ripeAt, hasGaps, logStart);
         }
     }
 
