@@ -19,6 +19,7 @@ import java.util.Optional;
 @ApplicationScoped
 public class AckBatches {
     private BatchCommitter<AckCall, List<ItemResponse>> batches;
+    private BatchCommitter<AckCall, List<ItemResponse>> patientBatches;
 
     @Inject
     private Lanes lanes;
@@ -30,6 +31,7 @@ public class AckBatches {
     @PostConstruct
     void start() {
         batches = new BatchCommitter<>(this::ackTogether, lanes);
+        patientBatches = new BatchCommitter<>(this::ackTogether, lanes);
     }
 
     /**
@@ -46,7 +48,8 @@ public class AckBatches {
     }
 
     private List<ItemResponse> commit(AckCall call) {
-        Optional<List<ItemResponse>> responses = call.fitsBatch() ? batches.commit(call) : Optional.empty();
+        Optional<List<ItemResponse>> responses = call.fitsBatch() ? (call.isPatient() ? patientBatches : batches).commit(call)
+            : Optional.empty();
         return responses.orElseGet(() -> calls.commit(call, () -> acks.ack(call)));
     }
 

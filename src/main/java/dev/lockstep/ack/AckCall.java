@@ -44,9 +44,14 @@ public record AckCall(UUID tenant, CallRights rights, List<Ack> items, List<Ack>
         return items.size() <= MAX_BATCHED_ITEMS;
     }
 
+    /** Whether its batch waits for a shared cursor. */
+    boolean isPatient() {
+        return !OpenAcks.sharedCursors(acks).isEmpty();
+    }
+
     @Override
     public Object kind() {
-        return tenant;
+        return isPatient() ? List.of(tenant, OpenAcks.sharedCursors(acks)) : tenant;
     }
 
     @Override

@@ -33,7 +33,7 @@ public class AckService {
      */
     public List<Optional<List<ItemResponse>>> ackTogether(List<AckCall> calls) {
         AckState state = cursors.runAlone(load ->
-            cursors.lockFreeAndLoad(load, calls.stream().flatMap(call -> call.acks().stream()).toList())).get();
+            cursors.lockFreeAndLoad(load, calls.stream().flatMap(call -> call.acks().stream()).toList(), calls.get(0).isPatient())).get();
         List<AckCall> held = calls.stream().filter(call -> call.isDecidedOn(state)).toList();
         Iterator<List<ItemResponse>> responses = settle(held, state, true).iterator();
         return calls.stream()

@@ -49,6 +49,9 @@ import java.util.stream.Collectors;
 /** Loads what acks are decided on, and writes what acks and positions make of cursors. */
 @ApplicationScoped
 public class CursorRepository extends PipelineRepository {
+    /** Longer than a pop has a shared cursor on a busy machine. */
+    private static final Duration SHARED_CURSOR_WAIT = Duration.ofMillis(800);
+
     /** Decides which leases are live, so it comes after the statements that wait for locks. */
     private static final String NOW = "select clock_timestamp() as now";
 
@@ -110,18 +113,26 @@ public class CursorRepository extends PipelineRepository {
     }
 
     /**
-     * The same for a batch: it skips cursors that are missing or locked by another transaction. For a shared cursor it waits a moment,
-     * because pops have that most of the time.
+     * The same for a batch: it skips cursors that are missing or locked by another transaction. For a shared cursor it waits, because
+     * pops have that most of the time.
+     *
+     * @param isPatient whether the batch has only calls that need those cursors, and no other locks yet. Otherwise it waits a moment
      */
-    public Supplier<AckState> lockFreeAndLoad(Pipeline pipeline, List<Ack> acks) {
-        List<Ack> ofOpen = ofOpenMessages(acks);
-        if (!ofOpen.isEmpty()) {
+    public Supplier<AckState> lockFreeAndLoad(Pipeline pipeline, List<Ack> acks, boolean isPatient) {
+        if (!ofOpenMessages(acks).isEmpty()) {
             // an open message that is skipped could not be told from one that is gone
             pipeline.waitAMoment();
             LongLockRepository.failIfHeld(pipeline, acks, Duration.ofMillis(1));
         }
-        List<CursorKey> shared = keys(ofOpen);
-        return load(pipeline, acks, List.of(CursorLockRepository.lock(pipeline, shared),
+        List<CursorKey> shared = OpenAcks.sharedCursors(acks);
+        if (isPatient) {
+            pipeline.waitAtMost(SHARED_CURSOR_WAIT);
+        }
+        Rows<CursorRow> waitedFor = CursorLockRepository.lock(pipeline, shared);
+        if (isPatient) {
+            pipeline.waitAMoment();
+        }
+        return load(pipeline, acks, List.of(waitedFor,
             CursorLockRepository.lockFree(pipeline, keys(acks).stream().filter(key -> !shared.contains(key)).toList())));
     }
 

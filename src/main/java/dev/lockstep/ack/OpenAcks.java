@@ -55,6 +55,15 @@ public final class OpenAcks {
         return AckState.needsCursor(ack) ? Stream.of(CursorKey.of(ack), MessageKey.of(ack)) : Stream.of(MessageKey.of(ack));
     }
 
+    /**
+     * The shared cursors that failed acks among these lock. Such calls get batches of their own, which may wait for the cursor without
+     * delaying other calls. If they gave up and went alone, they would keep the cursor from every later batch.
+     */
+    public static List<CursorKey> sharedCursors(List<Ack> acks) {
+        return acks.stream().filter(ack -> LeaseId.isOfOpenMessages(ack.leaseId()) && AckState.needsCursor(ack)).map(CursorKey::of)
+            .distinct().toList();
+    }
+
     /** Whether the ack finds its open message if no other ack names that. It then needs to know nothing of settled messages. */
     static boolean hasLiveLease(Ack ack, AckState state) {
         return state.open(ack).stream().anyMatch(open -> String.valueOf(open.lease()).equals(ack.leaseId())

@@ -23,6 +23,7 @@ public class StepBatches {
     private static final System.Logger LOG = System.getLogger(StepBatches.class.getName());
 
     private BatchCommitter<StepCall, Outcome> batches;
+    private BatchCommitter<StepCall, Outcome> patientBatches;
 
     @Inject
     private Lanes lanes;
@@ -40,6 +41,7 @@ public class StepBatches {
     @PostConstruct
     void start() {
         batches = new BatchCommitter<>(this::applyBatch, lanes, PopCall.MAX_MESSAGES_OF_BATCH);
+        patientBatches = new BatchCommitter<>(this::applyBatch, lanes, PopCall.MAX_MESSAGES_OF_BATCH);
     }
 
     /**
@@ -59,8 +61,8 @@ public class StepBatches {
     }
 
     private Outcome commitInTurn(StepCall call) {
-        Optional<Outcome> outcome = call.fitsBatch() && known.holdsAllOf(call.tenant(), call.messages()) ? batches.commit(call)
-            : Optional.empty();
+        Optional<Outcome> outcome = call.fitsBatch() && known.holdsAllOf(call.tenant(), call.messages())
+            ? (call.isPatient() ? patientBatches : batches).commit(call) : Optional.empty();
         return outcome.isPresent() ? outcome.get().tell() : commitAlone(call);
     }
 

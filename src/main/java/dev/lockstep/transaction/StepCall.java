@@ -169,9 +169,14 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
         return characters;
     }
 
+    /** Whether its batch waits for a shared cursor: it has a failed ack of a work queue, and nothing but acks. */
+    boolean isPatient() {
+        return messages.isEmpty() && step.keys().isEmpty() && step.timers().isEmpty() && !OpenAcks.sharedCursors(acks).isEmpty();
+    }
+
     @Override
     public Object kind() {
-        return caller;
+        return isPatient() ? List.of(caller, OpenAcks.sharedCursors(acks)) : caller;
     }
 
     @Override

@@ -155,7 +155,7 @@ public class StepRepository extends PipelineRepository {
         }
         Supplier<KvState> keys = keys(pipeline, tenant, allKeys);
         Supplier<TimerState> first = loadTimers(pipeline, tenant, allTimers);
-        Supplier<AckState> held = acks.isEmpty() ? () -> null : cursors.lockFreeAndLoad(pipeline, acks);
+        Supplier<AckState> held = acks.isEmpty() ? () -> null : cursors.lockFreeAndLoad(pipeline, acks, calls.get(0).isPatient());
         Supplier<PushState> partitions = pushed.isEmpty() ? null : appends.lock(pipeline, Origin.STEP, tenant, pushed, Locking.SKIP);
         // no partition was waited for, so the time is still right, and a schedule copes with a timer that it has not seen
         boolean cancels = allTimers.stream().anyMatch(timer -> timer.type() == Timer.Type.CANCEL);

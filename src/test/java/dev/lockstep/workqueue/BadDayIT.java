@@ -12,12 +12,15 @@ import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Race;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -28,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.PGConnection;
 
 /** Whose turn it is in a work queue with many retries, many expired leases or a deep backlog. */
 @ArquillianTest
@@ -113,6 +117,33 @@ class BadDayIT {
             assertEquals(0, database.number("select count(*) from " + table + OF_QUEUE
                 + " and error is distinct from 'error of ' || message_offset", queue.name()));
             return database.number("select count(*) - count(distinct xmin::text) from " + table + OF_QUEUE, queue.name()) > 0;
+        });
+    }
+
+    /** If each then took the cursor alone, they would keep it from all later batches. */
+    @ParameterizedTest
+    @ValueSource(strings = {"/api/v1/ack", "/api/v1/transaction"})
+    void failuresStayTogetherWhileASlowPopHasTheCursor(String route) {
+        String waiting = "select count(*) from pg_stat_activity where ?::int = any (pg_blocking_pids(pid)) "
+            + "and query_start < clock_timestamp() - interval '200 ms'";
+        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> {
+            queue.pushAll(nCopies(16, "r"));
+            List<JsonNode> jobs = queue.pop("batch", 16);
+            CompletableFuture<List<Http.Response>> answers;
+            try (Connection pop = database.open();
+                 PreparedStatement lock = pop.prepareStatement("select from lockstep.cursor" + OF_QUEUE + " for no key update")) {
+                pop.setAutoCommit(false);
+                lock.setString(1, queue.name());
+                lock.execute();
+                int holder = pop.unwrap(PGConnection.class).getBackendPID();
+                answers = CompletableFuture.supplyAsync(() -> Race.of(16, caller -> fail(route, jobs.get(caller), "failed")));
+                Awaitility.await().pollInterval(Duration.ofMillis(10)).until(() -> database.number(waiting, holder) > 0);
+                pop.rollback();
+            }
+
+            answers.join().forEach(answer -> assertEquals("true", answer.json().findValue("success").asText(), answer.text()));
+            return database.number("select count(distinct xmin::text) from lockstep.open_message" + OF_QUEUE + " and message_offset >= ?",
+                queue.name(), jobs.get(0).get("offset").asLong()) <= 4;
         });
     }
 
