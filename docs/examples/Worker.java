@@ -28,8 +28,10 @@ public class Worker {
         if (order.total().signum() <= 0) {
             return new Step().ack(delivery.ack().deadLetter("nothing to pay"));
         }
+        // a transactionId is unique only within its partition
+        String name = message.partition() + ":" + message.transactionId();
         return new Step()
-            .push(Push.to("receipts", order).transactionId("receipt-" + message.transactionId()))
-            .put("paid", message.transactionId(), true, Expiry.after(Duration.ofDays(1)));
+            .push(Push.to("receipts", order).transactionId("receipt-" + name))
+            .put("paid", name, true, Expiry.after(Duration.ofDays(1)));
     }
 }

@@ -11,13 +11,14 @@ let held, stopping = false;
 
 /**
  * Returns what the step writes. If it throws, the order is delivered again, and becomes a dead letter after the queue's retries.
- * The lease is not renewed while it blocks the event loop.
+ * While it blocks the event loop, the lease is not renewed. If that can take longer, set the queue's maxDeliveries.
  */
-async function handle({ transactionId, data }) {
-  if (data.total <= 0) throw new Error('nothing to pay');
+async function handle({ partition, transactionId, data }) {
+  if (!(data.total > 0)) throw new Error('nothing to pay');
+  const name = `${partition}:${transactionId}`; // a transactionId is unique only within its partition
   return {
-    operations: [{ type: 'push', queue: 'receipts', transactionId: `receipt-${transactionId}`, payload: { total: data.total } }],
-    kv: [{ op: 'putIfAbsent', ns: 'paid', key: transactionId, value: true, ttlSeconds: 86400, required: true }],
+    operations: [{ type: 'push', queue: 'receipts', transactionId: `receipt-${name}`, payload: { total: data.total } }],
+    kv: [{ op: 'putIfAbsent', ns: 'paid', key: name, value: true, ttlSeconds: 86400, required: true }],
   };
 }
 
@@ -73,10 +74,11 @@ async function renew() {
 }
 
 // a running job is finished, and an order that has not begun is given back
-process.on('SIGTERM', () => {
+function stop() {
   stopping = true;
   if (!held) process.exit(0);
-});
+}
+process.on('SIGTERM', stop).on('SIGINT', stop);
 renew();
 while (held || !stopping) {
   if (held) {

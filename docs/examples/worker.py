@@ -23,7 +23,8 @@ held, stopping = None, False
 
 def handle(order):
     """Returns what the step writes. If it raises, the order is delivered again, and becomes a dead letter after the queue's retries."""
-    name, total = order["transactionId"], order["data"]["total"]
+    # a transactionId is unique only within its partition
+    name, total = order["partition"] + ":" + order["transactionId"], order["data"].get("total", 0)
     if total <= 0:
         raise ValueError("nothing to pay")
     return {
@@ -97,6 +98,7 @@ def stop(*_):
 
 
 signal.signal(signal.SIGTERM, stop)
+signal.signal(signal.SIGINT, stop)
 threading.Thread(target=renew, daemon=True).start()
 while held or not stopping:
     if held:

@@ -101,7 +101,7 @@ class WorkerExamplesIT {
         assertEquals(ORDERS - 1, receipts.size());
         assertEquals(IntStream.range(1, ORDERS).boxed().collect(Collectors.toSet()),
             receipts.stream().map(receipt -> receipt.at("/data/total").intValue()).collect(Collectors.toSet()));
-        assertTrue(broker.key("paid" + run, "order-7").get("value").booleanValue());
+        assertTrue(broker.key("paid" + run, "customer-" + 7 % CUSTOMERS + ":order-7").get("value").booleanValue());
         JsonNode dead = broker.http().get("/api/v1/dlq?queue=orders" + run).json();
         assertEquals(Set.of("order-0 nothing to pay"), dead.get("messages").findValuesAsText("transactionId").stream()
             .map(id -> id + " " + dead.at("/messages/0/errorMessage").textValue()).collect(Collectors.toSet()));
@@ -110,14 +110,15 @@ class WorkerExamplesIT {
     @ParameterizedTest
     @CsvSource({"python3, worker.py", "node, worker.mjs"})
     void onlyAcksAnOrderWhoseReceiptOrMarkerExists(String command, String file) throws IOException, InterruptedException {
-        broker.push("receipts" + run, "Default", "receipt-order-1", Map.of("total", 1));
-        broker.http().post("/api/v1/kv", List.of(Map.of("op", "put", "ns", "paid" + run, "key", "order-2", "value", true, "forever", true)));
+        broker.push("receipts" + run, "Default", "receipt-customer:order-1", Map.of("total", 1));
+        broker.http().post("/api/v1/kv", List.of(Map.of("op", "put", "ns", "paid" + run, "key", "customer:order-2", "value", true,
+            "forever", true)));
         pushOrders(3);
 
         start(command, file, UnaryOperator.identity());
 
         awaitSettled(3);
-        assertEquals(List.of("receipt-order-1", "receipt-order-3"), receipts());
+        assertEquals(List.of("receipt-customer:order-1", "receipt-customer:order-3"), receipts());
         assertEquals(0, deadLetters().size());
     }
 
@@ -155,7 +156,7 @@ class WorkerExamplesIT {
         Files.createFile(folder.resolve("go"));
 
         awaitSettled(1);
-        assertEquals(List.of("receipt-order-1"), receipts());
+        assertEquals(List.of("receipt-customer:order-1"), receipts());
     }
 
     @ParameterizedTest
@@ -184,7 +185,7 @@ class WorkerExamplesIT {
 
     private void assertStopsAfterTheFirstOrder() throws InterruptedException {
         assertTrue(worker.waitFor(1, TimeUnit.MINUTES), "the worker does not stop");
-        assertEquals(List.of("receipt-order-1"), receipts());
+        assertEquals(List.of("receipt-customer:order-1"), receipts());
         assertEquals(0, worker.exitValue());
         List<JsonNode> left = Broker.messages(broker.pop("orders" + run, "consumerGroup=billing&wait=true&timeout=20000"));
         assertEquals(List.of("order-2"), left.stream().map(order -> order.get("transactionId").asText()).toList());
