@@ -2,6 +2,7 @@ package dev.lockstep.spring;
 
 import dev.lockstep.client.CallFailedException;
 import dev.lockstep.client.LockstepClient;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,7 +45,7 @@ final class Declarations implements AutoCloseable {
         // an expression may need a bean that needs the database
         beans.declared().forEach(type -> addQueues(type, attribute -> !attributes.hasExpression(attribute)));
         if (!queues.isDone() && absence() == null) {
-            queues.declare();
+            sendIfAvailable(queues::declare);
         }
     }
 
@@ -54,13 +55,12 @@ final class Declarations implements AutoCloseable {
         classes.forEach(type -> addQueues(type, attribute -> true));
         classes.forEach(schedules::add);
         if (!queues.isDone() || !schedules.isEmpty()) {
-            RuntimeException away = absence();
-            failure = away;
-            if (away == null) {
-                send();
-            } else {
-                LOG.warn("The queues " + queues.names() + " will be declared when Lockstep answers: " + away.getMessage());
+            failure = failure == null ? absence() : failure;
+            if (failure == null) {
+                sendIfAvailable(this::send);
             }
+            failure().ifPresent(away ->
+                LOG.warn("The queues " + queues.names() + " will be declared when Lockstep answers: " + away.getMessage()));
         }
         later.start();
     }
@@ -82,6 +82,18 @@ final class Declarations implements AutoCloseable {
             return null;
         } catch (CallFailedException away) {
             return away;
+        }
+    }
+
+    /** A healthy server may still be unavailable, for example until it has the keys for tokens. */
+    private void sendIfAvailable(Runnable calls) {
+        try {
+            calls.run();
+        } catch (RuntimeException e) {
+            if (!(e.getCause() instanceof CallFailedException call && call.status() == HttpURLConnection.HTTP_UNAVAILABLE)) {
+                throw e;
+            }
+            failure = e;
         }
     }
 

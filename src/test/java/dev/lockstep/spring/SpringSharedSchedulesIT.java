@@ -25,10 +25,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 
 /** Several applications, or several versions of one, declare a schedule of the same name. */
 class SpringSharedSchedulesIT extends OnSharedServer {
@@ -189,6 +191,42 @@ class SpringSharedSchedulesIT extends OnSharedServer {
                     assertAfterRenewals("cleanup carts 3600", shop);
                 }
                 assertTrue(client.deleteScheduleUnlessLeased(schedule));
+            });
+        } finally {
+            gateway.stop(0);
+        }
+    }
+
+    static class Impatient {
+        @Bean
+        LockstepClient lockstepClient(LockstepProperties properties) {
+            return new LockstepClient(properties.url().get(0)).patience(Duration.ZERO);
+        }
+    }
+
+    /** A node that has no keys for tokens yet is healthy, and answers as this gateway does at first. */
+    @SpringTest(BootVersion.THREE)
+    void itStartsWhileAHealthyServerIsUnavailableAndDeclaresLater() throws Throwable {
+        AtomicBoolean isAvailable = new AtomicBoolean();
+        HttpServer gateway = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        gateway.createContext("/", exchange -> {
+            if (isAvailable.get() || exchange.getRequestURI().getPath().startsWith("/health")) {
+                forwardAllButDeclarations(exchange);
+            } else {
+                exchange.sendResponseHeaders(503, -1);
+                exchange.close();
+            }
+        });
+        gateway.start();
+        try {
+            thenDelete(() -> {
+                try (ConfigurableApplicationContext shop = application("shop", "carts", 3600)
+                        .with("lockstep.listener.auto-startup", false)
+                        .with("lockstep.url", "http://localhost:" + gateway.getAddress().getPort()).start(Cleanup.class, Impatient.class)) {
+                    assertTrue(shop.isActive());
+                    isAvailable.set(true);
+                    await().untilAsserted(() -> assertStored("cleanup carts 3600"));
+                }
             });
         } finally {
             gateway.stop(0);
