@@ -30,6 +30,8 @@ final class PublishedKeys implements VerificationKeyResolver {
     private final Executor background;
     private volatile Fetched keys = new Fetched(new JwksVerificationKeyResolver(List.of()), 0);
     private volatile long fetchedAt = System.nanoTime();
+    /** Why the last fetch has failed, so that an outage is not logged every five seconds. Empty if it has not. */
+    private volatile String failure = "";
     private boolean fetching;
     private long startedAt = System.nanoTime() - PAUSE_NANOS;
 
@@ -101,9 +103,15 @@ final class PublishedKeys implements VerificationKeyResolver {
             fetched.setDisambiguateWithVerifySignature(true);
             keys = new Fetched(fetched, keys.version() + 1);
             fetchedAt = System.nanoTime();
+            if (!failure.isEmpty()) {
+                LOG.log(System.Logger.Level.INFO, "The keys for tokens have been fetched");
+            }
+            failure = "";
         } catch (IOException | JoseException | RuntimeException e) {
-            LOG.log(System.Logger.Level.WARNING, "Cannot fetch the keys for tokens from {0}: {1}",
-                SettingText.withoutCredentials(provider.getLocation()), SettingText.withoutCredentials(e.toString()));
+            LOG.log(failure.equals(e.toString()) ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
+                "Cannot fetch the keys for tokens from {0}: {1}", SettingText.withoutCredentials(provider.getLocation()),
+                SettingText.withoutCredentials(e.toString()));
+            failure = e.toString();
         } finally {
             synchronized (this) {
                 fetching = false;
