@@ -19,6 +19,7 @@ services:
       LOCKSTEP_STOP_DELAY_S: "0"
       # As it is, every message is kept for ever (docs/storage.md). With the next setting, new queues delete a message that is
       # 7 days old once every group has settled it, and a failed message waits 1 second, doubling up to 1 minute, for its retry.
+      # Set it before your application creates its queues. Java and Spring consumers have their own back-off (docs/retries.md).
       # LOCKSTEP_QUEUE_DEFAULTS: '{"retentionEnabled":true,"completedRetentionSeconds":604800,"retryBackoff":{"initialMs":1000,"maxMs":60000}}'
       # This one deletes dead letters 30 days after their failure, also those that exist already.
       # LOCKSTEP_DEAD_LETTER_RETENTION_S: "2592000"

@@ -37,6 +37,8 @@ spec:
             - {name: LOCKSTEP_PG_PASSWORD_FILE, value: /secrets/pg-password}
             - {name: LOCKSTEP_JWT_ENABLED, value: "true"}
             - {name: LOCKSTEP_JWT_SECRET_FILE, value: /secrets/jwt-secret}
+            # For roles on single queues, such as read-write:shop-*, set LOCKSTEP_JWT_QUEUE_ROLES. With an identity provider, replace the
+            # secret with LOCKSTEP_JWT_JWKS_URL, _ALGORITHM, _ISSUER and _AUDIENCE (docs/security.md).
             # for the probes; the service does not offer this port
             - {name: LOCKSTEP_MANAGEMENT_BIND_ADDRESS, value: 0.0.0.0}
             - {name: LOCKSTEP_WORK_DIR, value: /tmp}
@@ -44,6 +46,7 @@ spec:
             - {name: LOCKSTEP_STOP_DELAY_S, value: "10"}
             # As it is, every message is kept for ever (docs/storage.md). With the next setting, new queues delete a message that is
             # 7 days old once every group has settled it, and a failed message waits 1 second, doubling up to 1 minute, for its retry.
+            # Set it before your application creates its queues. Java and Spring consumers have their own back-off (docs/retries.md).
             # - name: LOCKSTEP_QUEUE_DEFAULTS
             #   value: '{"retentionEnabled":true,"completedRetentionSeconds":604800,"retryBackoff":{"initialMs":1000,"maxMs":60000}}'
             # This one deletes dead letters 30 days after their failure, also those that exist already.
