@@ -39,6 +39,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -95,9 +96,15 @@ public class SharedCursorRepository extends PipelineRepository {
      */
     Optional<Locked> lock(Candidate partition, CursorKey cursor, long most, boolean together) {
         Sharing sharing = Objects.requireNonNull(partition.sharing());
-        boolean mayHaveDue = sharing.hasDue() || !sharing.hasBegun() || !partition.locked();
-        String read = sharing.unscanned() > MAX_RANKED && indexes.has("message_priority") ? READ_DEEP : mayHaveDue ? READ : READ_LOG;
-        return lock(partition, cursor, new Reading(read, most, most + MAX_RANKED), together);
+        Function<String, Optional<Locked>> read = query -> lock(partition, cursor, new Reading(query, most, most + MAX_RANKED), together);
+        if (sharing.unscanned() > MAX_RANKED && indexes.has("message_priority")) {
+            return read.apply(READ_DEEP);
+        }
+        if (sharing.hasDue() || !sharing.hasBegun() || !partition.locked()) {
+            return read.apply(READ);
+        }
+        // another pop of this transaction may have opened messages since the partition was read
+        return read.apply(READ_LOG).flatMap(locked -> locked.hasDue() ? read.apply(READ) : Optional.of(locked));
     }
 
     /** The same for a pop of chosen messages, which must get further with each call, whatever else could be delivered. */
