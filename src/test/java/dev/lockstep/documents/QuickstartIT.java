@@ -35,7 +35,7 @@ class QuickstartIT {
 
     @Deployment(testable = false)
     static WebArchive lockstep() {
-        return LockstepArchive.with();
+        return LockstepArchive.plain();
     }
 
     @Test

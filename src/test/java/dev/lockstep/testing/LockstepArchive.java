@@ -47,6 +47,11 @@ public final class LockstepArchive {
         return with().addPackage("dev.lockstep.worker.scripted");
     }
 
+    /** The WAR as users get it. A deployment that earlier tests have left may contain Arquillian, which applications would see. */
+    public static WebArchive plain() {
+        return ShrinkWrap.createFromZipFile(WebArchive.class, built().toFile());
+    }
+
     /** The application with a package added to its WAR as a JAR file. */
     public static Path fileWith(String packageName) {
         return fileWith(built(), packageName);
