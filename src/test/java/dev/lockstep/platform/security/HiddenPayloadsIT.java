@@ -137,7 +137,8 @@ class HiddenPayloadsIT {
         assertAll(routesOfReaders().stream().map(route -> () -> {
             Response response = call(reader, route);
             assertFalse(showsPayload(response), () -> route + ": " + response.text());
-            assertEquals(REFUSED.contains(route.toString()) ? 403 : 200, response.status(), () -> route + ": " + response.text());
+            int success = route.toString().equals("POST /api/v1/intake/hint") ? 204 : 200;
+            assertEquals(REFUSED.contains(route.toString()) ? 403 : success, response.status(), () -> route + ": " + response.text());
             assertEquals(WITH_PAYLOADS.contains(route.toString()), response.text().contains("\"payloadAvailable\":false"),
                 () -> route + ": " + response.text());
             assertFalse(response.text().contains("\"payloadAvailable\":true"), () -> route + ": " + response.text());
