@@ -77,8 +77,11 @@ interface BadDays {
     @EnumSource(names = {"RETRIES_WAIT", "JOBS_ARE_LEASED", "LEASES_HAVE_EXPIRED"})
     default void retentionReadsFewOfTheOpenMessages(Day day) {
         String queue = queueOn(day, MORE, Map.of(), "");
+        // only the first message is old, so that one transaction has all the work
+        database().execute("update lockstep.message set created_at = created_at - interval '2 hours' "
+            + "where partition_id = ? and message_offset = 0", idOf(queue));
         long before = rowsOf("{open_message}");
-        configure(queue, Map.of("retentionEnabled", true, "completedRetentionSeconds", 1, "retentionSeconds", 86_400));
+        configure(queue, Map.of("retentionEnabled", true, "completedRetentionSeconds", 3600, "retentionSeconds", 86_400));
         WhatLiesAround.SOON.until(() -> database().number("select log_start from lockstep.partition where id = ?", idOf(queue)) == 1);
         configure(queue, Map.of("retentionEnabled", false));
 
@@ -111,6 +114,9 @@ interface BadDays {
 
     private long rowsOfCalls(Day day, int jobs, Map<String, Object> options, String filter) {
         String queue = queueOn(day, jobs, options, filter);
+        if (!filter.isEmpty() && day.open.isEmpty()) {
+            awaitVerdicts(queue, jobs);
+        }
         String tables = "{message,open_message,delayed_message,dead_letter,dead_mark}";
         long before = rowsOf(tables);
         for (int round = 0; round < 2; round++) {
@@ -128,6 +134,13 @@ interface BadDays {
         long read = rowsOf(tables) - before;
         remove(queue);
         return read;
+    }
+
+    /** A job judges the whole backlog of a filtered group once, for its lag. That must not count as the work of calls. */
+    private void awaitVerdicts(String queue, int jobs) {
+        assertEquals(201, broker().push(queue, null, null, 1).status());
+        WhatLiesAround.SOON.until(() -> database().number(
+            "select coalesce(max(end_offset), 0) from lockstep.filter_verdict where partition_id = ?", idOf(queue)) > jobs);
     }
 
     private List<JsonNode> pop(String queue, int batch, String filter) {
