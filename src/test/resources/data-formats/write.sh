@@ -57,6 +57,9 @@ fi
 if [ "$FORMAT" -ge 8 ]; then
   source "$(dirname "$0")/write-format-8.sh"
 fi
+if [ "$FORMAT" -ge 9 ]; then
+  source "$(dirname "$0")/write-format-9.sh"
+fi
 post system/kv-timers '{"timersFire":false}'
 if [ "$FORMAT" -ge 5 ]; then
   purge_a_bundle >&2

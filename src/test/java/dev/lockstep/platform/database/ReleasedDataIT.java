@@ -126,7 +126,16 @@ class ReleasedDataIT {
         laterClientsGoOn(8);
     }
 
-    private void laterClientsGoOn(int format) throws JMSException {
+    @Test
+    void opensFormat9() throws JMSException {
+        ReleasedData.load(9, database);
+        server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();
+
+        clientsOfEachFormatGoOn(9);
+        assertEquals(200, createWorkQueue());
+    }
+
+    private void clientsOfEachFormatGoOn(int format) throws JMSException {
         StoredKeys.assertAllAreCounted(http, database);
         clientsGoOn();
         new Format3Clients(http, database).goOn();
@@ -146,8 +155,14 @@ class ReleasedDataIT {
         if (format >= 8) {
             new Format8Clients(broker).goOn();
         }
-
+        if (format >= 9) {
+            new Format9Clients(broker).goOn();
+        }
         assertFalse(attention(Map.of()).containsKey("older_nodes"));
+    }
+
+    private void laterClientsGoOn(int format) throws JMSException {
+        clientsOfEachFormatGoOn(format);
         SOON.until(() -> {
             database.execute("select pg_notify('lockstep', ?)", format + "@" + UUID.randomUUID());
             return attention(Map.of()).containsKey("older_nodes");
