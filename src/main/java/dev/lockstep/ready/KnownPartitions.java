@@ -132,7 +132,7 @@ final class KnownPartitions {
 
     /** Takes out a shared partition that a pop has looked at, unless it was reported since the pop asked the database. */
     void takeShared(Partition partition, long askedAt) {
-        if (partition.state == State.READY && partition.reportedAt < askedAt) {
+        if ((partition.state == State.READY || partition.state == State.LIMITED) && partition.reportedAt < askedAt) {
             move(partition, State.IDLE);
         }
     }

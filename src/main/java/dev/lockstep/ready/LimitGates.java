@@ -4,6 +4,7 @@ import dev.lockstep.limit.Allowance;
 import dev.lockstep.limit.Limits;
 import dev.lockstep.limit.Uptime;
 import dev.lockstep.ready.RoundRobin.Partition;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * Holds back ready partitions for which a limit of their queue allows nothing more, so that pops do not ask the database in vain. Like
  * everything in the {@link ReadinessIndex}, which guards it, this is a hint: it lets a partition pass when messages were released, and looks
- * again after a second at the latest.
+ * again after a second at the latest. A partition that yields nothing gives its place back, so a wrong hint costs one look at the database.
  */
 final class LimitGates {
     /** A {@link Limits.Key} for all groups. */
@@ -28,6 +29,9 @@ final class LimitGates {
         }
     }
 
+    /** After several misses in a row, a gate lets more and more partitions pass at once, up to about this many. */
+    private static final int MAX_AT_ONCE = 32;
+
     private static final class Gate {
         private final GateKey key;
         private final boolean shared;
@@ -36,6 +40,10 @@ final class LimitGates {
         private long places;
         private Partition lookedAt;
         private long opensAt;
+        /** How many partitions have yielded nothing since the database last reported on the limit. */
+        private long misses;
+        /** Whether the gate has asked for another look, and the database has not reported on the limit since. */
+        private boolean isInDoubt;
 
         Gate(GateKey key, boolean shared) {
             this.key = key;
@@ -45,12 +53,13 @@ final class LimitGates {
         /** Returns those that are held and may pass now. */
         List<Partition> open(long more) {
             places += more;
-            return held.stream().limit(more).toList();
+            return held.stream().filter(partition -> !partition.limitKeyIsOld).limit(more).toList();
         }
 
         /** Returns one of those that are held. They take turns, because the first may not be one that can pass. */
         List<Partition> lookAgain() {
             places++;
+            isInDoubt = true;
             Partition next = lookedAt == null ? null : held.higher(lookedAt);
             lookedAt = next == null ? held.first() : next;
             return List.of(lookedAt);
@@ -64,6 +73,7 @@ final class LimitGates {
     private final TreeSet<Gate> byTime = new TreeSet<>(BY_TIME);
     private long ownReleasedAt;
     private long releasedAt;
+    private long replacements;
 
     boolean isEmpty() {
         return gates.isEmpty();
@@ -106,11 +116,34 @@ final class LimitGates {
         partition.heldBy = null;
     }
 
+    /**
+     * A pop has looked at the partition. Unless the pop has read the limit of the partition's gate, the place goes to the next partitions,
+     * which this method returns.
+     */
+    List<Partition> giveBack(Partition partition, Collection<Allowance> read) {
+        Gate gate = before(partition);
+        if (gate == null || read.stream().anyMatch(allowance -> gate.key.equals(GateKey.of(allowance.key())))) {
+            return List.of();
+        }
+        List<Partition> next = gate.open(++gate.misses > 2 && gate.places < MAX_AT_ONCE ? 2 : 1);
+        replacements += next.size();
+        return next;
+    }
+
+    /** How many partitions {@link #giveBack} has let pass so far. */
+    long replacements() {
+        return replacements;
+    }
+
     /** Learns from a claim. Returns partitions that may pass. @param settled whether the delivery settled the messages */
     List<Partition> learn(Allowance allowance, boolean settled) {
         GateKey key = GateKey.of(allowance.key());
         long left = allowance.left(settled);
         Gate gate = gates.get(key);
+        if (gate != null) {
+            gate.misses = 0;
+            gate.isInDoubt = false;
+        }
         if (left > 0) {
             return gate == null ? List.of() : letPass(gate, left);
         }
@@ -172,8 +205,9 @@ final class LimitGates {
             // a pop that waits on one partition does not know the others that count for the same
             gate = gates.values().stream().filter(only -> only.key.queueId() == queueId).findFirst().orElse(null);
         }
+        boolean needsNoPlace = own && partition != null && goOn(partition);
         List<Partition> mayPass = gate != null && (own || gate.shared) ? gate.open(1) : List.of();
-        return own && partition != null && goOn(partition) ? Stream.concat(mayPass.stream(), Stream.of(partition)).toList() : mayPass;
+        return needsNoPlace ? Stream.concat(mayPass.stream(), Stream.of(partition)).toList() : mayPass;
     }
 
     /** The group goes on in the partition, to messages that may count for another value of a field. Returns whether it may pass now. */
@@ -202,8 +236,10 @@ final class LimitGates {
             if (gate.held.isEmpty()) {
                 gates.remove(gate.key);
                 byTime.remove(gate);
+            } else if (gate.isInDoubt) {
+                // the pop has failed, or its partition is gone
+                return letPass(gate, Long.MAX_VALUE);
             } else {
-                // if the pop that takes it learns nothing, another one will
                 postpone(gate, now + Allowance.LOOK_AGAIN.toNanos());
                 return gate.lookAgain();
             }

@@ -316,12 +316,15 @@ public final class ReadinessIndex {
     /** A pop's view of the index: the partitions that were ready when it began. So it ends, however fast others become ready. */
     public final class Selection {
         private int left = ready();
+        private long replacements = replacements();
         private int ofAttempt;
         private CountDownLatch wideAttempt;
 
         /** The next partitions, at most so many; none if the pop has seen all. To be followed by {@link #endAttempt}. */
         public List<Long> next(int limit) {
             synchronized (ReadinessIndex.this) {
+                left += (int) (replacements() - replacements);
+                replacements = replacements();
                 List<Long> taken = take(Math.min(limit, left));
                 left -= taken.size();
                 ofAttempt += taken.size();
@@ -346,6 +349,11 @@ public final class ReadinessIndex {
             left += decision.denied().isEmpty() && decision.shared() == null ? 0 : decision.untouched().size();
             left += decision.unscanned() + (decision.sharesMore() ? 1 : 0);
         }
+    }
+
+    /** A selection includes the partitions that a limit lets pass in place of empty ones. */
+    private synchronized long replacements() {
+        return gates.replacements();
     }
 
     public Selection select() {

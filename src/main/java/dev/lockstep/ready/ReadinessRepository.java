@@ -65,8 +65,10 @@ public class ReadinessRepository extends PipelineRepository {
      * @param servedAgo how long ago the group last got messages from the partition, null if it never did
      * @param shared whether consumers share it message by message
      * @param isBlocking whether it has one of the {@link BlockingLeases}
+     * @param head the offset of the group's next message, or its complement if the group may have to pass that message. When it changes,
+     *     the partition may count for another limit. It is 0 unless limits go by a field
      */
-    record Found(long partitionId, Duration readyIn, Duration servedAgo, boolean shared, boolean isBlocking) {
+    record Found(long partitionId, Duration readyIn, Duration servedAgo, boolean shared, boolean isBlocking, long head) {
     }
 
     private static final String QUEUES = """
@@ -84,7 +86,7 @@ public class ReadinessRepository extends PipelineRepository {
      */
     private static final String PARTITIONS = """
         select a.place, g.queue_id is not null or a.consumer_group = '%s' and %s as registered, clock_timestamp() as now,
-            statement_timestamp() as began, s.partitions, s.last_name, s.ids, s.waits, s.served, s.shared_id, s.blocking
+            statement_timestamp() as began, s.partitions, s.last_name, s.ids, s.waits, s.served, s.shared_id, s.blocking, s.heads
         from unnest(?, ?, ?, ?) with ordinality as a (queue_id, consumer_group, from_name, most, place)
         cross join lateral (select * from lockstep.queue where id = a.queue_id offset 0) q
         left join lateral (select * from lockstep.consumer_group where queue_id = a.queue_id and name = a.consumer_group offset 0) g
@@ -93,12 +95,18 @@ public class ReadinessRepository extends PipelineRepository {
             select count(*) as partitions, max(r.name) as last_name,
                 max(r.id) filter (where not r.ordered and r.name = 'Default') as shared_id,
                 array_agg(r.id) filter (where r.ready) as ids, array_agg(r.id) filter (where r.is_blocking) as blocking,
+                array_agg(r.head) filter (where r.ready and starts_with(r.limit_key, '/')) as heads,
                 array_agg(ceil(extract(epoch from r.ready_at - clock_timestamp()) * 1000)::bigint) filter (where r.ready) as waits,
                 array_agg((extract(epoch from clock_timestamp() - r.served_at) * 1000)::bigint) filter (where r.ready) as served
             from (
                 select p.name, p.id, q.ordered, p.next_offset > n.next_read or c.next_due is not null as ready,
                     coalesce(c.lease_acquired_at, c.last_consumed_at) as served_at,
                     c.lease_id is not null and (c.lease_end + 1 < p.next_offset or q.max_leased > 0) as is_blocking,
+                    q.limit_key, coalesce(
+                        (select ~n.next_read from lockstep.message m
+                         where starts_with(q.limit_key, '/') and greatest(p.only_group_end, p.expiring_end) > n.next_read
+                           and m.partition_id = p.id and m.message_offset = n.next_read
+                           and (m.only_group is not null or m.expires_at <= statement_timestamp()) is true), n.next_read) as head,
                     greatest(case when p.next_offset <= n.next_read then c.next_due
                                   when q.ordered or p.name <> 'Default'
                                   then greatest(c.lease_until, case when c.committed + 1 >= p.log_start then c.not_before end) end,
@@ -162,11 +170,13 @@ public class ReadinessRepository extends PipelineRepository {
         Long[] ids = longs(row, "ids");
         Long[] waits = longs(row, "waits");
         Long[] served = longs(row, "served");
+        Long[] heads = longs(row, "heads");
         Set<Long> blocking = Set.copyOf(Arrays.asList(longs(row, "blocking")));
         List<Found> found = new ArrayList<>();
         for (int i = 0; i < ids.length; i++) {
             found.add(new Found(ids[i], Duration.ofMillis(waits[i] == null ? 0 : waits[i]),
-                served[i] == null ? null : Duration.ofMillis(served[i]), ids[i] == row.getLong("shared_id"), blocking.contains(ids[i])));
+                served[i] == null ? null : Duration.ofMillis(served[i]), ids[i] == row.getLong("shared_id"), blocking.contains(ids[i]),
+                heads.length == 0 ? 0 : heads[i]));
         }
         Instant readAt = Columns.instant(row, "now");
         int partitions = row.getInt("partitions");

@@ -121,6 +121,10 @@ final class Reports {
                 partitions.serve(partition, Uptime.now() - found.servedAgo().toNanos());
             }
             partitions.prioritize(partition, priority);
+            if (partition.head != found.head() && partition.limitKey != null && partition.limitKey.field() != null) {
+                partition.head = found.head();
+                goOn(partition);
+            }
             partitions.addAtLatest(partition, found.readyIn());
             if (found.isBlocking()) {
                 leases.addIfRoom(found.partitionId());
@@ -143,9 +147,13 @@ final class Reports {
             refill.forgetRegistration();
         }
         decision.candidates().forEach(this::learnSharing);
+        if (!gates.isEmpty()) {
+            decision.candidates()
+                .forEach(one -> gates.giveBack(partitions.get(one.partitionId()), decision.allowances()).forEach(partitions::add));
+        }
         decision.candidates().stream().filter(candidate -> candidate.limits() != null || !gates.isEmpty()).forEach(this::learnLimit);
         decision.expired().stream().filter(Expired::givenUp)
-            .forEach(expired -> gates.goOn(partitions.get(expired.candidate().partitionId())));
+            .forEach(expired -> goOn(partitions.get(expired.candidate().partitionId())));
         decision.allowances().forEach(allowance -> gates.learn(allowance, settled).forEach(partitions::add));
         decision.untouched().forEach(this::add);
         decision.denied().forEach(this::add);
@@ -208,6 +216,19 @@ final class Reports {
         Partition partition = partitions.get(candidate.partitionId());
         partition.queueId = candidate.queueId();
         gates.learn(partition, candidate.limits() == null ? null : candidate.limitKey(group)).forEach(partitions::add);
+        if (partition.head != ~candidate.next()) {
+            partition.head = candidate.next();
+        }
+        // the log does not tell which message comes next
+        if (candidate.sharing() != null || candidate.next() >= candidate.nextOffset()) {
+            goOn(partition);
+        }
+    }
+
+    private void goOn(Partition partition) {
+        if (gates.goOn(partition)) {
+            partitions.add(partition);
+        }
     }
 
     private void add(long partitionId) {

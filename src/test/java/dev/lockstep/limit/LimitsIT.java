@@ -79,6 +79,18 @@ class LimitsIT {
         assertEquals(9, taken.stream().map(message -> message.get("transactionId")).distinct().count());
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, queue", "false, queue", "true, prefix", "true, /customer"})
+    void theNextPopAfterABacklogGetsANewJob(boolean isOrdered, String limitKey) {
+        configure(Map.of("ordered", isOrdered, "maxLeased", 1, "limitKey", limitKey));
+        push(IntStream.range(0, 20).mapToObj(i -> "c/" + i).toArray(String[]::new));
+        for (int i = 0; i < 20; i++) {
+            broker.ack(messages("g", WAIT).get(0), "completed");
+        }
+        push("c/new");
+        assertEquals(1, messages("g", "").size());
+    }
+
     /** The open transaction stands for a pop on another node, which creates the same cursor. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

@@ -94,7 +94,7 @@ class ReadinessIndexTest {
             new Queue(QUEUE, "q", 0, true, NOW, false, false));
 
         index.add(event(QUEUE, null, 1L, 2L));
-        index.add(QUEUE, page(new Found(2, NOW_READY, null, false, false)));
+        index.add(QUEUE, page(new Found(2, NOW_READY, null, false, false, 0)));
         assertEquals(1, index.ready());
         assertEquals(List.of(1L), takeAll());
 
@@ -205,6 +205,40 @@ class ReadinessIndexTest {
     }
 
     @Test
+    void onePopPassesAllEmptyPartitionsBehindALimitInFewLooks() {
+        reachTheLimit("queue", false);
+        LongStream.range(3, 203).forEach(id -> index.add(event(QUEUE, null, id)));
+        index.release(QUEUE, List.of(1L), true);
+        Selection selection = index.select();
+        Set<Long> seen = new HashSet<>();
+        int looks = 0;
+        for (List<Long> next = selection.next(32); !next.isEmpty(); next = selection.next(32)) {
+            looks++;
+            seen.addAll(next);
+            index.learn(Delivery.nothing(decide(request(1, 1), next.stream()
+                .map(id -> new Partition(id, 0, 0).limited(new Limits(1, 0, 1, "queue", false))).toArray(Partition[]::new))), false);
+        }
+        assertEquals(201, seen.size());
+        assertTrue(looks < 16, looks + " looks");
+    }
+
+    @Test
+    void aLimitThatNoPopConfirmsHoldsNothingBack() {
+        reachTheLimit("queue", false);
+        LongStream.range(3, 203).forEach(id -> index.add(event(QUEUE, null, id)));
+        await().until(() -> takeAll().size() == 200);
+    }
+
+    @Test
+    void aPartitionIsLookedAtWhenAnotherMessageHasBecomeItsNext() {
+        reachTheLimit("/customer", false);
+        index.add(QUEUE, page(new Found(2, NOW_READY, null, false, false, 0)));
+        assertEquals(List.of(), takeAll());
+        index.add(QUEUE, page(new Found(2, NOW_READY, null, false, false, 1)));
+        assertEquals(List.of(2L), takeAll());
+    }
+
+    @Test
     void aStepThatSettlesMessagesMayTakeOthers() {
         reachTheLimit("queue", false);
         assertEquals(List.of(2L), index.take(5, List.of(1L)));
@@ -259,14 +293,14 @@ class ReadinessIndexTest {
         index.refill().next(1).forEach(section -> index.refill().read(section, page()));
         index.refill().end(0, null);
         ready(2, 1);
-        index.add(QUEUE, page(new Found(3, NOW_READY, null, false, false)));
+        index.add(QUEUE, page(new Found(3, NOW_READY, null, false, false, 0)));
         assertEquals(List.of(3L, 1L, 2L), takeAll(), "no event has reported partition 3, so it may have waited for long");
     }
 
     @Test
     void ordersWhatARefillFindsByItsLastDelivery() {
-        index.add(QUEUE, page(new Found(1, NOW_READY, Duration.ofSeconds(1), false, false),
-            new Found(2, NOW_READY, Duration.ofSeconds(9), false, false), new Found(3, NOW_READY, null, false, false)));
+        index.add(QUEUE, page(new Found(1, NOW_READY, Duration.ofSeconds(1), false, false, 0),
+            new Found(2, NOW_READY, Duration.ofSeconds(9), false, false, 0), new Found(3, NOW_READY, null, false, false, 0)));
         assertEquals(List.of(3L, 2L, 1L), takeAll());
     }
 
@@ -361,8 +395,8 @@ class ReadinessIndexTest {
         ready(1);
         index.addLater(2, SOON);
         index.addLater(3, LONG);
-        index.add(QUEUE, page(new Found(1, LONG, null, false, false), new Found(2, LONG, null, false, false),
-            new Found(3, SOON, null, false, false)));
+        index.add(QUEUE, page(new Found(1, LONG, null, false, false, 0), new Found(2, LONG, null, false, false, 0),
+            new Found(3, SOON, null, false, false, 0)));
         assertEquals(List.of(1L), index.take(1));
         await().until(() -> index.ready() == 2);
         assertEquals(List.of(2L, 3L), takeAll());
@@ -371,7 +405,7 @@ class ReadinessIndexTest {
     @Test
     void findsByARefillWhatNoEventHasReported() {
         ready(1);
-        index.add(QUEUE, page(new Found(2, NOW_READY, null, false, false)));
+        index.add(QUEUE, page(new Found(2, NOW_READY, null, false, false, 0)));
         assertEquals(List.of(1L, 2L), takeAll());
     }
 
@@ -385,7 +419,7 @@ class ReadinessIndexTest {
         }
         assertFalse(index.refill().isNeeded(true));
         for (long id = 1; id <= 20; id++) {
-            index.add(QUEUE, page(new Found(id, NOW_READY, Duration.ofSeconds(id), false, false)));
+            index.add(QUEUE, page(new Found(id, NOW_READY, Duration.ofSeconds(id), false, false, 0)));
         }
         List<Long> taken = takeAll();
         assertTrue(taken.size() <= 8 && taken.get(0) == 20, () -> "taken: " + taken);
@@ -443,7 +477,7 @@ class ReadinessIndexTest {
         index = index(PopTarget.partition("q", "p"));
         index.add(event(QUEUE, null, 4L));
         assertEquals(List.of(4L), takeAll(), "the partition is not known yet");
-        index.add(QUEUE, page(new Found(5, NOW_READY, null, false, false)));
+        index.add(QUEUE, page(new Found(5, NOW_READY, null, false, false, 0)));
         index.add(event(QUEUE, null, 4L, 5L, 6L));
         assertEquals(List.of(5L), takeAll());
         index.add(event(QUEUE + 1, null, 9L));

@@ -121,6 +121,9 @@ class RoundTripsIT {
             Map.of("queue", "limited", "options", Map.of("maxLeased", 9, "rateLimit", 9, "limitKey", "partition")));
         fill("limited", "consumerGroup=g&subscriptionMode=all&batch=1");
         atMost(4, "pop of a message of a queue with limits", i -> broker.pop("limited", "consumerGroup=g&batch=1"));
+        broker.http().post("/api/v1/configure", Map.of("queue", "at-its-limit", "options", Map.of("maxLeased", 1)));
+        broker.push(IntStream.range(0, 100).mapToObj(i -> Broker.item("at-its-limit", "p" + i, null, i)).toList());
+        atMost(2, "pop of 100 partitions at their limit", i -> broker.pop("at-its-limit", "batch=1"));
         broker.http().post("/api/v1/configure", Map.of("queue", "capped", "options", Map.of("maxDeliveries", 5)));
         fill("capped", "consumerGroup=capped&subscriptionMode=all&batch=1");
         atMost(3, "pop of a message of a queue with maxDeliveries", i -> broker.pop("capped", "consumerGroup=capped&batch=1"));
