@@ -74,7 +74,9 @@ public class LimitRepository extends PipelineRepository {
             cross join lateral %s c
             cross join lateral (
                 select count(*) as messages, min(o.due_at) as until from lockstep.open_message o
-                where c.scanned is not null and %s and o.due_at >= least(c.next_due, n.now) and %s and (w.last_name is not null or %s)) s
+                where c.scanned is not null and %s and %s and (w.last_name is not null or %s)
+                  and o.due_at >= greatest(least(c.next_due, n.now),
+                      case when c.partition_id = ? and c.consumer_group = ? then ?::timestamptz end)) s
             where s.messages > 0 or c.lease_end > c.committed and (w.last_name is not null or %s)
               and (c.lease_until > clock_timestamp()
                    or (select e.lease_until <= clock_timestamp() from lockstep.cursor e where e.ctid = c.place
@@ -125,6 +127,11 @@ public class LimitRepository extends PipelineRepository {
      * @param together whether the pops wait for locks no longer than a moment
      */
     public Map<Limits.Key, Allowance> lock(Map<Limits.Key, Limits> limits, boolean together) {
+        return lock(limits, together, Abandoned.NONE);
+    }
+
+    /** The same without reading leases that are known not to count. */
+    public Map<Limits.Key, Allowance> lock(Map<Limits.Key, Limits> limits, boolean together, Abandoned abandoned) {
         List<Limits.Key> keys = List.copyOf(limits.keySet());
         SqlArray queues = SqlArray.bigints(keys, Limits.Key::queueId);
         SqlArray groups = SqlArray.texts(keys, Limits.Key::group);
@@ -139,7 +146,8 @@ public class LimitRepository extends PipelineRepository {
             Columns.instant(row, "now"), row.getBoolean("is_counted"), row.getString("consumer_group") == null ? null
                 : new Leased(new CursorKey(row.getLong("partition_id"), row.getString("consumer_group")), row.getLong("messages"),
                     row.getLong("ends_in"))),
-            queues, groups, names, SqlArray.texts(keys, key -> limits.get(key).maxLeased() == 0 ? null : key.last()));
+            queues, groups, names, SqlArray.texts(keys, key -> limits.get(key).maxLeased() == 0 ? null : key.last()),
+            abandoned.cursor().partitionId(), abandoned.cursor().group(), abandoned.before());
         long askedAt = Uptime.now();
         run(pipeline);
         Map<Integer, List<LimitRow>> byPlace = new HashMap<>();

@@ -13,6 +13,7 @@ import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.LeaseId;
 import dev.lockstep.cursor.OpenMessageWriteRepository;
 import dev.lockstep.group.MatchRepository;
+import dev.lockstep.limit.Abandoned;
 import dev.lockstep.limit.Allowance;
 import dev.lockstep.limit.LimitRepository;
 import dev.lockstep.limit.Limits;
@@ -52,6 +53,8 @@ public class HandOuts {
     private HandOutRepository messages;
     @Inject
     private LimitRepository limits;
+    @Inject
+    private ExpiredLeaseRepository expiredLeases;
     @Inject
     private MatchRepository matches;
 
@@ -93,8 +96,7 @@ public class HandOuts {
     private List<Delivery> serve(List<ClaimDecision> pops, CursorKey cursor, Locked locked, HandOutDecision decision, boolean together) {
         Candidate partition = pops.get(0).shared();
         Optional<Allowance> allowance = decision.first().filter(first -> partition.limits() != null)
-            .map(first -> limitKey(partition, cursor, first))
-            .map(key -> limits.lock(Map.of(key, Objects.requireNonNull(partition.limits())), together).get(key));
+            .map(first -> lockLimit(limitKey(partition, cursor, first), cursor, locked.state(), together));
         List<Share> shares = pops.stream().map(pop -> take(pop, cursor, decision, allowance)).toList();
         giveUps.giveUp(partition, cursor.group(), decision.givenUp());
         Pipeline pipeline = new Pipeline();
@@ -155,6 +157,12 @@ public class HandOuts {
                 return Optional.of(filtered);
             }
         }
+    }
+
+    private Allowance lockLimit(Limits.Key key, CursorKey cursor, HandOutDecision.State read, boolean together) {
+        Limits ofQueue = Objects.requireNonNull(read.rule().limits());
+        Abandoned abandoned = ofQueue.maxLeased() > 0 ? expiredLeases.abandoned(cursor, read) : Abandoned.NONE;
+        return Objects.requireNonNull(limits.lock(Map.of(key, ofQueue), together, abandoned).get(key));
     }
 
     private static Limits.Key limitKey(Candidate partition, CursorKey cursor, Item item) {

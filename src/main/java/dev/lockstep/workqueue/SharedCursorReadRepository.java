@@ -60,7 +60,18 @@ final class SharedCursorReadRepository {
         + " where s.next_due <= s.now and not s.ordered\nunion all";
 
     /** Any message that is not scanned may have the highest priority. */
-    private static final String ALWAYS_SCANS = "(select r.scanned, 9 as priority, true as scans)";
+    private static final String ALWAYS_SCANS =
+        "(select r.scanned, 9 as priority, true as scans, null::bigint as low_end, null::uuid as low_id)";
+
+    /** Extends the node's {@link LowBacklog}, {@code k}, up to the next usual message. It has a row if the index shows only low ones. */
+    private static final String LOW_BACKLOG = """
+        (select coalesce((select m.message_offset - 1 from lockstep.message m
+                          where m.partition_id = p.id and m.message_offset > b.known and m.message_offset <= e.last and m.priority is null
+                          order by m.message_offset limit 1), e.last) as last
+         from (select greatest(r.scanned, (select k.last from lockstep.message m where k.scanned <= r.scanned and m.partition_id = p.id
+                                           and m.message_offset = k.last and m.message_id = k.last_id)) as known offset 0) b
+         cross join lateral (select least(r.ripe_end - 1, b.known + %d) as last) e
+         where t.highest < %d offset 0)""".formatted(MAX_SCANNED, Item.USUAL_PRIORITY);
 
     /**
      * Finds the highest priority that is not scanned. The scan goes on only if too few messages can be delivered without it. Retries of
@@ -68,21 +79,25 @@ final class SharedCursorReadRepository {
      */
     private static final String SCANS_IF_NEEDED = """
         (select case when t.highest is null and not q.ordered then greatest(r.scanned, r.ripe_end - 1) else r.scanned end as scanned,
-             u.priority, t.highest is null or a.most > (
+             (select m.message_id from lockstep.message m where m.partition_id = p.id and m.message_offset = low.last) as low_id,
+             low.last as low_end, u.priority, t.highest is null or u.priority < %1$d and k.is_scan_due or a.most > (
                  select count(*) from generate_series(u.priority, 9) lane
                  cross join lateral (select o.after_delay from lockstep.open_message o
                                      where %2$s and o.due_at between c.next_due and statement_timestamp()
                                      order by o.due_at, o.message_offset + 0 limit a.most) o
                  where lane > u.priority or o.after_delay is not true)
-                 + case when u.priority = %1$d then greatest(0, r.scanned - greatest(c.committed, p.log_start - 1) - c.ahead) else 0 end
+                 + case when u.priority <= %1$d then greatest(0, r.scanned - greatest(c.committed, p.log_start - 1) - c.ahead) else 0 end
                  as scans
          from (select max(lane) as highest from generate_series(0, 9) lane
                cross join lateral (select from lockstep.message m
                                    where -m.partition_id = -p.id and m.priority + 0 = lane and m.priority >= 0
                                      and m.message_offset + 0 > r.scanned and m.message_offset + 0 < r.ripe_end
                                    order by m.message_offset + 0 limit 1) m) t
-         cross join lateral (select greatest(t.highest, %1$d) as priority) u offset 0)"""
-        .formatted(Item.USUAL_PRIORITY, SharedCursors.inLane("a", "lane"));
+         cross join (select ?::bigint as scanned, ?::bigint as last, ?::uuid as last_id, ?::boolean as is_scan_due) k
+         left join lateral %3$s low on true
+         cross join lateral (select case when low.last = r.ripe_end - 1 then t.highest else greatest(t.highest, %1$d) end as priority) u
+         offset 0)"""
+        .formatted(Item.USUAL_PRIORITY, SharedCursors.inLane("a", "lane"), LOW_BACKLOG);
 
     /**
      * The cursor in each row, with an item if there are any. Only those who lock the cursor change open messages without a lease, so these
@@ -94,9 +109,10 @@ final class SharedCursorReadRepository {
         from (select s.*, coalesce(s.window_end, s.scan_end) as next_end from (
               select a.partition_id, a.consumer_group, a.most, statement_timestamp() as now, c.next_due, p.next_offset,
                   q.ordered, %5$s as delay, r.ripe_end, %8$s as expiry_header, c.since_retry,
-                  r.committed, u.scanned, u.priority as unscanned_priority,
+                  r.committed, u.scanned, u.priority as unscanned_priority, u.low_end, u.low_id,
                   case when q.ordered then case when c.ahead > 0 then c.scanned else c.committed end
-                       when u.scans then greatest(u.scanned, least(p.next_offset - 1, r.ripe_end, u.scanned + %1$d))
+                       when u.scans then greatest(u.scanned, least(p.next_offset - 1, r.ripe_end,
+                           u.scanned + case when u.low_end >= u.scanned + %2$d then %2$d else %1$d end))
                        else u.scanned end as scan_end,
                   case when not q.ordered and c.ahead > 0 and r.scanned - r.committed > a.reach then r.committed + a.reach end
                       as window_end,

@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -53,6 +54,8 @@ public class SharedCursorRepository extends PipelineRepository {
 
     @Inject
     private DeferredIndexes indexes;
+
+    private final Bookmarks<LowBacklog> lowBacklogs = new Bookmarks<>();
 
     /**
      * A locked cursor.
@@ -96,10 +99,12 @@ public class SharedCursorRepository extends PipelineRepository {
      */
     Optional<Locked> lock(Candidate partition, CursorKey cursor, long most, boolean together) {
         Sharing sharing = Objects.requireNonNull(partition.sharing());
-        Function<String, Optional<Locked>> read = query -> lock(partition, cursor, new Reading(query, most, most + MAX_RANKED), together);
         if (sharing.unscanned() > MAX_RANKED && indexes.has("message_priority")) {
-            return read.apply(READ_DEEP);
+            Optional<LowBacklog> low = Optional.of(lowBacklogs.of(cursor).orElseGet(LowBacklog::unknown));
+            return lock(partition, cursor, new Reading(READ_DEEP, most, most + MAX_RANKED, low), together);
         }
+        Function<String, Optional<Locked>> read =
+            query -> lock(partition, cursor, new Reading(query, most, most + MAX_RANKED, Optional.empty()), together);
         if (sharing.hasDue() || !sharing.hasBegun() || !partition.locked()) {
             return read.apply(READ);
         }
@@ -109,11 +114,16 @@ public class SharedCursorRepository extends PipelineRepository {
 
     /** The same for a pop of chosen messages, which must get further with each call, whatever else could be delivered. */
     Optional<Locked> lockToChoose(Candidate partition, CursorKey cursor, long most) {
-        return lock(partition, cursor, new Reading(READ, most, Long.MAX_VALUE), false);
+        return lock(partition, cursor, new Reading(READ, most, Long.MAX_VALUE, Optional.empty()), false);
     }
 
     /** @param reach how far behind the cursor to look for usual messages among open ones */
-    private record Reading(String query, long most, long reach) {
+    private record Reading(String query, long most, long reach, Optional<LowBacklog> low) {
+        Object[] values(CursorKey cursor) {
+            List<Object> values = new ArrayList<>(List.of(cursor.partitionId(), cursor.group(), most, reach));
+            low.ifPresent(known -> values.addAll(List.of(known.scanned(), known.last(), known.lastId(), known.isScanDue())));
+            return values.toArray();
+        }
     }
 
     private Optional<Locked> lock(Candidate partition, CursorKey cursor, Reading reading, boolean together) {
@@ -142,10 +152,20 @@ public class SharedCursorRepository extends PipelineRepository {
             if (row.getString("source") != null) {
                 items.add(item(row));
             }
+            if (row.isLast() && reading.low().isPresent()) {
+                remember(cursor, reading.low().get(), row);
+            }
             return row.isLast() && locked.add(locked(row, items, reading.most(), partition.rule(), hasExpiredLeases.getAsBoolean()));
-        }, cursor.partitionId(), cursor.group(), reading.most(), reading.reach());
+        }, reading.values(cursor));
         run(pipeline);
         return locked.stream().findFirst().map(read -> read.state().order() == Order.BY_OFFSET ? withFirstOpen(cursor, read) : read);
+    }
+
+    private void remember(CursorKey cursor, LowBacklog known, ResultSet row) throws SQLException {
+        UUID lastId = Columns.uuid(row, "low_id");
+        if (lastId != null) {
+            lowBacklogs.put(cursor, known.update(row.getLong("scanned"), row.getLong("low_end"), lastId));
+        }
     }
 
     private Locked withFirstOpen(CursorKey cursor, Locked locked) {

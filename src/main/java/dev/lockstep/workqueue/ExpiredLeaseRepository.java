@@ -1,0 +1,44 @@
+package dev.lockstep.workqueue;
+
+import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.cursor.Cursors;
+import dev.lockstep.group.AtWork;
+import dev.lockstep.group.SharedCursors;
+import dev.lockstep.limit.Abandoned;
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.PipelineRepository;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Lets {@code maxLeased} skip the expired leases that pops have yet to end. Such a lease counts while a transaction holds its message,
+ * which only its row can tell. An ack cannot begin under an expired lease, so a node checks each row once.
+ */
+@NullMarked
+@ApplicationScoped
+public class ExpiredLeaseRepository extends PipelineRepository {
+    /** Leaves out the last second, because an ack may have checked its lease and not yet locked the row. */
+    private static final String FIRST_HELD = """
+        select coalesce(
+            (select o.due_at from lockstep.open_message o
+             where %s and o.due_at between greatest(a.checked, c.next_due) and a.until and %s order by o.due_at limit 1), a.until) as due_at
+        from (select ?::bigint as partition_id, ?::text as consumer_group, ?::timestamptz as checked,
+                  statement_timestamp() - interval '1 second' as until) a
+        cross join lateral %s c"""
+        .formatted(SharedCursors.inLane("a", SharedCursors.LEASED), AtWork.openMessage("o", "a.until"), Cursors.narrow("next_due"));
+
+    private final Bookmarks<Instant> checked = new Bookmarks<>();
+
+    /** The leases of a locked cursor that its limit need not read. */
+    Abandoned abandoned(CursorKey cursor, HandOutDecision.State read) {
+        if (!read.unseen().hasExpiredLeases()) {
+            checked.remove(cursor);
+            return Abandoned.NONE;
+        }
+        Instant firstHeld = select(FIRST_HELD, row -> Columns.instant(row, "due_at"), cursor.partitionId(), cursor.group(),
+            checked.of(cursor).orElse(Instant.EPOCH)).list().get(0);
+        checked.put(cursor, firstHeld);
+        return new Abandoned(cursor, firstHeld);
+    }
+}
