@@ -164,10 +164,10 @@ public final class OpenMessageWriteRepository {
                                 for update skip locked) o)
         %s""".formatted(SAME, END);
 
-    /** No open message is due before {@code next_due}, so without a delay these come first again. */
+    /** No open message is due before {@code next_due}, so without a delay these come first again. With one, they wait as retries. */
     private static final String RELEASE = """
         update lockstep.open_message o
-        set lease_id = null, attempts = o.attempts - 1, after_delay = false, due_at = coalesce(w.due_at, c.next_due)
+        set lease_id = null, attempts = o.attempts - 1, after_delay = w.due_at is not null, due_at = coalesce(w.due_at, c.next_due)
         from (select statement_timestamp() + nullif(?::bigint, 0) * interval '1 millisecond' as due_at offset 0) w
         cross join %s cross join lateral %s c
         where o.partition_id = a.partition_id and o.consumer_group = a.consumer_group and o.message_offset = any (?) and o.lease_id = ?"""

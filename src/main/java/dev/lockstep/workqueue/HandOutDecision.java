@@ -4,7 +4,6 @@ import dev.lockstep.claim.Candidate;
 import dev.lockstep.claim.DeliveryRule;
 import dev.lockstep.claim.DeliveryRule.Verdict;
 import dev.lockstep.claim.GivenUp;
-import dev.lockstep.limit.Limits;
 import dev.lockstep.workqueue.Item.Source;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -156,7 +155,7 @@ final class HandOutDecision {
             ahead -= state.unseen().windowEnd() - committed;
             committed = state.unseen().windowEnd();
         }
-        Optional<Item> usual = Optional.ofNullable(next.peekFirst()).filter(item -> state.judge(item) != Verdict.WAIT);
+        Optional<Item> usual = usual();
         List<Long> chosen = chosenOffsets;
         if (state.order() == Order.BY_OFFSET) {
             return (isOpenFirst() ? turns.mostUrgent() : usual)
@@ -165,14 +164,15 @@ final class HandOutDecision {
         return chosen != null ? turns.mostUrgent() : turns.first(usual).filter(this::overtakesNothingUnread);
     }
 
+    /** The next message behind the cursor, if it is due. */
+    private Optional<Item> usual() {
+        return Optional.ofNullable(next.peekFirst()).filter(item -> state.judge(item) != Verdict.WAIT);
+    }
+
     private boolean overtakesNothingUnread(Item item) {
-        Limits limits = state.rule().limits();
-        if (state.unseen().hasExpiredLeases() && limits != null && limits.maxLeased() > 0) {
-            // the limit would have to read them all, because an expired lease counts while a transaction holds its message
-            return false;
-        }
         if (state.unseen().hasExpiredLeases() && item.priority() <= Item.USUAL_PRIORITY) {
-            return item.priority() == Item.USUAL_PRIORITY && item.kind() == Item.Kind.RETURNED && isAmongTheHighest(item);
+            return isAmongTheHighest(item) && turns.firstButRetries(usual())
+                .filter(first -> first.priority() == Item.USUAL_PRIORITY && first.kind() == Item.Kind.RETURNED).isPresent();
         }
         return isAmongTheHighest(item) && (item.source() == Source.OPEN || item.priority() > unreadButRetries);
     }
@@ -227,7 +227,7 @@ final class HandOutDecision {
             } else {
                 ranked.remove(item);
             }
-            turns.taken(item);
+            turns.taken(item, usual());
             taken.add(item);
             hasHandedOut = true;
         }

@@ -32,9 +32,9 @@ record Item(Source source, Kind kind, long offset, int priority, Instant dueAt, 
     enum Kind {
         /** No consumer has had it. */
         FRESH,
-        /** It was released, has lost its lease, or was given back without a delay. Or an operator has ended its delay. */
+        /** It has lost its lease, or was released or given back without a delay. Or an operator has ended its delay. */
         RETURNED,
-        /** It was given back, and has waited out its delay. */
+        /** It was released or given back, and has waited out its delay. */
         RETRY
     }
 

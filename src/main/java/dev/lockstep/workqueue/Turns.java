@@ -11,7 +11,8 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Decides whose turn it is. A higher priority always comes first. Within a priority, retries and fresh jobs go by the time when they
  * became due, so that neither starves the other. Every fourth job is a retry if one is due, so that a few retries do not wait for a
- * backlog. Neither overtakes a job that has returned.
+ * backlog. A job that has returned goes before both. But if it keeps returning, it may be waiting for a retry, so from its second delivery
+ * on it leaves every fourth turn to the retries.
  */
 @NullMarked
 final class Turns {
@@ -49,24 +50,37 @@ final class Turns {
 
     /** @param usual the next message behind the cursor, if it is due */
     Optional<Item> first(Optional<Item> usual) {
-        Optional<Item> other = Optional.ofNullable(others.peek()).filter(item -> usual.isEmpty() || item.priority() >= Item.USUAL_PRIORITY)
-            .or(() -> usual);
+        Optional<Item> other = firstButRetries(usual);
         return Optional.ofNullable(retries.peek()).filter(retry -> other.map(item -> goesBefore(retry, item)).orElse(true)).or(() -> other);
+    }
+
+    Optional<Item> firstButRetries(Optional<Item> usual) {
+        return Optional.ofNullable(others.peek()).filter(item -> usual.isEmpty() || item.priority() >= Item.USUAL_PRIORITY).or(() -> usual);
     }
 
     private boolean goesBefore(Item retry, Item other) {
         if (retry.priority() != other.priority()) {
             return retry.priority() > other.priority();
         }
-        return other.kind() == Kind.FRESH && (sinceRetry == JOBS_BETWEEN_RETRIES || !retry.dueAt().isAfter(other.dueAt()));
+        boolean isItsTurn = sinceRetry == JOBS_BETWEEN_RETRIES;
+        return other.kind() == Kind.FRESH ? isItsTurn || !retry.dueAt().isAfter(other.dueAt()) : isItsTurn && other.attempts() > 1;
     }
 
     /** Records that the first message was handed out. */
-    void taken(Item first) {
+    void taken(Item first, Optional<Item> usual) {
         if (first.source() != Item.Source.NEXT) {
             lineOf(first).remove();
         }
-        sinceRetry = first.kind() == Kind.RETRY ? 0 : Math.min(JOBS_BETWEEN_RETRIES, sinceRetry + 1);
+        if (first.kind() != Kind.RETRY) {
+            sinceRetry = Math.min(JOBS_BETWEEN_RETRIES, sinceRetry + 1);
+        } else if (usesTheTurn(first, usual)) {
+            sinceRetry = 0;
+        }
+    }
+
+    /** All priorities share the count. A retry that comes first by its priority alone leaves the turn to the retries below it. */
+    private boolean usesTheTurn(Item retry, Optional<Item> usual) {
+        return firstButRetries(usual).filter(other -> other.priority() < retry.priority()).isEmpty();
     }
 
     /** How many jobs were handed out since the last retry, up to {@link #JOBS_BETWEEN_RETRIES}. */

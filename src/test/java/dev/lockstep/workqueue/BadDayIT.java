@@ -10,6 +10,7 @@ import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Race;
+import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import java.sql.Connection;
@@ -104,6 +105,44 @@ class BadDayIT {
     }
 
     @ParameterizedTest
+    @CsvSource({"4, retry", "4, failed", "7, retry", "1, retry"})
+    void everyFourthJobIsARetryWhileAnotherKeepsReturning(int priority, String status) {
+        queue.configure("retryLimit", 100);
+        failForAMinute(2, priority);
+        queue.push("b", "priority", priority);
+        assertTrue(queue.ack(queue.one(), status));
+        queue.age(HOUR);
+
+        assertEquals("brbbbrbb", orderWhileReturning(8, status));
+    }
+
+    @Test
+    void theRetriesOfAHigherPriorityDoNotUseUpThatTurn() {
+        failForAMinute(1, 4);
+        queue.push("b");
+        queue.push("h", "priority", 7);
+        StringBuilder order = new StringBuilder();
+        for (int round = 0; round < 5; round++) {
+            assertTrue(queue.ack(queue.one(), "retry", "delayMs", 60_000));
+            order.append(orderWhileReturning(1, "retry"));
+            queue.age(HOUR);
+        }
+
+        assertEquals("bbrbb", order.toString());
+    }
+
+    /** Gives the job "b" back each time, and completes all others. */
+    private String orderWhileReturning(int deliveries, String status) {
+        StringBuilder order = new StringBuilder();
+        while (order.length() < deliveries) {
+            JsonNode job = queue.one();
+            order.append(job.get("data").asText());
+            assertTrue(queue.ack(job, job.get("data").asText().equals("b") ? status : "completed"));
+        }
+        return order.toString();
+    }
+
+    @ParameterizedTest
     @CsvSource({"failed, /api/v1/ack", "retry, /api/v1/ack", "dlq, /api/v1/ack", "failed, /api/v1/transaction"})
     void failuresShareACommitAndKeepTheirOwnErrors(String status, String route) {
         String table = status.equals("dlq") ? "lockstep.dead_letter" : "lockstep.open_message";
@@ -183,6 +222,60 @@ class BadDayIT {
 
         assertEquals(3, queue.pop("batch", 10).size());
         assertEquals(List.of(), queue.pop());
+    }
+
+    @Test
+    void aLimitDeliversBeforeAllExpiredLeasesAreEndedAndCountsOneThatIsHeld() {
+        abandon(4500, "crashed", 4, 60);
+        queue.push("held");
+        JsonNode held = queue.one("leaseSeconds", 120);
+        queue.configure("maxLeased", 3);
+        queue.age(HOUR);
+
+        try (SqlSession application = SqlSession.open()) {
+            application.run("delete from lockstep.open_message" + OF_QUEUE + " and message_offset = ?", queue.name(),
+                held.get("offset").asLong());
+            assertEquals(2, queue.pop("batch", 10).size());
+            assertEquals(List.of(), queue.pop());
+            application.commit();
+        }
+        assertEquals(1, queue.pop("batch", 10).size());
+        assertTrue(open("lease_id is not null") > 1000, "the pops have ended only some of the leases");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, ''", "2, ''", "4, data exists"})
+    void aBacklogOfLowJobsStartsBeforeItIsCopiedAndYieldsToALaterJob(int priority, String filter) {
+        pushLow();
+
+        assertEquals(nCopies(10, "1"), payloads(queue.pop("batch", 10, "where", filter)));
+        assertEquals(5000, open("true"));
+        queue.push("later", "priority", priority);
+        assertEquals(List.of("later", "1"), payloads(List.of(queue.one(), queue.one())));
+        assertEquals(18_001, queue.depth("g"));
+    }
+
+    /** Otherwise a more urgent job would have to wait for the whole copy, however late it came. */
+    @Test
+    void aBacklogOfLowJobsIsCopiedWhileItsFirstJobsRun() {
+        pushLow();
+
+        Awaitility.await().until(() -> queue.pop().size() == 1 && open("true") >= 10_000);
+    }
+
+    /** After a failover to a standby that was behind, new messages get the offsets of the lost ones. */
+    @Test
+    void aUsualJobIsFoundWhereANodeRemembersALowOne() {
+        pushLow();
+        queue.one();
+        database.execute("update lockstep.message set priority = null, payload = '4', message_id = gen_random_uuid()" + OF_QUEUE
+            + " and message_offset = 17999", queue.name());
+
+        assertEquals(List.of("4"), payloads(queue.pop()));
+    }
+
+    private void pushLow() {
+        IntStream.range(0, 3).forEach(i -> queue.pushAll(nCopies(6000, "1"), "priority", 1));
     }
 
     @Test

@@ -107,6 +107,29 @@ interface BadDays {
         }
     }
 
+    /** The first pop has to search the backlog for a lease that a transaction holds. */
+    @Test
+    default void aLimitSearchesTheExpiredLeasesOnce() {
+        assertNextPopReadsLittle(queueOn(Day.LEASES_HAVE_EXPIRED, MORE, Map.of("maxLeased", 10), ""), "{open_message}");
+    }
+
+    /** The first pop has to search the backlog for a job of the usual priority. */
+    @Test
+    default void aBacklogOfLowJobsIsSearchedOnce() {
+        String queue = queueOn(Day.A_BACKLOG_WAITS, MORE, Map.of(), "");
+        database().execute("update lockstep.message set priority = 1 where partition_id = ? and message_offset > 0", idOf(queue));
+        assertNextPopReadsLittle(queue, "{message}");
+    }
+
+    private void assertNextPopReadsLittle(String queue, String table) {
+        assertEquals(1, pop(queue + "/partition/Default", 1, "").size());
+        long before = rowsOf(table);
+        assertEquals(1, pop(queue + "/partition/Default", 1, "").size());
+        long read = rowsOf(table) - before;
+        remove(queue);
+        assertTrue(read > 0 && read < MORE * 3 / 4, read + " rows");
+    }
+
     private static void assertSame(long amongFew, long amongMore) {
         // the periodic jobs read a few rows meanwhile
         assertTrue(amongFew >= 30 && amongMore <= amongFew + 2000, amongFew + " rows among few, and " + amongMore);
