@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 /** The HTTP calls of a client. They go to one of its servers, and to the next one when that fails. */
 final class Calls {
     private static final Set<Integer> UNAVAILABLE = Set.of(502, 503, 504);
+    private static final long MAX_CLAIM_SECONDS = 10;
     private static final String AUTHENTICATOR_ADVICE = ". Before Java 24, an HttpClient with an Authenticator does not send the header"
         + " Authorization, which has the token (JDK-8326949). Use an HttpClient without an Authenticator, or Java 24 or later";
 
@@ -123,6 +124,15 @@ final class Calls {
             leave(server);
             throw e;
         }
+    }
+
+    /**
+     * The header that lets a long poll wait for a slow claim. Otherwise the server releases the claimed messages, and the caller's next pop
+     * may overtake them.
+     */
+    Map<String, String> awaitingClaims(Duration wait) {
+        long seconds = wait.toSeconds() + Math.min(MAX_CLAIM_SECONDS, timeout.toSeconds() - 1);
+        return wait.isZero() ? Map.of() : Map.of("Prefer", "wait=" + Math.max(0, seconds));
     }
 
     /** What to add to the error of a response; empty unless the JDK may have dropped the token. */

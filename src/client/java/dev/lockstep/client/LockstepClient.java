@@ -325,7 +325,8 @@ public final class LockstepClient implements RemoteLockstep {
         if (most < 1 || wait.isNegative() || wait.compareTo(MAX_WAIT) > 0) {
             throw new IllegalArgumentException("a pop takes at least 1 message, and waits 0 to 60 seconds");
         }
-        return StepJson.receivedAll(repeatable.send("GET", subscription.popPath(most, most, wait), "", wait).path("messages"));
+        return StepJson.receivedAll(repeatable.send("GET", subscription.popPath(most, most, wait), "", calls.awaitingClaims(wait), wait)
+            .path("messages"));
     }
 
     @Override

@@ -43,6 +43,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -249,7 +250,8 @@ public class PopResource {
     }
 
     private void park(WaitingPop pop, AsyncResponse response, ClientConnection connection, Runnable atTimeout) {
-        respondAtTimeout(response, () -> waiting.timeOut(pop, () -> {
+        Duration grace = ClaimGrace.of(CurrentRequest.http().getHeader(ClaimGrace.HEADER), pop.request().timeoutMillis());
+        respondAtTimeout(response, () -> waiting.timeOut(pop, grace, () -> {
             if (!response.isDone()) {
                 atTimeout.run();
             }

@@ -41,8 +41,6 @@ public class WaitingPops implements PeriodicJob {
     /** While no pop waits. The next one that does ends it. */
     private static final Duration IDLE_TICK = Duration.ofMinutes(1);
     private static final int TICKS_PER_SUSPENSION_CHECK = 50;
-    /** How long a pop waits beyond its timeout for a lease that is being claimed. Clients allow 5 seconds. */
-    private static final long CLAIM_GRACE_SECONDS = 3;
 
     @Inject
     private LockWaits lockWaits;
@@ -104,11 +102,11 @@ public class WaitingPops implements PeriodicJob {
      * That would lose them after an {@code autoAck}, so such a pop waits for as long as its claim takes.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // nobody is left to tell if the response cannot be sent
-    void timeOut(WaitingPop pop, Runnable answerUnlessAnswered) {
+    void timeOut(WaitingPop pop, Duration grace, Runnable answerUnlessAnswered) {
         leave(pop);
         CompletableFuture<Boolean> claimEnded = pop.claimEnded();
         if (!claimEnded.isDone() && !pop.request().autoAck()) {
-            CompletableFuture.delayedExecutor(CLAIM_GRACE_SECONDS, TimeUnit.SECONDS, executor).execute(() -> claimEnded.complete(false));
+            CompletableFuture.delayedExecutor(grace.toMillis(), TimeUnit.MILLISECONDS, executor).execute(() -> claimEnded.complete(false));
         }
         claimEnded.thenRun(Cell.bind(answerUnlessAnswered));
     }
