@@ -6,6 +6,8 @@ import dev.lockstep.group.GroupCursors.QueuePartition;
 import dev.lockstep.group.GroupCursors.SeekCursors;
 import dev.lockstep.message.DeadMarkRepository;
 import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.ConcurrentChangeException;
+import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -14,6 +16,7 @@ import dev.lockstep.step.Push;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -58,14 +61,42 @@ public class SeekRepository extends PipelineRepository implements GroupCursors {
         order by c.partition_id
         for update of c""";
 
+    /** A second pass locks cursors out of order, so it gives up before PostgreSQL would look for a deadlock. */
+    private static final Duration SECOND_PASS_WAIT = Duration.ofMillis(700);
+
+    /** @param isComplete false if consumers have created some of the missing cursors first, so that these have not moved */
+    private record Pass(SeekCursors cursors, boolean isComplete) {
+    }
+
+    /** Busy consumers would win that race in each new transaction. So a second pass moves their cursors, while the seek keeps its own. */
     @Override
     public SeekCursors seek(UUID tenant, String group, String queue, @Nullable String partition, @Nullable Instant from) {
-        Map<CursorKey, Long> existing = new HashMap<>();
         Pipeline locking = new Pipeline();
         // in any other partition there is one row to wait for
         if (partition == null || partition.equals(Push.DEFAULT_PARTITION)) {
             AckGateRepository.close(locking, tenant, queue, group);
         }
+        Pass first = move(locking, tenant, group, queue, partition, from);
+        if (first.isComplete()) {
+            return first.cursors();
+        }
+        Pipeline again = new Pipeline();
+        again.waitAtMost(SECOND_PASS_WAIT);
+        try {
+            Pass second = move(again, tenant, group, queue, partition, from);
+            if (second.isComplete()) {
+                return second.cursors();
+            }
+        } catch (RuntimeException e) {
+            if (!DatabaseFailure.isLockTimeout(e)) {
+                throw e;
+            }
+        }
+        throw new ConcurrentChangeException("consumers have begun on partitions during the seek");
+    }
+
+    private Pass move(Pipeline locking, UUID tenant, String group, String queue, @Nullable String partition, @Nullable Instant from) {
+        Map<CursorKey, Long> existing = new HashMap<>();
         locking.query(LOCK_CURSORS, row -> existing.put(new CursorKey(row.getLong("partition_id"), group), -1L), group, tenant, queue,
             partition, partition);
         Rows<Long> queueId = locking.query(KEEP_QUEUE, row -> row.getLong("id"), tenant, queue);
@@ -75,9 +106,11 @@ public class SeekRepository extends PipelineRepository implements GroupCursors {
         Pipeline writing = new Pipeline();
         OpenMessageWriteRepository.reset(writing, existing, false);
         DeadMarkRepository.deleteAfter(writing, targets.list().stream().map(target -> target.cursor().at(target.committed())).toList());
-        CursorWriteRepository.createAll(writing, targets.list().stream().filter(target -> !existing.containsKey(target.cursor())).toList());
+        List<NewCursor> missing = targets.list().stream().filter(target -> !existing.containsKey(target.cursor())).toList();
+        Rows<Long> created = CursorWriteRepository.create(writing, missing);
         run(writing);
-        return new SeekCursors(queueId.first().orElse(0L), targets.list().stream().map(target -> target.cursor().partitionId()).toList());
+        List<Long> partitionIds = targets.list().stream().map(target -> target.cursor().partitionId()).toList();
+        return new Pass(new SeekCursors(queueId.first().orElse(0L), partitionIds), created.list().size() == missing.size());
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Race;
+import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
 import java.sql.Connection;
@@ -41,6 +42,24 @@ class ConcurrentQueueChangesIT {
     @Deployment
     static WebArchive war() {
         return LockstepArchive.with();
+    }
+
+    @Test
+    void aSeekAlsoMovesACursorThatAPopCreatesMeanwhile() throws SQLException {
+        String queue = Broker.unique("sought");
+        broker.pop(queue, "consumerGroup=g&subscriptionMode=all");
+        List.of("p0", "p1").forEach(partition -> broker.push(queue, partition, null, 1));
+        try (SqlSession pop = SqlSession.open().run("""
+                insert into lockstep.cursor (partition_id, consumer_group, committed)
+                select p.id, 'g', -1 from lockstep.partition p join lockstep.queue q on q.id = p.queue_id
+                where q.name = ? and p.name = 'p0'""", queue)) {
+            CompletableFuture<Response> seek =
+                broker.http().sendAsync("POST", "/api/v1/consumer-groups/g/queues/" + queue + "/seek", Map.of("toEnd", true));
+            database.awaitWaiting(pop.connection(), "");
+            pop.commit();
+            assertEquals(200, seek.join().status());
+        }
+        assertEquals(204, broker.pop(queue, "consumerGroup=g").status());
     }
 
     @Test
