@@ -1,6 +1,7 @@
 package dev.lockstep.model;
 
 import dev.lockstep.model.books.Books;
+import dev.lockstep.testing.BeanDeployment;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.TestDatabase;
@@ -14,19 +15,11 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.jar.JarFile;
 import java.util.stream.Stream;
-import org.jboss.shrinkwrap.api.Archive;
-import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
-import org.jboss.shrinkwrap.api.exporter.ZipExporter;
-import org.jboss.shrinkwrap.api.spec.ResourceAdapterArchive;
 
 /** Two nodes that reach their database through one relay. Each has the resource adapter, and the application of {@link Books}. */
 final class FaultyNodes implements AutoCloseable {
-    private static final String ADAPTER = "lockstep-jms.rar";
-    /** Without a messaging subsystem, a deployment has to ask for that API. */
-    private static final String MANIFEST = "Manifest-Version: 1.0\nDependencies: deployment.lockstep.war, jakarta.jms.api\n";
     private static final String UNIT = """
         <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
           <persistence-unit name="books">
@@ -34,14 +27,6 @@ final class FaultyNodes implements AutoCloseable {
             <shared-cache-mode>ENABLE_SELECTIVE</shared-cache-mode>
           </persistence-unit>
         </persistence>""";
-    /** What the installer writes into the configuration of a stock WildFly, which takes several times as long to start. */
-    private static final String ACTIVATION = """
-        <ironjacamar xmlns="http://www.ironjacamar.org/doc/schema">
-          <transaction-support>NoTransaction</transaction-support>
-          <connection-definitions>
-            <connection-definition class-name="dev.lockstep.jms.adapter.ServerConnections" jndi-name="java:/jms/lockstep"/>
-          </connection-definitions>
-        </ironjacamar>""";
 
     final TestDatabase database = TestDatabase.create("faulty");
     final CommitRelay relay = CommitRelay.to(database.port());
@@ -51,19 +36,11 @@ final class FaultyNodes implements AutoCloseable {
     FaultyNodes() {
         Path built = Path.of(System.getProperty("test.war"));
         Path war = LockstepArchive.fileWith(built, "dev.lockstep.model", "dev.lockstep.testing");
-        Path adapter = export(ShrinkWrap.createFromZipFile(ResourceAdapterArchive.class, built.resolveSibling(ADAPTER).toFile())
-            .addAsManifestResource(new StringAsset(ACTIVATION), "ironjacamar.xml"), war.resolveSibling(ADAPTER));
-        Path books = export(BesideArchive.named("books.war").addPackage(Books.class.getPackage())
-            .addAsResource(new StringAsset(UNIT), "META-INF/persistence.xml"), war.resolveSibling("books.war"));
+        BeanDeployment books = new BeanDeployment(BesideArchive.named("books.war").addPackage(Books.class.getPackage())
+            .addAsResource(new StringAsset(UNIT), "META-INF/persistence.xml"));
         database.execute(Books.TABLES);
-        all = Stream.of("faulty-1", "faulty-2").map(name -> ServerProcess.named(name).running(war).deploying(adapter).deploying(books)
-            .withDefaultAdapter(ADAPTER).on(database).with("LOCKSTEP_PG_PORT", Integer.toString(relay.port()))).toList();
-    }
-
-    private static Path export(Archive<?> archive, Path file) {
-        archive.delete(JarFile.MANIFEST_NAME);
-        archive.add(new StringAsset(MANIFEST), JarFile.MANIFEST_NAME).as(ZipExporter.class).exportTo(file.toFile(), true);
-        return file;
+        all = Stream.of("faulty-1", "faulty-2").map(name -> books.into(ServerProcess.named(name).running(war)).on(database)
+            .with("LOCKSTEP_PG_PORT", Integer.toString(relay.port()))).toList();
     }
 
     void start() {
