@@ -973,7 +973,7 @@ paths:
     delete:
       operationId: cancelJob
       tags: [Messages]
-      summary: Cancels a job that is delayed, waiting or retrying
+      summary: Cancels a job that is delayed, waiting or retrying, or aborts a running one
       description: >-
         After `cancelled` the message is never delivered again, and its transactionId is free. Other outcomes change nothing. The call finds
         the job as GET does, and waits for the transaction of a handler. Depth, lag and `maxBacklog` may count a cancelled job until the
@@ -982,6 +982,10 @@ paths:
       parameters:
         - {name: transactionId, in: path, required: true, description: As it was pushed, schema: {type: string}, example: export-7}
         - {name: partition, in: query, description: The partition of the job, schema: {type: string, default: Default}, example: customer-123}
+        - name: abort
+          in: query
+          description: With `true`, also cancels a running job by ending its lease, and waits about three seconds for transactions
+          schema: {type: boolean, default: false}
         - {$ref: '#/components/parameters/header.Idempotency-Key'}
       responses:
         '200': {$ref: '#/components/responses/JobCancellation'}

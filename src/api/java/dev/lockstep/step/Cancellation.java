@@ -2,7 +2,10 @@ package dev.lockstep.step;
 
 import org.jspecify.annotations.NullMarked;
 
-/** The outcome of {@link Jobs#cancel}: the first of these that applies. Only {@link #CANCELLED} has changed anything. */
+/**
+ * The outcome of {@link Jobs#abort} or {@link Jobs#cancel}, which returns the first of these that applies. Only {@link #CANCELLED} has
+ * changed anything.
+ */
 @NullMarked
 public enum Cancellation {
     /** There is no such job. See {@link JobStatus.State#ABSENT}. */

@@ -43,4 +43,26 @@ public interface Jobs {
      * call it in a transaction that has pushed to that partition, or that handles a message of it in order.
      */
     Cancellation cancel(String queue, String partition, String transactionId);
+
+    /** {@linkplain #abort(String, String, String) Aborts} a job that was pushed without a partition. */
+    default Cancellation abort(String queue, String transactionId) {
+        return cancel(queue, transactionId);
+    }
+
+    /**
+     * Cancels a job even if it is running, by ending its lease. Its consumer gets the stop signal within a third of the lease, and is not
+     * interrupted. With the default leases, that takes up to 20 seconds in Spring and 100 in the server. So give such jobs regular mode and
+     * {@code leaseSeconds} of 15.
+     *
+     * <p>{@code CANCELLED} does not mean that nothing ran. Mails and the job's own commits stay. A prefetched job may still begin, and with
+     * {@code batchAcks} it may have ended. To know that nobody held the job, call {@code cancel} first. The next job may start while the
+     * aborted call still runs.
+     *
+     * <p>The outcome is {@code FINISHED} if any group has settled the job or given it up. It is {@code RUNNING} if a consumer's transaction
+     * still holds the job or its ordered partition after three seconds, or if the job is leased behind another message of an ordered
+     * partition, or with conflation. A server before 1.6.0 only cancels.
+     */
+    default Cancellation abort(String queue, String partition, String transactionId) {
+        return cancel(queue, partition, transactionId);
+    }
 }

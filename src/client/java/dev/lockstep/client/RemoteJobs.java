@@ -44,10 +44,24 @@ final class RemoteJobs implements Jobs {
 
     @Override
     public Cancellation cancel(String queue, String partition, String transactionId) {
+        return delete(path(queue, partition, transactionId));
+    }
+
+    @Override
+    public Cancellation abort(String queue, String transactionId) {
+        return abort(queue, "", transactionId);
+    }
+
+    @Override
+    public Cancellation abort(String queue, String partition, String transactionId) {
+        String path = path(queue, partition, transactionId);
+        return delete(path + (path.contains("?") ? "&" : "?") + "abort=true");
+    }
+
+    private Cancellation delete(String path) {
         Map<String, String> headers = new HashMap<>(DOTS);
         headers.put("Idempotency-Key", calls.newKey());
-        return constant(Cancellation.class,
-            repeatable.send("DELETE", path(queue, partition, transactionId), "", headers, Duration.ZERO).required("outcome"));
+        return constant(Cancellation.class, repeatable.send("DELETE", path, "", headers, Duration.ZERO).required("outcome"));
     }
 
     private static JobStatus.Standing standing(JsonNode row) {

@@ -52,6 +52,10 @@ public class JobCalls {
     /** The response to a cancellation, which is kept for its {@code Idempotency-Key}. */
     public record Cancelled(String outcome) {
 
+        static Cancelled of(Cancellation outcome) {
+            return new Cancelled(outcome.name().toLowerCase(Locale.ROOT));
+        }
+
         Cancellation toCancellation() {
             return Cancellation.valueOf(outcome.toUpperCase(Locale.ROOT));
         }
@@ -71,18 +75,26 @@ public class JobCalls {
         return transactions.prepare(() -> service.status(name));
     }
 
-    Cancelled cancel(JobName name, @Nullable IdempotencyKey key) {
+    Cancelled cancel(JobName name, Removal removal, @Nullable IdempotencyKey key) {
         idempotent.check(key, () -> awaitEarlierPushes(name));
-        Cancelled response = await(() -> tryToCancel(name, key), "consumers are taking or settling messages of the partition");
+        Cancelled response = await(() -> tryToCancel(name, removal, key), "consumers are taking or settling messages of the partition");
         if (response.toCancellation() == Cancellation.CANCELLED) {
             cancelled.increment();
         }
         return response;
     }
 
-    private Optional<Cancelled> tryToCancel(JobName name, @Nullable IdempotencyKey key) {
+    private Optional<Cancelled> tryToCancel(JobName name, Removal removal, @Nullable IdempotencyKey key) {
         try {
-            return Optional.of(idempotent.commit(key, () -> new Cancelled(service.cancel(name).name().toLowerCase(Locale.ROOT))));
+            return Optional.of(idempotent.commit(key, () -> Cancelled.of(service.cancel(name, removal))));
+        } catch (JobHeldException e) {
+            if (removal instanceof Removal.Abort abort && !abort.isOverdue()) {
+                return Optional.empty();
+            }
+            if (e.holder == JobHeldException.Holder.PRODUCER) {
+                throw new Refusal(ErrorCode.RETRY, "an open transaction has pushed to the partition");
+            }
+            return Optional.of(idempotent.commit(key, () -> Cancelled.of(Cancellation.RUNNING)));
         } catch (RuntimeException e) {
             if (DatabaseFailure.of(e) != DatabaseFailure.CONTENTION) {
                 throw e;

@@ -59,19 +59,31 @@ record JobDecision(Job job, List<DeliveryStatus> deliveries, List<GroupStanding>
         return has(State.SETTLED) && !has(State.WAITING) ? JobStatus.State.SETTLED : JobStatus.State.WAITING;
     }
 
-    Cancellation outcome() {
+    Cancellation outcome(Removal removal) {
         if (job instanceof Job.Absent) {
             return Cancellation.ABSENT;
         }
-        if (deliveries.stream().anyMatch(one -> one.state() == State.RUNNING)) {
+        if (removal instanceof Removal.Cancel && !running().isEmpty()) {
             return Cancellation.RUNNING;
         }
-        return isDead() || has(State.SETTLED) ? Cancellation.FINISHED : Cancellation.CANCELLED;
+        if (isDead() || has(State.SETTLED)) {
+            return Cancellation.FINISHED;
+        }
+        return running().stream().anyMatch(JobDecision::leasesAnEarlierJob) ? Cancellation.RUNNING : Cancellation.CANCELLED;
     }
 
-    /** Whether the job is finished and no group will get it, so that no transaction can change the outcome. */
-    boolean isOver() {
-        return outcome() == Cancellation.FINISHED && deliveries.stream().noneMatch(JobDecision::isAwaited);
+    List<DeliveryStatus> running() {
+        return deliveries.stream().filter(one -> one.state() == State.RUNNING).toList();
+    }
+
+    private static boolean leasesAnEarlierJob(DeliveryStatus running) {
+        return running.inOrder() && (running.conflation() || !running.next());
+    }
+
+    /** Whether the job is finished, and no consumer's transaction can change that outcome. */
+    boolean isOver(Removal removal) {
+        return outcome(removal) == Cancellation.FINISHED
+            && (removal instanceof Removal.Abort || deliveries.stream().noneMatch(JobDecision::isAwaited));
     }
 
     static CursorChange change(DeliveryStatus standing, CursorState cursor) {
@@ -89,7 +101,7 @@ record JobDecision(Job job, List<DeliveryStatus> deliveries, List<GroupStanding>
     }
 
     private static boolean isAwaited(DeliveryStatus standing) {
-        return standing.state() == State.WAITING || standing.state() == State.RETRYING;
+        return standing.state() == State.WAITING || standing.state() == State.RETRYING || standing.state() == State.RUNNING;
     }
 
     private boolean isDead() {

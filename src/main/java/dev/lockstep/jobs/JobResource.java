@@ -58,8 +58,9 @@ public class JobResource {
     @RequiredLevel(AccessLevel.READ_WRITE)
     @QueueFrom(Source.PATH)
     public JobCalls.Cancelled cancel(@Encoded @PathParam("queue") String queue, @Encoded @PathParam("transactionId") String transactionId,
-        @QueryParam("partition") @Nullable String partition) {
-        return jobs.cancel(name(queue, partition, transactionId), idempotent.key(null, 200));
+        @QueryParam("partition") @Nullable String partition, @QueryParam("abort") @Nullable String abort) {
+        Removal removal = "true".equals(abort) ? Removal.Abort.now() : new Removal.Cancel();
+        return jobs.cancel(name(queue, partition, transactionId), removal, idempotent.key(null, 200));
     }
 
     private JobName name(String queue, @Nullable String partition, String transactionId) {

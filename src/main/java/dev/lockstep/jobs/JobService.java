@@ -26,6 +26,7 @@ import jakarta.inject.Inject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The transactions that read and cancel a job. Pushes that have not reached their partition are left to {@link JobCalls}. */
@@ -51,26 +52,26 @@ public class JobService {
     }
 
     /**
-     * Cancels a job unless it is running or finished.
+     * Cancels a job unless it is finished, or runs and cannot be aborted.
      *
      * @throws ConcurrentChangeException if a new transaction has to decide
      */
-    public Cancellation cancel(JobName name) {
+    public Cancellation cancel(JobName name, Removal removal) {
         JobDecision seen = read(name);
-        if (seen.job() instanceof Job.Appended appended && !seen.isOver()) {
-            return cancel(name, appended);
+        if (seen.job() instanceof Job.Appended appended && !seen.isOver(removal)) {
+            return cancel(name, appended, removal);
         }
         if (seen.job() instanceof Job.Delayed delayed && !delays.cancel(name.tenant(), name.queue(), delayed.messageId())) {
             throw changed();
         }
-        return seen.outcome();
+        return seen.outcome(removal);
     }
 
-    private Cancellation cancel(JobName name, Job.Appended job) {
-        Locks locks = locking.lock(job);
+    private Cancellation cancel(JobName name, Job.Appended job, Removal removal) {
+        Locks locks = locking.lock(job, removal);
         JobDecision decision = read(name);
-        if (decision.outcome() != Cancellation.CANCELLED) {
-            return decision.outcome();
+        if (decision.outcome(removal) != Cancellation.CANCELLED) {
+            return decision.outcome(removal);
         }
         if (!locks.isComplete() || !decision.job().equals(job)) {
             throw changed();
@@ -86,7 +87,11 @@ public class JobService {
             RemovedMessageRepository.free(writing, job.partitionId(), name.transactionId());
         }
         jobs.run(writing);
-        afterCommit.fire(List.of(new PartitionsReady(name.tenant(), name.queue(), job.queueId(), null, List.of(job.partitionId()))));
+        List<Long> partition = List.of(job.partitionId());
+        // only the event of a group frees a place under its limits
+        afterCommit.fire(Stream.concat(Stream.of(new PartitionsReady(name.tenant(), name.queue(), job.queueId(), null, partition)),
+            decision.running().stream()
+                .map(one -> new PartitionsReady(name.tenant(), name.queue(), job.queueId(), one.consumerGroup(), partition))).toList());
         return Cancellation.CANCELLED;
     }
 

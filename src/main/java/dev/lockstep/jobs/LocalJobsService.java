@@ -46,7 +46,17 @@ public class LocalJobsService implements Jobs {
 
     @Override
     public Cancellation cancel(String queue, String partition, String transactionId) {
-        return call(queue, partition, transactionId, name -> jobs.cancel(name, null).toCancellation());
+        return call(queue, partition, transactionId, name -> jobs.cancel(name, new Removal.Cancel(), null).toCancellation());
+    }
+
+    @Override
+    public Cancellation abort(String queue, String transactionId) {
+        return abort(queue, "", transactionId);
+    }
+
+    @Override
+    public Cancellation abort(String queue, String partition, String transactionId) {
+        return call(queue, partition, transactionId, name -> jobs.cancel(name, Removal.Abort.now(), null).toCancellation());
     }
 
     private <T> T call(String queue, String partition, String transactionId, Function<JobName, T> work) {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.lockstep.client.LockstepClient;
-import dev.lockstep.jms.LockstepConnectionFactory;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.relay.AimedCommit;

@@ -68,6 +68,13 @@ class ClientJobsIT {
         Cancellation outcome = lockstep.jobs().cancel("exports", "export-7");             // CANCELLED, or why not
 
         assertEquals(List.of(State.WAITING, Cancellation.CANCELLED), List.of(state, outcome));
+
+        lockstep.apply(new Step().push(Push.to("exports", export).transactionId("export-7")));
+        new TestJobs(queue.broker(), "exports").pop("aborted", "partitions=64");
+        assertEquals(State.RUNNING, jobs.status("exports", "export-7").state());
+        Cancellation aborted = lockstep.jobs().abort("exports", "export-7");    // CANCELLED, although it runs
+        assertEquals(Cancellation.CANCELLED, aborted);
+        lockstep.queues().deleteGroup("exports", "aborted");
     }
 
     @ParameterizedTest

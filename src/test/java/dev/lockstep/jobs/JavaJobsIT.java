@@ -69,6 +69,23 @@ class JavaJobsIT {
     }
 
     @Test
+    void abortsARunningJobUnlessATransactionHoldsIt() throws Exception {
+        lockstep.apply(new Step().push(Push.to(queue, 1).transactionId("a")));
+        Ack ack = queues.pop(queue, "", 600, Duration.ofSeconds(30)).orElseThrow().ack();
+        transaction.begin();
+        try {
+            lockstep.apply(new Step().ack(ack));
+            assertEquals(Cancellation.RUNNING, lockstep.jobs().abort(queue, "a"));
+        } finally {
+            transaction.rollback();
+        }
+
+        assertEquals(Cancellation.CANCELLED, lockstep.jobs().abort(queue, "a"));
+        assertEquals(StepRefusedException.Reason.REJECTED_ACK,
+            assertThrows(StepRefusedException.class, () -> lockstep.apply(new Step().ack(ack))).reason());
+    }
+
+    @Test
     void aCancellationCommitsByItself() throws Exception {
         lockstep.apply(new Step().push(Push.to(queue, 1).transactionId("a")));
         transaction.begin();

@@ -56,6 +56,10 @@ public record TestJobs(Broker broker, String queue) {
         return cancelAsync(name).join();
     }
 
+    public String abort(String name) {
+        return cancel(name + "?abort=true");
+    }
+
     CompletableFuture<String> cancelAsync(String name) {
         return broker.http().sendAsync("DELETE", path(name), null).thenApply(response -> ok(response).get("outcome").asText());
     }

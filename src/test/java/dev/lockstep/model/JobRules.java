@@ -12,12 +12,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The status of a job, and what its cancellation does. A job is all messages with one number: a push and its replays. */
 final class JobRules {
     /** The first state that a group has is that of the job. A group that does not count has none. */
     private static final List<String> STATES = List.of("dead", "running", "retrying", "waiting", "settled", "none");
+    private static final Set<String> FINISHED = Set.of("dead", "settled");
 
     private final Model queue;
     /** Partition and offset of the stored messages that were cancelled. */
@@ -150,11 +152,10 @@ final class JobRules {
         }
         List<Set<String>> states = readers(partition).map(reader -> states(reader, job)).toList();
         boolean runs = readers(partition).anyMatch(reader -> job.stream().anyMatch(message -> reader.isLeased(message.offset())));
-        Set<String> finished = Set.of("dead", "settled");
         boolean isAllowed = switch (outcome) {
             case "running" -> runs || consumerRuns && job.stream().anyMatch(this::isStored);
-            case "finished" -> !runs && states.stream().flatMap(Set::stream).anyMatch(finished::contains);
-            default -> outcome.equals("cancelled") && !runs && states.stream().noneMatch(finished::containsAll);
+            case "finished" -> !runs && states.stream().flatMap(Set::stream).anyMatch(FINISHED::contains);
+            default -> outcome.equals("cancelled") && !runs && states.stream().noneMatch(FINISHED::containsAll);
         };
         require(isAllowed, "the cancellation of %s is %s, but its groups have %s", job, outcome, states);
         if (outcome.equals("cancelled")) {
@@ -164,6 +165,26 @@ final class JobRules {
             }
             left.forEach(this::remove);
             freed.put(partition, id);
+        }
+    }
+
+    /** An abort ends the leases of a job that is not finished, unless that would hit an earlier job. Then it cancels the job. */
+    void abort(String partition, String id, String outcome) {
+        List<Message> job = newest(partition, id);
+        Predicate<Task> isOfJob = task -> job.stream().anyMatch(message -> message.offset() == task.offset());
+        List<Reader> running = readers(partition).filter(reader -> !reader.tasks(isOfJob.and(reader::isLeased)).isEmpty()).toList();
+        running.forEach(Reader::mayShare);
+        boolean hitsAnother = running.stream()
+            .anyMatch(reader -> !reader.shared && !reader.tasks(isOfJob.and(reader::isLeased)).equals(List.of(reader.first())));
+        List<Set<String>> states = readers(partition).map(reader -> states(reader, job)).toList();
+        switch (outcome) {
+            case "finished" -> require(states.stream().flatMap(Set::stream).anyMatch(FINISHED::contains), "%s is not finished", job);
+            case "running" -> require(hitsAnother && states.stream().noneMatch(FINISHED::containsAll), "%s is not aborted", job);
+            default -> {
+                require(!hitsAnother, "the abort of %s ends the lease of an earlier job", job);
+                running.forEach(reader -> reader.tasks(task -> !reader.shared || isOfJob.test(task)).forEach(task -> task.lease = null));
+                cancel(partition, id, outcome, false);
+            }
         }
     }
 

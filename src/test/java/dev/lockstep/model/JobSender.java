@@ -40,8 +40,15 @@ record JobSender(History history, String partition, String id) {
             .distinct().toList().forEach(sender -> sender.status());
     }
 
+    /** Aborts half of the jobs. The consumer suite has the aborts beside running consumers. */
     static void cancel(History history) {
-        ofAnyJob(history).ifPresent(JobSender::cancel);
+        ofAnyJob(history).ifPresent(sender -> {
+            if (!history.consumerRuns && sender.id.hashCode() % 2 == 0) {
+                sender.abort();
+            } else {
+                sender.cancel();
+            }
+        });
     }
 
     private void status() {
@@ -55,6 +62,12 @@ record JobSender(History history, String partition, String id) {
         String outcome = ok(history.queue.delete(path() + "?partition=" + partition)).path("outcome").asText();
         history.log("cancel %s/%s -> %s", partition, id, outcome);
         history.tell(model -> model.jobs.cancel(partition, id, outcome, consumerRuns));
+    }
+
+    private void abort() {
+        String outcome = ok(history.queue.delete(path() + "?abort=true&partition=" + partition)).path("outcome").asText();
+        history.log("abort %s/%s -> %s", partition, id, outcome);
+        history.tell(model -> model.jobs.abort(partition, id, outcome));
     }
 
     private String path() {

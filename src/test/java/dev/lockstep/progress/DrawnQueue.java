@@ -21,6 +21,8 @@ final class DrawnQueue {
 
     private final long seed;
     private final SplittableRandom dice;
+    /** The number of calls depends on timing, so they must not use up the dice of the scenes. */
+    private final SplittableRandom diceOfCalls;
     private final ProgressNodes nodes;
     private final List<Job> jobs = new ArrayList<>();
 
@@ -28,13 +30,15 @@ final class DrawnQueue {
         this.nodes = nodes;
         this.seed = seed;
         this.dice = dice;
+        this.diceOfCalls = new SplittableRandom(-seed);
         // consecutive seeds cover all kinds of consumers
         Group.Kind kind = Group.Kind.values()[Math.floorMod(seed, Group.Kind.values().length)];
         name = kind == Group.Kind.BEAN ? ProgressBean.QUEUE : "progress-" + seed;
         partitions = oneOf(1, 1, 3, 3, 20, 20, 20, 30, 30, 30, 40, 40, 70, 200);
         isOrdered = dice.nextInt(3) == 0;
-        limits.putAll(Map.of("maxLeased", oneOf(0, 0, 1, 1, 1, 2, 5), "rateLimit", oneOf(0, 0, Math.max(10, partitions / 3)), "rateInterval", 1,
-            "limitKey", oneOf("queue", "queue", "queue", "partition", "prefix", "/customer"), "sharedLimits", dice.nextInt(4) == 0));
+        limits.putAll(Map.of("maxLeased", oneOf(0, 0, 1, 1, 1, 2, 5), "rateLimit", oneOf(0, 0, Math.max(10, partitions / 3)),
+            "rateInterval", 1, "limitKey", oneOf("queue", "queue", "queue", "partition", "prefix", "/customer"),
+            "sharedLimits", dice.nextInt(4) == 0));
         groups.add(kind == Group.Kind.BEAN ? new Group(name, "", kind, false, List.of(0, 1), 2, new Ledger(false)) : drawGroup(kind));
         for (int more = oneOf(0, 0, 0, 1, 1, 2); more > 0; more--) {
             groups.add(drawGroup(Group.Kind.values()[dice.nextInt(Group.Kind.BEAN.ordinal())]));
@@ -87,9 +91,9 @@ final class DrawnQueue {
         call("POST", "push", Map.of("items", some.stream().map(job -> job.item(name)).toList()));
     }
 
-    void cancel(Job job) {
+    void cancel(Job job, boolean aborts) {
         job.isExcused = true;
-        call("DELETE", "resources/queues/%s/jobs/%s?partition=%s".formatted(name, job.id, job.partition), null);
+        call("DELETE", "resources/queues/%s/jobs/%s?partition=%s&abort=%s".formatted(name, job.id, job.partition, aborts), null);
     }
 
     void purge() {
@@ -118,7 +122,7 @@ final class DrawnQueue {
     }
 
     private Http.Response call(String method, String route, Object body) {
-        Http.Response response = nodes.all.get(dice.nextInt(2)).http().send(method, "/api/v1/" + route, body, Map.of());
+        Http.Response response = nodes.all.get(diceOfCalls.nextInt(2)).http().send(method, "/api/v1/" + route, body, Map.of());
         assertTrue(response.status() < 300, () -> method + " " + route + ": " + response.text());
         return response;
     }

@@ -2,6 +2,7 @@ package dev.lockstep.progress;
 
 import dev.lockstep.progress.app.Outcome;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,6 +112,13 @@ final class Ledger {
 
     synchronized List<Job> owed() {
         return entries.values().stream().filter(entry -> entry.isOwed && !entry.job.isExcused).map(entry -> entry.job).toList();
+    }
+
+    /** The jobs that have started last, which may still be running, and then those that wait. */
+    synchronized List<Job> underWay(int most) {
+        Stream<Job> latest = entries.values().stream().filter(entry -> entry.deliveries > 0)
+            .sorted(Comparator.comparingLong(entry -> -entry.dueAt)).limit(most / 2).map(entry -> entry.job);
+        return Stream.concat(latest, owed().stream()).limit(most).toList();
     }
 
     private Stream<Entry> retries() {

@@ -82,7 +82,7 @@ final class Scenes {
         job.isExcused = job.ttlMillis > 0 || job.delayMillis == HOUR_MILLIS;
     }
 
-    private enum Disturbance { PAUSE, CANCELLATIONS, PURGE, SEEK_TO_END, REWIND }
+    private enum Disturbance { PAUSE, CANCELLATIONS, PURGE, SEEK_TO_END, REWIND, ABORTS }
 
     private void disturbedBurst() {
         List<Job> jobs = burst();
@@ -91,7 +91,8 @@ final class Scenes {
         history.add(disturbance.name());
         switch (disturbance) {
             case PAUSE -> queue.pauseDuring(watch::letTimePass);
-            case CANCELLATIONS -> jobs.subList(Math.max(0, jobs.size() - 25), jobs.size()).forEach(queue::cancel);
+            case CANCELLATIONS -> jobs.subList(Math.max(0, jobs.size() - 25), jobs.size()).forEach(job -> queue.cancel(job, false));
+            case ABORTS -> any(queue.groups).ledger().underWay(10).forEach(job -> queue.cancel(job, true));
             case PURGE -> queue.purge();
             case SEEK_TO_END -> queue.seekToEnd();
             case REWIND -> queue.rewind(any(queue.groups));
@@ -135,7 +136,7 @@ final class Scenes {
         queue.push(List.of(queue.job("modest", "first")));
         watch.awaitAll();
         if (removal == Removal.CANCELLATION) {
-            queue.cancel(last);
+            queue.cancel(last, false);
         } else if (removal == Removal.PURGE) {
             queue.purge();
             queue.push(throttledJobs(queue.partitions - 1));

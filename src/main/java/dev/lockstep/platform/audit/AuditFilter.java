@@ -84,6 +84,8 @@ public class AuditFilter implements ContainerRequestFilter, ContainerResponseFil
         uri.getPathParameters(false).values().forEach(names::addAll);
         NAMES.forEach(name -> names.addAll(uri.getQueryParameters().getOrDefault(name, List.of())));
         addNames(names, body(request));
+        // an abort answers within seconds, so it must not line up behind a cancellation that waits
+        names.addAll(uri.getQueryParameters().getOrDefault("abort", List.of()));
         return names;
     }
 

@@ -1,0 +1,21 @@
+package dev.lockstep.jobs;
+
+import jakarta.ejb.ApplicationException;
+import org.jspecify.annotations.NullMarked;
+
+/** An abort has stopped waiting for a transaction. It has no cause, because a lock timeout would make the call wait again. */
+@NullMarked
+@ApplicationException(rollback = true)
+final class JobHeldException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    /** Whose transaction is in the way. */
+    enum Holder { CONSUMER, PRODUCER }
+
+    final Holder holder;
+
+    JobHeldException(Holder holder) {
+        super("a transaction holds the job or its partition", null, false, false);
+        this.holder = holder;
+    }
+}

@@ -1,0 +1,35 @@
+package dev.lockstep.jobs;
+
+import dev.lockstep.platform.contention.LockWait;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+
+/** The two ways to cancel a job. */
+@NullMarked
+public sealed interface Removal {
+    /** Leaves a leased job alone, and waits for transactions as any call does. */
+    record Cancel() implements Removal {
+    }
+
+    /** Also ends the job's lease. It waits for transactions until a deadline, by {@link System#nanoTime}. */
+    record Abort(long deadline) implements Removal {
+        private static final Duration PATIENCE = Duration.ofSeconds(3);
+        private static final long STEP_MILLIS = 250;
+
+        /** Counts the time that a postponed request has waited already. */
+        static Abort now() {
+            return new Abort(System.nanoTime() + PATIENCE.minus(LockWait.waited()).toNanos());
+        }
+
+        boolean isOverdue() {
+            return System.nanoTime() - deadline >= 0;
+        }
+
+        /** Rounded up, because each value makes another statement to prepare. A call without a permit waits between transactions. */
+        Duration lockTimeout() {
+            long left = Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
+            return Duration.ofMillis(LockWait.isShort() ? 10 : (left / STEP_MILLIS + 1) * STEP_MILLIS);
+        }
+    }
+}
