@@ -131,6 +131,10 @@ final class RunningCall {
         return state.isAbandoned();
     }
 
+    boolean hasLoggedLostLease() {
+        return signal.hasNotedLoss();
+    }
+
     boolean hasToldOfLostLease() {
         return signal.hasToldOfLoss();
     }
@@ -268,7 +272,7 @@ final class RunningCall {
         Leased leased = messages.get(0);
         if (state.isRunning() && leased.lease().hasLost(leased.received().message()) && signal.noteLostLease()) {
             ConsumerContext.LOG.log(Level.WARNING, "The lease of " + leased.subject() + " could not be renewed, so its handler is asked to"
-                + " stop. The lease has expired, or an operator has released or skipped the message.");
+                + " stop. " + Settlement.CAUSES_OF_A_LOST_LEASE + ".");
         }
     }
 

@@ -30,6 +30,8 @@ final class Settlement {
         }
     }
 
+    static final String CAUSES_OF_A_LOST_LEASE = "The job was aborted, its lease has expired, or an operator has released or skipped it";
+
     private final ConsumerContext context;
     private final ReceivedMessage received;
     private final Leased leased;
@@ -38,6 +40,8 @@ final class Settlement {
     private final Optional<SharedSteps> shared;
     private final long begunAt = System.nanoTime();
     private @Nullable Throwable cause;
+    /** For a failure and for a lost lease. */
+    private Level level = Level.WARNING;
 
     Settlement(ConsumerContext context, Leased leased) {
         this(context, leased, Optional.empty());
@@ -74,7 +78,7 @@ final class Settlement {
             MissingRight.throwIfCauseOf(failure, subject());
         }
         cause = failure;
-        ConsumerContext.LOG.log(Level.WARNING, "The handler of queue " + received.message().queue() + " failed for message "
+        ConsumerContext.LOG.log(level, "The handler of queue " + received.message().queue() + " failed for message "
             + received.message().transactionId() + (failure == null ? ": " + error : ""), failure);
         return failure != null && Failures.isFinal(failure) ? received.ack().deadLetter(error)
             : received.ack().failed(error).delay(context.subscription().delayAfter(leased.failures() + 1));
@@ -105,10 +109,14 @@ final class Settlement {
         }
     }
 
+    /** The log has reported the lost lease while the handler ran. What follows from that needs no further warning. */
+    void noteLossIsLogged() {
+        level = Level.DEBUG;
+    }
+
     Result leaseLost(@Nullable String reason) {
-        ConsumerContext.LOG.log(Level.WARNING,
-            "The lease of " + subject() + " is lost, so its step was not committed. It is delivered again, unless"
-            + " it was settled meanwhile: " + reason);
+        ConsumerContext.LOG.log(level,
+            "The lease of " + subject() + " is lost, so its step was not committed. " + CAUSES_OF_A_LOST_LEASE + ": " + reason);
         return new Result.LeaseLost();
     }
 

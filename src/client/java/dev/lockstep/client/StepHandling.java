@@ -74,13 +74,13 @@ final class StepHandling {
         Supplier<Result> commit;
         try {
             Step returned = call.run(List.of(leased), delivery, () -> handler.onMessage(leased.received().message(), delivery));
-            if (!call.finish()) {
+            if (!finish(call)) {
                 return Optional.empty();
             }
             step = withAck(returned);
             commit = settlement.prepare(step);
         } catch (Throwable e) {
-            return call.finish() ? failedUnlessStopped(e) : Optional.empty();
+            return finish(call) ? failedUnlessStopped(e) : Optional.empty();
         } finally {
             call.close();
         }
@@ -89,6 +89,14 @@ final class StepHandling {
         }
         return goesInBatch(step) && sharing.outstanding().add(new AckBatches.Completed(leased, () -> commitLater(step)))
             ? Optional.of(new Result.Outstanding()) : commit(step, commit);
+    }
+
+    private boolean finish(RunningCall call) {
+        boolean isInTime = call.finish();
+        if (call.hasLoggedLostLease()) {
+            settlement.noteLossIsLogged();
+        }
+        return isInTime;
     }
 
     /**

@@ -42,6 +42,11 @@ final class StopSignal {
         return isNew;
     }
 
+    /** Unlike {@link #isLeaseLost}, this does not count as telling the handler. */
+    boolean hasNotedLoss() {
+        return isLeaseLost;
+    }
+
     boolean isStopRequested() {
         return isLeaseLost() || state.isStopRequested();
     }

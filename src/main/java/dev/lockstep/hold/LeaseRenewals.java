@@ -74,15 +74,22 @@ public class LeaseRenewals {
         }
         try {
             long now = System.nanoTime();
-            List<RenewedLease> due = running.values().stream().filter(lease -> lease.isDue(now)).toList();
-            if (!due.isEmpty()) {
-                Map<UUID, Renewal> found = leases.renew(due.stream().map(lease -> lease.lease).toList());
-                due.forEach(lease -> renewed(lease, found.get(lease.lease.token()), now));
+            renew(running.values().stream().filter(lease -> lease.isDue(now)).toList());
+        } finally {
+            renewing.set(false);
+        }
+    }
+
+    /** Renews these leases, due or not, and learns which of their messages are lost. */
+    public void renew(List<RenewedLease> some) {
+        try {
+            long now = System.nanoTime();
+            if (!some.isEmpty()) {
+                Map<UUID, Renewal> found = leases.renew(some.stream().map(lease -> lease.lease).toList());
+                some.forEach(lease -> renewed(lease, found.get(lease.lease.token()), now));
             }
         } catch (RuntimeException | Error e) {
             FAILURES.add("they will be tried again", e);
-        } finally {
-            renewing.set(false);
         }
     }
 

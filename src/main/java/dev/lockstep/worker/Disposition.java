@@ -146,6 +146,11 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
             .anyMatch(cause -> cause instanceof StepRefusedException refused && refused.reason() == StepRefusedException.Reason.PAUSED);
     }
 
+    /** Whether a step was refused because its lease is lost. */
+    static boolean isRejectedAck(Throwable thrown) {
+        return thrown instanceof StepRefusedException refused && refused.reason() == StepRefusedException.Reason.REJECTED_ACK;
+    }
+
     /** The ack that settles the message so. */
     Ack ack(HeldMessage held) {
         return switch (action) {

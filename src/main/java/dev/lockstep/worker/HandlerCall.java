@@ -179,9 +179,19 @@ final class HandlerCall {
 
     /** Reports that the call's result has no effect, because another consumer may have the message. */
     void reportLeaseLost(Disposition disposition) {
+        reportLeaseLost(disposition, "the lease is lost");
+    }
+
+    /** The same with the detail of its event. */
+    void reportLeaseLost(Disposition disposition, String why) {
         reportFailure(disposition);
-        fire(Kind.ABANDONED, "the lease is lost", disposition.failure());
-        log(System.Logger.Level.WARNING, "the lease is lost, so the result has no effect and the job may run twice", null);
+        fire(Kind.ABANDONED, why, disposition.failure());
+        logLostLease(plan, held());
+    }
+
+    static void logLostLease(HandlerPlan plan, HeldMessage held) {
+        log(plan, held, System.Logger.Level.WARNING, "the lease is lost, so the result has no effect. The job was aborted, its lease has"
+            + " expired, or an operator has released or skipped it", null);
     }
 
     /** Reports that the thread hangs at the end of the transaction. */
@@ -224,14 +234,18 @@ final class HandlerCall {
     }
 
     private void log(System.Logger.Level level, String what, Throwable failure) {
+        log(plan, held(), level, what, failure);
+    }
+
+    private static void log(HandlerPlan plan, HeldMessage held, System.Logger.Level level, String what, Throwable failure) {
         long second = System.nanoTime() / 1_000_000_000L;
         if (LOGGED_SECOND.getAndSet(second) != second) {
             LINES.set(0);
         }
         if (LINES.incrementAndGet() <= MAX_LINES_PER_SECOND) {
-            Message message = messages.get(0);
+            PoppedMessage message = held.message();
             LOG.log(level, LogText.of("Handler %s, queue %s, partition %s, message %s, attempt %d: %s".formatted(plan.name(),
-                message.queue(), message.partition(), message.transactionId(), attempt(), what)), failure);
+                message.queue(), message.partition(), message.transactionId(), message.deliveryAttempt(), what)), failure);
         }
     }
 }

@@ -164,7 +164,11 @@ final class LeasingSource implements MessageSource {
 
     private void end(List<HeldMessage> messages, Ending ending) {
         if (ending instanceof Assignment.Split) {
-            buffer.repeatAlone(messages);
+            // an aborted job must not run again
+            List<HeldMessage> lost = buffer.findLost(messages);
+            lost.forEach(held -> HandlerCall.logLostLease(worker.plan(), held));
+            releases.release(lost, Duration.ZERO);
+            buffer.repeatAlone(messages.stream().filter(held -> !lost.contains(held)).toList());
             worker.wake(messages.size() - 1);
         } else {
             buffer.done(messages);

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The messages that a handler has leased on this node: those that are running, and those that wait for a slot. */
@@ -151,6 +152,16 @@ final class PrefetchBuffer {
         long offset = held.message().offset();
         return held instanceof HeldMessage.Leased
             && (leased == null || !leased.messages().containsKey(offset) || leased.lease().hasLost(offset));
+    }
+
+    /** Asks the database which of these messages have lost their lease. */
+    List<HeldMessage> findLost(List<HeldMessage> messages) {
+        renewals.renew(leasesOf(messages));
+        return messages.stream().filter(this::isLost).toList();
+    }
+
+    private synchronized List<RenewedLease> leasesOf(List<HeldMessage> messages) {
+        return messages.stream().flatMap(held -> Stream.ofNullable(leases.get(held.token()))).map(Leased::lease).distinct().toList();
     }
 
     /** Stops renewing the lease for these messages. From now on they count as lost. */

@@ -3,7 +3,6 @@ package dev.lockstep.worker;
 import dev.lockstep.hold.Recheck;
 import dev.lockstep.internal.CallState;
 import dev.lockstep.platform.database.DatabaseFailure;
-import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.worker.Assignment.Done;
 import dev.lockstep.worker.Disposition.Action;
 import dev.lockstep.worker.spi.WorkerEvent.Kind;
@@ -111,6 +110,8 @@ public class RegularMode {
     private boolean settle(Lease lease, HandlerCall call, Disposition disposition) {
         if (call.isLeaseLost()) {
             lease.releases().awaitRedelivery(call.held());
+            // the other messages may still have the lease
+            lease.releaseRest();
             call.reportLeaseLost(disposition);
             return false;
         }
@@ -128,7 +129,7 @@ public class RegularMode {
             call.report(disposition, outcome);
             return outcome == Kind.SUCCEEDED || call.held().isShared();
         } catch (RuntimeException e) {
-            boolean isLost = e instanceof StepRefusedException refused && refused.reason() == StepRefusedException.Reason.REJECTED_ACK;
+            boolean isLost = Disposition.isRejectedAck(e);
             if (disposition.keepsWork() && !isLost) {
                 return settle(lease, call, uncounted.judge(call, call.dispositionOfStep(e)));
             }

@@ -173,13 +173,13 @@ public class TransactionalMode {
             return new Assignment.Split();
         }
         if (disposition.action() == Action.ABANDON) {
-            return abandon(releases, call, disposition, disposition.reason());
+            return abandon(releases, call, disposition, disposition.reason(), call.isLeaseLost());
         }
         for (int tries = 1; ; tries++) {
             try {
                 Optional<Kind> outcome = settleUndone(call, disposition);
                 if (outcome.isEmpty()) {
-                    return abandon(releases, call, disposition, "another worker has the message now");
+                    return abandon(releases, call, disposition, "another worker has the message now", false);
                 }
                 if (outcome.get() == Kind.RETRIED) {
                     releases.awaitRedelivery(call.held());
@@ -187,7 +187,7 @@ public class TransactionalMode {
                 return report(call, disposition, outcome.get());
             } catch (RuntimeException e) {
                 if (tries == MAX_TRIES || !DatabaseFailure.of(e).isOutage()) {
-                    return abandon(releases, call, disposition, Disposition.text(e));
+                    return abandon(releases, call, disposition, Disposition.text(e), Disposition.isRejectedAck(e));
                 }
             }
         }
@@ -217,10 +217,14 @@ public class TransactionalMode {
         }
     }
 
-    private Ending abandon(LeaseReleases releases, HandlerCall call, Disposition disposition, String why) {
+    private Ending abandon(LeaseReleases releases, HandlerCall call, Disposition disposition, String why, boolean isLeaseLost) {
         transaction.rollBack();
         releases.redeliver(call.allHeld());
-        call.reportAbandoned(disposition, why);
+        if (isLeaseLost) {
+            call.reportLeaseLost(disposition, why);
+        } else {
+            call.reportAbandoned(disposition, why);
+        }
         return Ending.after(MessageSource.PAUSE);
     }
 

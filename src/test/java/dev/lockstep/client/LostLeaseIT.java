@@ -1,5 +1,6 @@
 package dev.lockstep.client;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.step.Push;
@@ -10,6 +11,7 @@ import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -41,21 +43,54 @@ class LostLeaseIT {
         }
     }
 
+    /** Its handler aborts its own job, and throws when it gets the signal. */
+    static class AbortedService {
+        public static void main(String[] arguments) throws InterruptedException {
+            LockstepClient client = new LockstepClient(URI.create(arguments[0]));
+            client.apply(new Step().push(Push.to(arguments[1], 1).transactionId("m-1")).push(Push.to(arguments[1], 2)));
+            CountDownLatch next = new CountDownLatch(1);
+            Consumer consumer = client.consume(Subscription.to(arguments[1], "g").leaseSeconds(9), (message, delivery) -> {
+                if (message.offset() > 0) {
+                    next.countDown();
+                    return null;
+                }
+                client.jobs().abort(arguments[1], "m-1");
+                while (!delivery.isStopRequested()) {
+                    next.await(20, TimeUnit.MILLISECONDS);
+                }
+                throw new InterruptedException();
+            });
+            next.await(1, TimeUnit.MINUTES);
+            consumer.close();
+        }
+    }
+
     @Deployment(testable = false)
     static WebArchive war() {
         return LockstepArchive.with();
     }
 
-    /** In a JVM of its own, because JBoss Modules on the class path of the tests swallows what is logged. */
     @Test
     void warnsOfALostLease() throws IOException {
         String queue = Broker.unique("lost");
+        String logged = logOf(Service.class, queue);
+        assertTrue(logged.contains("WARNING: The lease of message m-1 of queue " + queue + " is lost"), logged);
+    }
+
+    @Test
+    void logsOneLineForAnAbortedJob() throws IOException {
+        String logged = logOf(AbortedService.class, Broker.unique("lost"));
+        assertEquals(List.of(true), logged.lines().filter(line -> line.startsWith("WARNING") && line.contains("m-1"))
+            .map(line -> line.contains("aborted")).toList(), logged);
+    }
+
+    /** In a JVM of its own, because JBoss Modules on the class path of the tests swallows what is logged. */
+    private static String logOf(Class<?> program, String queue) throws IOException {
         String classes = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
             .filter(entry -> !entry.endsWith(".jar") || new File(entry).getName().matches("(jackson|lockstep).*"))
             .collect(Collectors.joining(File.pathSeparator));
         Process service = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-Duser.language=en", "-cp", classes,
-            Service.class.getName(), Gateway.SERVER.toString(), queue).redirectErrorStream(true).start();
-        String logged = new String(service.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertTrue(logged.contains("WARNING: The lease of message m-1 of queue " + queue + " is lost"), logged);
+            program.getName(), Gateway.SERVER.toString(), queue).redirectErrorStream(true).start();
+        return new String(service.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 }

@@ -12,6 +12,7 @@ import dev.lockstep.client.ReceivedMessage;
 import dev.lockstep.client.Subscription;
 import dev.lockstep.consumer.job.Job;
 import dev.lockstep.step.Ack;
+import dev.lockstep.step.Cancellation;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.testing.Broker;
@@ -128,15 +129,25 @@ public final class Run implements AutoCloseable {
 
     /** Calls an operator's {@code release} or {@code skip} for a job. */
     void control(String action, int job) {
-        String[] place = database.text("select m.partition_id || ' ' || m.message_offset || ' ' || m.transaction_id"
-            + " from lockstep.message m join lockstep.partition p on p.id = m.partition_id join lockstep.queue q on q.id = p.queue_id"
-            + " where q.name = ? and m.payload like ?", queue, "%" + id + " " + job + " %").split(" ");
+        String[] place = placeOf(job);
         boolean isSkip = action.equals("skip");
         Http.Response response = Http.to(driver.server().getPort())
             .post(driver.server().getPath() + "/api/v1/resources/partitions/" + place[0] + "/" + action,
                 Map.of("consumerGroup", group.isEmpty() ? Ack.QUEUE_MODE : group,
                     isSkip ? "transactionId" : "offset", isSkip ? place[2] : Long.valueOf(place[1])));
         assertEquals(200, response.status(), response::text);
+    }
+
+    Cancellation abort(int job) {
+        String[] place = placeOf(job);
+        return client.jobs().abort(queue, place[3], place[2]);
+    }
+
+    /** The id of a job's partition, its offset, its transactionId, and the name of its partition. */
+    private String[] placeOf(int job) {
+        return database.text("select concat_ws(' ', m.partition_id, m.message_offset, m.transaction_id, p.name)"
+            + " from lockstep.message m join lockstep.partition p on p.id = m.partition_id join lockstep.queue q on q.id = p.queue_id"
+            + " where q.name = ? and m.payload like ?", queue, "%" + id + " " + job + " %").split(" ");
     }
 
     /** Pushes a {@link Job} for each script, in one transaction. */

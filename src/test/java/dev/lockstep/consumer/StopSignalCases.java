@@ -3,6 +3,7 @@ package dev.lockstep.consumer;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.lockstep.step.Cancellation;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,20 @@ public interface StopSignalCases extends Cases {
                 run.awaitSettled().assertDead(Map.of(2, ""));
                 assertEquals(List.of("1 lost", "2 lost"), run.notes("stopped").stream().sorted().toList());
             });
+    }
+
+    @Test
+    default void anAbortRaisesTheSignal() {
+        variants().with(Trait.STOP_SIGNAL).together(run -> run.leaseSeconds(12), run -> {
+            if (!AbortCases.locksItsJob(run)) {
+                run.startWarm().push("untilStopped", "ok", "ok").awaitGate();
+                assertEquals(Cancellation.CANCELLED, run.abort(0));
+                await().until(() -> !run.notes("stopped").isEmpty());
+                run.awaitSettled().assertDead(Map.of());
+                assertEquals(List.of(run.has(Trait.TRANSACTIONAL) ? "0" : "0 lost"), run.notes("stopped"));
+                assertEquals(List.of("1@1", "2@1"), run.committed().stream().filter(call -> !call.startsWith("0@")).sorted().toList());
+            }
+        });
     }
 
     @Test

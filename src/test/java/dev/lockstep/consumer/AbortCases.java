@@ -1,0 +1,30 @@
+package dev.lockstep.consumer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.lockstep.step.Cancellation;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A job is aborted while it runs. Its neighbours share its lease or its list where they can. */
+public interface AbortCases extends Cases {
+    @Test
+    default void anAbortEndsOneJobAndItsNeighboursCommitOnce() {
+        variants().together(run -> run.retryLimit(0).startWarm().push("gate", "ok", "ok").awaitGate(), run -> {
+            Cancellation outcome = run.abort(0);
+            run.openGate();
+            run.awaitSettled().assertDead(Map.of());
+
+            assertEquals(locksItsJob(run) ? Cancellation.RUNNING : Cancellation.CANCELLED, outcome);
+            boolean rollsBack = run.has(Trait.TRANSACTIONAL) && outcome == Cancellation.CANCELLED;
+            assertEquals(rollsBack ? List.of(1, 2) : List.of(0, 1, 2), run.committedJobs().stream().sorted().toList());
+            assertEquals(List.of("0@1"), run.calls().stream().filter(call -> call.startsWith("0@")).toList());
+        });
+    }
+
+    /** Only a consumer in the server keeps the job of a transaction under a lease, and only on a work queue. */
+    static boolean locksItsJob(Run run) {
+        return run.has(Trait.TRANSACTIONAL) && (run.has(Trait.ORDERED) || !(run.driver instanceof DeployedDriver));
+    }
+}
