@@ -28,6 +28,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.spring.SpringParametersIT",
     "dev.lockstep.spring.SpringPayloadsIT",
     "dev.lockstep.spring.SpringPushAllIT",
+    "dev.lockstep.spring.SpringRecipesIT",
     "dev.lockstep.spring.SpringRecordingIT",
     "dev.lockstep.spring.SpringRegularIT",
     "dev.lockstep.spring.SpringSchedulesIT",

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Json;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Race;
@@ -21,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -159,6 +161,21 @@ class RecipesIT {
         } finally {
             database.execute("drop table public.page_view");
         }
+    }
+
+    @Test
+    void anExportCanBeFollowedAndCancelledAndAProductIsIndexedAfterItsLastChange() throws IOException, SQLException {
+        try (JobRecipes recipes = new JobRecipes()) {
+            recipes.checkExports((id, pages) -> request("start?id=" + id + "&pages=" + pages),
+                id -> Boolean.parseBoolean(request("cancel?id=" + id)));
+            recipes.checkUniqueJobs((id, name) -> request("rename?id=" + id + "&name=" + name));
+        }
+    }
+
+    private String request(String path) {
+        Http.Response response = broker.http().post("/recipes/jobs/" + path, "");
+        assertEquals(200, response.status(), response::text);
+        return response.text();
     }
 
     @Test
