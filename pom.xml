@@ -50,6 +50,7 @@
     <version.junit>5.14.1</version.junit>
     <version.spring-boot>3.5.16</version.spring-boot>
     <version.spring>6.2.19</version.spring>
+    <version.flyway>11.20.3</version.flyway>
     <!-- the line of Spring Boot 3.5: Gradle would raise all Jackson modules of an application to a newer one -->
     <version.jackson>2.21.10</version.jackson>
     <!-- for the modules that are added to Payara 6, which must match its own Jackson -->

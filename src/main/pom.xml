@@ -30,7 +30,7 @@
     </dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>1.3.10</version></dependency>
     <dependency>
-      <groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><version>11.20.3</version>
+      <groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><version>${version.flyway}</version>
       <exclusions>
         <!-- the server's Jackson serves; two of them in one deployment would not link -->
         <exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>*</artifactId></exclusion>

@@ -1,6 +1,8 @@
 package dev.lockstep.bundle;
 
 import dev.lockstep.platform.OwnThreads;
+import dev.lockstep.platform.configuration.Setting;
+import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.DeferredIndexes;
 import dev.lockstep.platform.job.PeriodicJob;
 import dev.lockstep.platform.job.PeriodicJob.Run;
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 @ApplicationScoped
 public class IndexJob implements PeriodicJob {
+    @Inject
+    private Settings settings;
     @Inject
     private DeferredIndexes indexes;
     @Inject
@@ -39,7 +43,7 @@ public class IndexJob implements PeriodicJob {
 
     @Override
     public void run(Run run) {
-        if (!indexes.check() && (builder == null || !builder.isAlive())) {
+        if (!indexes.check() && settings.flag(Setting.MIGRATE) && (builder == null || !builder.isAlive())) {
             builder = threads.newThread(() -> build(run));
             builder.setName("lockstep-indexes");
             builder.start();

@@ -14,7 +14,8 @@ public final class StartStep {
         try {
             step.run();
         } catch (RuntimeException e) {
-            LOG.log(Level.ERROR, "Lockstep does not start: " + e.getMessage());
+            // the launcher hides the container's stack traces, so an unforeseen failure brings its own
+            LOG.log(Level.ERROR, "Lockstep does not start: " + e.getMessage(), e instanceof IllegalStateException ? null : e);
             throw e;
         }
     }

@@ -111,7 +111,7 @@ public class DiskReserve implements PeriodicJob, Polled {
         Reserve before = state;
         if (citus.isDistributed()) {
             if (!isRetired) {
-                adopt(transactions.call(repository::retire));
+                adopt(transactions.call(() -> repository.retire(settings.flag(Setting.MIGRATE))));
                 isRetired = true;
             }
         } else if (before == Reserve.NONE) {

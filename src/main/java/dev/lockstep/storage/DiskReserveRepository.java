@@ -87,10 +87,14 @@ public class DiskReserveRepository extends PipelineRepository {
     }
 
     /** A distributed cell has no reserve: its files cannot be seen from here, and Citus moves no schema with an unlogged table. */
-    Reserve retire() {
-        if (number("select count(*) from pg_class where oid = 'lockstep.disk_reserve'::regclass and relpersistence = 'u'") > 0) {
+    Reserve retire(boolean mayAlter) {
+        boolean isUnlogged =
+            number("select count(*) from pg_class where oid = 'lockstep.disk_reserve'::regclass and relpersistence = 'u'") > 0;
+        if (isUnlogged || number("select count(*) from lockstep.disk_state") > 0) {
             lock();
             giveUp();
+        }
+        if (isUnlogged && mayAlter) {
             execute("alter table lockstep.disk_reserve set logged");
         }
         return Reserve.NONE;

@@ -19,16 +19,16 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Replaces two nodes of the latest release one after the other, as {@code docs/upgrading.md} describes. Meanwhile the programs of that
+ * Replaces two nodes of a release one after the other, as {@code docs/upgrading.md} describes. Meanwhile the programs of that
  * release keep sending and forwarding numbers, outside the servers and in a handler on each node.
  */
 class RollingUpgradeBeforeRelease {
     private static final int NUMBERS_OF_A_STAGE = 20;
 
-    private final Release release = Release.latest();
     private final TestDatabase database = TestDatabase.create("rolling_upgrade");
     private final ResultQueue ofHandlers = ResultQueue.of(database, "handler");
     private final List<ReleasedProgram> programs = new ArrayList<>();
@@ -36,37 +36,47 @@ class RollingUpgradeBeforeRelease {
     private final AtomicInteger sent = new AtomicInteger();
     private final List<RuntimeException> failedSends = new CopyOnWriteArrayList<>();
 
-    @Test
-    void losesAndRepeatsNothing() throws Exception {
+    /** 1.4.0 is the latest release with an older format, and its upgrade locks the tables of running jobs. */
+    static Stream<Release> releases() {
+        return Stream.of(Release.V1_4_0, Release.latest());
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void losesAndRepeatsNothing(Release release) throws Exception {
         Path old = release.buildServer();
-        try (ServerProcess firstOld = node(ServerProcess.builtIn(old, "rolling-old-1"));
-             ServerProcess secondOld = node(ServerProcess.builtIn(old, "rolling-old-2"));
-             ServerProcess firstNew = node(ServerProcess.named("rolling-new-1"));
-             ServerProcess secondNew = node(ServerProcess.named("rolling-new-2"))) {
+        try (ServerProcess firstOld = node(release, ServerProcess.builtIn(old, "rolling-old-1"));
+             ServerProcess secondOld = node(release, ServerProcess.builtIn(old, "rolling-old-2")).deploying(SlowJobs.war());
+             ServerProcess firstNew = node(release, ServerProcess.named("rolling-new-1"));
+             ServerProcess secondNew = node(release, ServerProcess.named("rolling-new-2"))) {
             assertEquals(release.toString(), versionOf(firstOld.start()));
             secondOld.start();
-            startPrograms(firstOld, secondOld, firstNew, secondNew);
+            startPrograms(release, firstOld, secondOld, firstNew, secondNew);
             awaitProgress();
 
             firstOld.stop();
-            assertNotEquals(release.toString(), versionOf(firstNew.start()));
+            try (SlowJobs jobs = new SlowJobs(secondOld)) {
+                jobs.assertUndisturbed();
+                assertNotEquals(release.toString(), versionOf(firstNew.start()));
+                jobs.assertUndisturbed();
+            }
             awaitProgress();
             assertEquals(200, secondOld.http().get("/health").status());
-            assertTrue(isUpgradeUnderWay());
+            assertEquals(release == Release.V1_4_0, isUpgradeUnderWay());
 
             secondOld.stop();
             secondNew.start();
             await("the end of the upgrade").atMost(ResultQueue.PATIENCE).pollInterval(Duration.ofSeconds(1))
                 .until(() -> !isUpgradeUnderWay());
             awaitProgress();
-            assertAllFinish();
+            assertAllFinish(release);
         } finally {
             sender.shutdownNow();
             programs.forEach(ReleasedProgram::close);
         }
     }
 
-    private ServerProcess node(ServerProcess server) throws Exception {
+    private ServerProcess node(Release release, ServerProcess server) throws Exception {
         return server.on(database).deploying(release.war());
     }
 
@@ -78,7 +88,7 @@ class RollingUpgradeBeforeRelease {
         return database.number("select count(*) from lockstep.system_switch where is_on and name like '%_nodes'") > 0;
     }
 
-    private void startPrograms(ServerProcess... nodes) throws Exception {
+    private void startPrograms(Release release, ServerProcess... nodes) throws Exception {
         List<URI> servers = Stream.of(nodes).map(node -> URI.create("http://localhost:" + node.httpPort())).toList();
         for (String name : ReleasedProgram.NAMES) {
             programs.add(new ReleasedProgram(release.classPath(Release.PROGRAMS), name, servers, database));
@@ -106,7 +116,7 @@ class RollingUpgradeBeforeRelease {
         ofHandlers.awaitNumber(number);
     }
 
-    private void assertAllFinish() throws Exception {
+    private void assertAllFinish(Release release) throws Exception {
         sender.shutdown();
         assertTrue(sender.awaitTermination(ResultQueue.PATIENCE.toSeconds(), TimeUnit.SECONDS));
         assertEquals(List.of(), failedSends);

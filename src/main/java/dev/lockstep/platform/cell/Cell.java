@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
@@ -35,8 +36,12 @@ public final class Cell {
 
     /** Reads the settings before there is injection. Invalid values are reported later, when all settings are checked. */
     static void configure(Config config) {
-        all = Stream.concat(Stream.of(Settings.text(Setting.SCHEMA, config)), names(Settings.text(Setting.CELLS, config)))
-            .distinct().map(Cell::new).toList();
+        all = names(setting -> Settings.text(setting, config)).map(Cell::new).toList();
+    }
+
+    /** The schemas that the settings name, beginning with that of the first cell. */
+    public static Stream<String> names(Function<Setting, String> settings) {
+        return Stream.concat(Stream.of(settings.apply(Setting.SCHEMA)), names(settings.apply(Setting.CELLS))).distinct();
     }
 
     private static Stream<String> names(String list) {

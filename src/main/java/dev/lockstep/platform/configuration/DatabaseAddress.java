@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Refuses an address that the driver cannot read, before anything connects: the driver and the pool would log it with its password. */
 @NullMarked
-final class DatabaseAddress {
+public final class DatabaseAddress {
     private static final Pattern URL = Pattern.compile("jdbc:postgresql:(?://([^/?@]*)/|//(?=\\?|$)|/|)[^/?]*(\\?.*)?");
     private static final Pattern HOST = Pattern.compile("(?:\\[[^\\]]*]|[^:/@]*)(?::(\\d{1,5}))?");
     private static final Pattern BROKEN_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
@@ -18,7 +18,7 @@ final class DatabaseAddress {
     }
 
     /** Throws an {@link IllegalStateException} that does not quote the address. */
-    static void check(GivenSettings settings) {
+    public static void check(GivenSettings settings) {
         if (settings.isGiven(Setting.PG_URL) && !isReadable(settings.text(Setting.PG_URL))) {
             throw new IllegalStateException("LOCKSTEP_PG_URL must have the form jdbc:postgresql://host:5432/database, beside "
                 + "LOCKSTEP_PG_USER and LOCKSTEP_PG_PASSWORD. Lockstep's launchers also read postgres://user:password@host:5432/database");

@@ -79,6 +79,8 @@ public enum Setting {
         "Whether transactions tell PostgreSQL how to plan their statements. Always off on distributed Citus cells."),
     DATABASE_WAIT_S("lockstep.database-wait-s", Shape.number("seconds", 1, 3600, 60),
         "How long the start waits for the database."),
+    MIGRATE("lockstep.migrate", Shape.flag(true),
+        "Whether a node migrates the schema at its start. If not, it sends no DDL, and `lockstep migrate` does that (docs/install.md)."),
     NOTIFICATIONS("lockstep.notifications", Shape.flag(true),
         "Whether the servers of one database notify each other of new messages. Each one needs a connection for it in each cell. Otherwise "
             + "they see the messages of others within a second."),

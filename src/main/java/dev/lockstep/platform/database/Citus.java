@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 @ApplicationScoped
 public class Citus {
     private static final System.Logger LOG = System.getLogger(Citus.class.getName());
-    private static final String INSTALLED = "select from pg_extension where extname = 'citus'";
+    static final String INSTALLED = "select from pg_extension where extname = 'citus'";
     /** Citus gives each table that it manages this trigger. Its own catalog cannot be named where it is missing. */
     static final String DISTRIBUTED = """
         select from pg_trigger where tgrelid = 'lockstep.queue'::regclass and tgfoid::regproc::text like '%citus_truncate_trigger'""";

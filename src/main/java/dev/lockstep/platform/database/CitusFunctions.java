@@ -1,5 +1,7 @@
 package dev.lockstep.platform.database;
 
+import dev.lockstep.platform.configuration.Setting;
+import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.error.FailureLog;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,6 +26,8 @@ public class CitusFunctions {
         order by p.oid""";
 
     @Inject
+    private Settings settings;
+    @Inject
     private Schema schema;
     @Resource(lookup = "java:comp/env/jdbc/lockstep")
     private DataSource database;
@@ -33,7 +37,7 @@ public class CitusFunctions {
     /** For a node that runs while its cell is distributed. After a failure, the next call tries again. The thread has no transaction. */
     public void sendOnce() {
         try {
-            if (!areSent) {
+            if (!areSent && settings.flag(Setting.MIGRATE)) {
                 send(database, schema);
                 areSent = true;
             }

@@ -18,7 +18,8 @@ public final class DatabaseEncoding {
     /** Data of format 1 is in the search path. */
     private static final String READ = """
         select current_setting('server_encoding') as encoding,
-               to_regclass(quote_ident(?) || '.queue') is not null or to_regclass('dead_letter') is not null as in_use""";
+               exists (select from pg_tables where schemaname = ? and tablename = 'queue')
+                   or to_regclass('dead_letter') is not null as in_use""";
 
     private DatabaseEncoding() {
     }

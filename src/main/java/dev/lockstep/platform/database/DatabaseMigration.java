@@ -64,7 +64,13 @@ public class DatabaseMigration {
     private void migrate(Cell cell, Duration limit, boolean hasSeveralKeys) {
         Duration uptime = Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime());
         EarlierFormats earlier = new EarlierFormats(database, schema, cell.isFirst(), uptime);
-        probe.expectSchema(new SchemaMigration(database, schema, settings.databaseAddress()).run(limit, earlier::prepare));
+        SchemaMigration migration = new SchemaMigration(database, schema, settings.databaseAddress());
+        if (settings.flag(Setting.MIGRATE)) {
+            probe.expectSchema(migration.run(limit, earlier::prepare));
+        } else {
+            probe.expectSchema(migration.withDatabase(limit, new SchemaCheck(database, schema)::run));
+            earlier.inspect();
+        }
         citus.found(MigrationSession.call(database, session -> session.texts(schema.sql(Citus.STAGE)).get(0)));
         earlier.unopened().ifPresent(old -> unopened.found(old, cell.name()));
         if (hasSeveralKeys && earlier.mayHaveNodesOf(OlderFormat.TWO)) {

@@ -11,6 +11,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -29,10 +33,15 @@ public class DeferredIndexes {
     private static final String STATE = """
         select (select count(*) from lockstep.missing_indexes()),
             (select coalesce(string_agg(name, ' '), '') from lockstep.missing_optional_indexes())""";
+    private static final String CREATE = "format('create index concurrently %I on %s %s', m.name, m.of_table, m.definition)";
+    /** Two builds that begin at the same moment end with a deadlock or a duplicate name. */
+    private static final Set<String> COLLISIONS = Set.of("40P01", "42P07", "23505");
+    private static final int MAX_COLLISIONS = 20;
     /** A build that was interrupted leaves an invalid index. Nothing while another node builds one. */
     private static final String COMMANDS = """
         select format('drop index concurrently if exists %s.%I', c.relnamespace::regnamespace, m.name),
-            format('create index concurrently %I on %s %s', m.name, m.of_table, m.definition)
+        """ + CREATE + """
+
         from (select *, true as is_needed from lockstep.missing_indexes()
               union all select *, false from lockstep.missing_optional_indexes()) m
         join pg_class c on c.oid = m.of_table
@@ -104,6 +113,34 @@ public class DeferredIndexes {
         } finally {
             running = null;
         }
+    }
+
+    /** Builds all, and waits for those that somebody else is building. */
+    void complete() {
+        int collisions = 0;
+        while (!check()) {
+            try {
+                build();
+            } catch (DatabaseException e) {
+                if (!COLLISIONS.contains(e.sqlState()) || ++collisions > MAX_COLLISIONS) {
+                    throw e;
+                }
+            }
+            if (!check()) {
+                LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+            }
+        }
+    }
+
+    record Index(String name, String command) {
+    }
+
+    /** Lists those that are not ready, in a schema of any release. */
+    static List<Index> missing(MigrationSession session, Schema schema) {
+        return Stream.of("lockstep.missing_indexes()", "lockstep.missing_optional_indexes()").map(schema::sql)
+            .filter(function -> session.finds("select where to_regprocedure(?) is not null", function))
+            .flatMap(function -> session.rows("select m.name, " + CREATE + " from " + function + " m").stream())
+            .map(row -> new Index(row.get(0), row.get(1))).toList();
     }
 
     private void buildAll(Statement statement) throws SQLException {

@@ -58,6 +58,14 @@ final class EarlierFormats {
         }
     }
 
+    /** Looks for data of format 1 beside a migrated schema, and changes nothing. */
+    void inspect() {
+        if (imports) {
+            unopened = MigrationSession.call(database, session -> Format1Tables.find(session).filter(old -> old.holdData(session)))
+                .map(Format1Tables::schema).orElse(null);
+        }
+    }
+
     private void markOlderNodes(MigrationSession session) {
         if (session.finds(schema.sql(HAS_HISTORY))
             && session.finds(OTHER_SESSIONS, Duration.ofNanos(System.nanoTime() - serverStartNanos).toMillis())) {

@@ -24,7 +24,7 @@ final class FlywayConnections {
     private static final String SET_LOCAL_PATH = "select set_config('search_path', ?, true)";
     /** Needless, because a script changes the role only for its transaction. */
     private static final String RESTORE_ROLE = "SET ROLE ";
-    /** While a script runs, Flyway holds its lock in an idle transaction on another connection. */
+    /** While a script runs, Flyway may hold its lock in an idle transaction on another connection. */
     private static final String BEGIN = IsolationLevel.SET + ";" + TimeLimits.LIFT + "; set local idle_in_transaction_session_timeout = 0";
 
     private FlywayConnections() {
@@ -35,6 +35,18 @@ final class FlywayConnections {
             Object result = call(database, method, arguments);
             return result instanceof Connection connection ? withLocalSettings(connection) : result;
         });
+    }
+
+    /**
+     * Gives Flyway the same connection whenever it asks for one. With two, it commits a script before the script's row in the history, and
+     * an interruption between them would leave a schema that no release can migrate. The caller closes the connection.
+     */
+    static DataSource sharing(DataSource database, Connection connection) throws SQLException {
+        Connection local = withLocalSettings(connection);
+        Connection kept = proxy(Connection.class,
+            (self, method, arguments) -> method.getName().equals("close") ? null : call(local, method, arguments));
+        return proxy(DataSource.class,
+            (self, method, arguments) -> method.getName().equals("getConnection") ? kept : call(database, method, arguments));
     }
 
     private static Connection withLocalSettings(Connection connection) throws SQLException {

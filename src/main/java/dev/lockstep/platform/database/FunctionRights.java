@@ -1,30 +1,54 @@
 package dev.lockstep.platform.database;
 
 import java.util.List;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 
 /** Keeps everybody but chosen roles from the functions that run with Lockstep's rights. A restore without privileges opens them to all. */
 @NullMarked
 final class FunctionRights {
-    private static final System.Logger LOG = System.getLogger(FunctionRights.class.getName());
     private static final String OPEN_TO_ALL = """
-        select p.oid::regprocedure from pg_proc p
+        select p.oid::regprocedure, concat(p.proname, ' ', p.proargnames[1]) from pg_proc p
         where p.pronamespace = ?::regnamespace and p.prosecdef and has_function_privilege('public', p.oid, 'execute')
         order by p.proname""";
 
     private FunctionRights() {
     }
 
-    static void revokeFromPublic(DataSource database, Schema schema) {
+    static void revokeFromPublic(DataSource database, Schema schema, Consumer<String> warnings) {
         List<String> revoked = MigrationSession.call(database, session -> {
             List<String> open = session.texts(OPEN_TO_ALL, schema.quotedName());
             open.forEach(function -> session.execute("revoke all on function " + function + " from public"));
-            return open;
+            // PostgreSQL only warns if the user may not revoke
+            List<String> stillOpen = session.texts(OPEN_TO_ALL, schema.quotedName());
+            return open.stream().filter(function -> !stillOpen.contains(function)).toList();
         });
         if (!revoked.isEmpty()) {
-            LOG.log(System.Logger.Level.WARNING, "Every role could call " + revoked + ", as after a restore without privileges. "
+            warnings.accept("Every role could call " + revoked + ", as after a restore without privileges. "
                 + "That is revoked; grant them to the roles of your applications (docs/own-transaction.md)");
         }
+        warnIfOpen(database, schema, warnings);
+    }
+
+    static void warnIfOpen(DataSource database, Schema schema, Consumer<String> warnings) {
+        List<String> open = MigrationSession.call(database, session -> session.texts(OPEN_TO_ALL, schema.quotedName()));
+        if (!open.isEmpty()) {
+            warnings.accept(advice(open));
+        }
+    }
+
+    /** Fails if a function of these scripts is open. */
+    static void requireClosed(MigrationSession session, Schema schema, List<Script> scripts) {
+        List<String> ours = scripts.stream().flatMap(Script::functions).toList();
+        List<String> open = session.rows(OPEN_TO_ALL, schema.quotedName()).stream()
+            .filter(row -> ours.contains(row.get(1))).map(row -> row.get(0)).toList();
+        if (!open.isEmpty()) {
+            throw new IllegalStateException(advice(open));
+        }
+    }
+
+    private static String advice(List<String> open) {
+        return "Every role can call " + open + ". To revoke that, run lockstep migrate as their owner (docs/install.md)";
     }
 }

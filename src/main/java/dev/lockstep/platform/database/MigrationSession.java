@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
@@ -24,8 +25,17 @@ final class MigrationSession {
 
     private final Connection connection;
 
-    private MigrationSession(Connection connection) {
+    /** Joins the transaction of a script. */
+    MigrationSession(Connection connection) {
         this.connection = connection;
+    }
+
+    /** Commits all of the work or none. */
+    static void run(DataSource database, Consumer<MigrationSession> work) {
+        call(database, session -> {
+            work.accept(session);
+            return session;
+        });
     }
 
     /** Commits all of the work or none. */
@@ -72,14 +82,22 @@ final class MigrationSession {
 
     /** The first column of a query. */
     List<String> texts(String query, Object... values) {
+        return rows(query, values).stream().map(row -> row.get(0)).toList();
+    }
+
+    List<List<String>> rows(String query, Object... values) {
         try (PreparedStatement statement = connection.prepareStatement(query)) {
             for (int i = 0; i < values.length; i++) {
                 statement.setObject(i + 1, values[i]);
             }
-            List<String> texts = new ArrayList<>();
+            List<List<String>> texts = new ArrayList<>();
             try (ResultSet rows = statement.executeQuery()) {
                 while (rows.next()) {
-                    texts.add(rows.getString(1));
+                    List<String> row = new ArrayList<>();
+                    for (int column = 1; column <= rows.getMetaData().getColumnCount(); column++) {
+                        row.add(rows.getString(column));
+                    }
+                    texts.add(row);
                 }
             }
             return texts;

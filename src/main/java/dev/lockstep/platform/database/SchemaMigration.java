@@ -3,20 +3,17 @@ package dev.lockstep.platform.database;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
-import org.flywaydb.core.api.callback.Callback;
-import org.flywaydb.core.api.callback.Context;
-import org.flywaydb.core.api.callback.Event;
 import org.flywaydb.core.api.exception.FlywayValidateException;
-import org.flywaydb.core.api.output.MigrateResult;
 
 /**
  * Waits for the database and applies the scripts of {@code db-migrations} that the schema lacks. Creates the schema if there is none. The
@@ -41,9 +38,15 @@ final class SchemaMigration {
     private final String description;
     private final SchemaOwner owner;
     private final Flyway flyway;
+    private final PendingScripts scripts;
 
     /** @param description names the database in the log, without credentials */
     SchemaMigration(DataSource database, Schema schema, String description) {
+        this(database, schema, description, TableLocks.PATIENCE);
+    }
+
+    /** @param patience how long the scripts try to lock a table */
+    SchemaMigration(DataSource database, Schema schema, String description, Duration patience) {
         this.database = database;
         this.schema = schema;
         this.description = description;
@@ -54,32 +57,41 @@ final class SchemaMigration {
             .defaultSchema(schema.name())
             .createSchemas(true)
             .placeholders(Map.of("schema", schema.quotedName()))
-            .callbacks(new ScriptLimits(), owner)
+            .callbacks(new AroundScript(schema, List.of(), patience))
             // another node may be migrating, for as long as it takes
             .lockRetryCount(-1)
             // by default, Flyway ignores applied migrations that the code does not know
             .ignoreMigrationPatterns(new String[0])
             .load();
+        this.scripts = new PendingScripts(database, schema, flyway, patience);
     }
 
     /**
-     * Applies the missing scripts. Each one is a transaction, so if the connection is lost or there is a deadlock, this starts again.
+     * Applies the missing scripts. They run in transactions, so if the connection is lost or there is a deadlock, this starts again.
      *
      * @param limit how long to wait for the database
      * @return the version of the schema
      * @throws IllegalStateException if there is no connection in time, or if the schema is newer than the code
      */
     String run(Duration limit) {
-        return run(limit, scripts -> { });
+        return run(limit, any -> { });
     }
 
     /** The same, with work that comes before the scripts, and is repeated with them. */
     String run(Duration limit, Consumer<Flyway> preparation) {
+        return withDatabase(limit, any -> migrate(preparation));
+    }
+
+    /** Waits for the database, and repeats the work after a lost connection or a deadlock. Explains the failures that it knows. */
+    <T> T withDatabase(Duration limit, Function<Flyway, T> work) {
         long start = System.nanoTime();
         while (true) {
             awaitConnection(start, limit);
             try {
-                return migrate(preparation);
+                return work.apply(flyway);
+            } catch (FlywayValidateException e) {
+                throw new IllegalStateException("The schema " + schema.name() + " is newer than this server, or somebody changed it by hand; "
+                    + "start the version that created it, or a later one", e);
             } catch (RuntimeException e) {
                 DatabaseFailure failure = DatabaseFailure.of(e);
                 boolean isLost = failure == DatabaseFailure.DISCONNECTED;
@@ -93,29 +105,29 @@ final class SchemaMigration {
     }
 
     private RuntimeException explained(RuntimeException failure) {
+        if (failure.getCause() instanceof TableLocks.TableInUse inUse) {
+            return inUse;
+        }
         boolean lacksRight = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
             .anyMatch(cause -> cause instanceof SQLException e && "42501".equals(e.getSQLState()));
         return !lacksRight ? failure : new IllegalStateException("The user lacks a right in the database (" + description + "): "
-            + reason(failure) + ". Name its own database in LOCKSTEP_PG_DATABASE, or let it own the schema " + schema.name(), failure);
+            + reason(failure) + ". Name its own database in LOCKSTEP_PG_DATABASE, or let it own the schema " + schema.name()
+            + ". A node that owns nothing needs LOCKSTEP_MIGRATE=false (docs/install.md)", failure);
     }
 
     private String migrate(Consumer<Flyway> preparation) {
-        try {
-            CitusFunctions.send(database, schema);
-            preparation.accept(flyway);
+        CitusFunctions.send(database, schema);
+        preparation.accept(flyway);
+        owner.takeOver(flyway);
+        boolean hasMigrated = scripts.run() > 0;
+        String version = flyway.info().current().getVersion().getVersion();
+        if (hasMigrated) {
             owner.takeOver(flyway);
-            MigrateResult result = flyway.migrate();
-            if (result.migrationsExecuted > 0) {
-                owner.takeOver(flyway);
-                LOG.log(System.Logger.Level.INFO, "Migrated the schema to version {0}", result.targetSchemaVersion);
-            }
-            SequenceCheck.run(database, schema);
-            FunctionRights.revokeFromPublic(database, schema);
-            return flyway.info().current().getVersion().getVersion();
-        } catch (FlywayValidateException e) {
-            throw new IllegalStateException("The schema " + flyway.getConfiguration().getDefaultSchema() + " is newer than this server, or somebody changed it by hand; "
-                + "start the version that created it, or a later one", e);
+            LOG.log(System.Logger.Level.INFO, "Migrated the schema to version {0}", version);
         }
+        SequenceCheck.run(database, schema);
+        FunctionRights.revokeFromPublic(database, schema, warning -> LOG.log(System.Logger.Level.WARNING, warning));
+        return version;
     }
 
     private void awaitConnection(long start, Duration limit) {
@@ -176,48 +188,6 @@ final class SchemaMigration {
             TimeUnit.SECONDS.sleep(1);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    /**
-     * Lets a script run for as long as it needs, but makes it wait only 10 seconds for a lock. A longer wait would block every call that
-     * needs the same table.
-     */
-    private static final class ScriptLimits implements Callback {
-        private int networkTimeoutMillis;
-
-        @Override
-        public boolean supports(Event event, Context context) {
-            return event == Event.BEFORE_EACH_MIGRATE || event == Event.AFTER_EACH_MIGRATE || event == Event.AFTER_EACH_MIGRATE_ERROR;
-        }
-
-        @Override
-        public boolean canHandleInTransaction(Event event, Context context) {
-            return true;
-        }
-
-        @Override
-        public void handle(Event event, Context context) {
-            Connection connection = context.getConnection();
-            try {
-                if (event == Event.BEFORE_EACH_MIGRATE) {
-                    try (Statement statement = connection.createStatement()) {
-                        statement.execute("set local lock_timeout = '10s'; set local idle_in_transaction_session_timeout to default");
-                    }
-                    networkTimeoutMillis = connection.getNetworkTimeout();
-                    connection.setNetworkTimeout(Runnable::run, 0);
-                } else {
-                    connection.setNetworkTimeout(Runnable::run, networkTimeoutMillis);
-                }
-            } catch (SQLException e) {
-                // the connection is lost, which the migration itself reports
-                LOG.log(System.Logger.Level.DEBUG, "cannot set the limits of a migration", e);
-            }
-        }
-
-        @Override
-        public String getCallbackName() {
-            return "script limits";
         }
     }
 }

@@ -1,27 +1,16 @@
 package dev.lockstep.platform.database;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.sql.PreparedStatement;
-import java.sql.SQLException;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
-import org.flywaydb.core.api.callback.Callback;
-import org.flywaydb.core.api.callback.Context;
-import org.flywaydb.core.api.callback.Event;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Gives all objects of Lockstep one owner, whoever logs in: its functions run with their owner's rights, and need all tables. As a callback
- * of Flyway, it runs each script in that role.
+ * Gives all objects of Lockstep one owner, whoever logs in: its functions run with their owner's rights, and need all tables.
  */
 @NullMarked
-final class SchemaOwner implements Callback {
+final class SchemaOwner {
     private static final System.Logger LOG = System.getLogger(SchemaOwner.class.getName());
     /**
      * The schema's owner, unless the owner of the existing tables would lose access by that: then it keeps them. No row if the user cannot
@@ -51,12 +40,11 @@ final class SchemaOwner implements Callback {
         select (select coalesce(max(format('select %s(%L);', l.oid::regproc, o.identity)), '') from pg_proc l
                 where o.is_table and l.pronamespace = o.namespace and l.proname = 'lock_for_migration'
                   and has_function_privilege(l.oid, 'execute'))
-            || format('alter %s %s owner to %I', o.kind, o.identity, r.rolname)
+            || format('alter %s %s owner to %I', o.kind, o.identity, r.rolname), o.identity, o.is_table::text
         """ + OF_OTHER_OWNERS + " and o.name = any (?) and pg_has_role(o.owner, 'usage') order by o.kind desc, o.name";
     private static final String OUT_OF_REACH = "select distinct o.owner::regrole::text " + OF_OTHER_OWNERS
         + " and o.name = any (?) and not pg_has_role(o.owner, 'usage')";
     private static final String ACT = "select set_config('role', rolname, true) from (" + OWNER + ") r where rolname <> current_user";
-    private static final Pattern NAME_IN_SCRIPT = Pattern.compile("\\$\\{schema}\\.(\\w+)");
 
     private final DataSource database;
     private final Schema schema;
@@ -75,58 +63,29 @@ final class SchemaOwner implements Callback {
             return;
         }
         Object[] values = {schema.name(), schema.name(), namesInScripts(flyway)};
-        List<String> commands = MigrationSession.call(database, session -> session.texts(COMMANDS, values));
-        for (String command : commands) {
-            MigrationSession.call(database, session -> {
-                session.execute(command);
-                return command;
+        for (List<String> command : MigrationSession.call(database, session -> session.rows(COMMANDS, values))) {
+            MigrationSession.run(database, session -> {
+                if (Boolean.parseBoolean(command.get(2))) {
+                    TableLocks.take(session, List.of(command.get(1)), TableLocks.PATIENCE);
+                }
+                session.execute(command.get(0));
             });
         }
         List<String> others = MigrationSession.call(database, session -> session.texts(OUT_OF_REACH, values));
         if (!others.isEmpty()) {
             LOG.log(System.Logger.Level.WARNING, "Some objects in the schema {0} belong to {1}, so upgrades and pushes in SQL can fail. "
-                + "Start a node as that user once: it hands them over (docs/production.md)", schema.name(), others);
+                + "Migrate as that user once: it hands them over (docs/production.md)", schema.name(), others);
         }
     }
 
     /** The schema may also hold objects of an application. */
     private static String[] namesInScripts(Flyway flyway) {
-        return Stream.concat(Stream.of(flyway.getConfiguration().getTable()), Stream.of(flyway.info().applied())
-            .flatMap(script -> NAME_IN_SCRIPT.matcher(text(script.getScript())).results()).map(name -> name.group(1)))
-            .distinct().toArray(String[]::new);
+        return Stream.concat(Stream.of(flyway.getConfiguration().getTable()),
+            Script.of(flyway.info().applied()).stream().flatMap(Script::names)).distinct().toArray(String[]::new);
     }
 
-    /** Empty for an entry of the history that is no script. */
-    private static String text(String script) {
-        try (InputStream bytes = SchemaOwner.class.getResourceAsStream("/db-migrations/" + script)) {
-            return bytes == null ? "" : new String(bytes.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    @Override
-    public boolean supports(Event event, Context context) {
-        return event == Event.BEFORE_EACH_MIGRATE;
-    }
-
-    @Override
-    public boolean canHandleInTransaction(Event event, Context context) {
-        return true;
-    }
-
-    @Override
-    public void handle(Event event, Context context) {
-        try (PreparedStatement statement = context.getConnection().prepareStatement(ACT)) {
-            statement.setString(1, schema.name());
-            statement.execute();
-        } catch (SQLException e) {
-            throw new DatabaseException(e);
-        }
-    }
-
-    @Override
-    public String getCallbackName() {
-        return "schema owner";
+    /** Takes the owner's role for the rest of the transaction. */
+    static void actAs(MigrationSession session, Schema schema) {
+        session.texts(ACT, schema.name());
     }
 }

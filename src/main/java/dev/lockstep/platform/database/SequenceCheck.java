@@ -12,11 +12,13 @@ final class SequenceCheck {
     /** Clients may still hold higher numbers than the tables do: the id of a dropped partition, the version of a deleted key. */
     private static final long GAP = 1_000_000_000;
 
-    /** The tables whose ids come from a sequence. */
+    /** The tables whose ids come from a sequence. The user may have no rights on those of an application. */
     private static final String IDENTITIES = """
         select c.oid::regclass from pg_class c join pg_attribute a on a.attrelid = c.oid
         where c.relnamespace = ?::regnamespace and c.relkind = 'r' and a.attname = 'id' and a.attidentity <> ''
+          and has_table_privilege(c.oid, 'select')
         order by c.relname""";
+    private static final String MAY_ADVANCE = "select where has_sequence_privilege(?, 'select') and has_sequence_privilege(?, 'update')";
     private static final String DROPPED = "select max(partition_id) from lockstep.dropped_partition";
     private static final String SOME_VERSIONS = "select max(version) from (select version from lockstep.kv limit 100000) k";
     private static final String ALL_VERSIONS = "select max(version) from lockstep.kv";
@@ -45,7 +47,10 @@ final class SequenceCheck {
     private void advanceAll() {
         boolean wasMoved = false;
         for (String table : session.texts(IDENTITIES, schema.quotedName())) {
-            wasMoved |= advance(sequenceOf(table), "select max(id) from " + table);
+            String sequence = sequenceOf(table);
+            if (session.finds(MAY_ADVANCE, sequence, sequence)) {
+                wasMoved |= advance(sequence, "select max(id) from " + table);
+            }
         }
         wasMoved |= advance(sequenceOf(schema.sql("lockstep.partition")), schema.sql(DROPPED));
         // versions have no index, so an ordinary start does not read all of them

@@ -1,0 +1,65 @@
+package dev.lockstep.platform.database;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.flywaydb.core.api.MigrationInfo;
+import org.jspecify.annotations.NullMarked;
+
+/** A file of {@code db-migrations}. Its text tells Lockstep's objects from those that an application keeps in the same schema. */
+@NullMarked
+record Script(int version, String file, String text) {
+    /** The last script of 1.4.0, and the last that has a transaction of its own. */
+    static final int LAST_SINGLE = 39;
+
+    private static final Pattern NAME = Pattern.compile("\\$\\{schema}\\.(\\w+)");
+    private static final Pattern LOCKED = Pattern.compile("lock_for_migration\\('\\$\\{schema}\\.(\\w+)'\\)");
+    private static final Pattern RELATION = Pattern.compile("create [a-z ]*(?:table|view|sequence) \\$\\{schema}\\.(\\w+)");
+    private static final Pattern FUNCTION = Pattern.compile("create [a-z ]*function \\$\\{schema}\\.(\\w+)\\(\\s*(?:out )?(\\w*)");
+
+    /** Leaves out the entries of a history that are no script of this release. */
+    static List<Script> of(MigrationInfo... entries) {
+        return Stream.of(entries).filter(entry -> entry.getVersion() != null).flatMap(Script::read).toList();
+    }
+
+    private static Stream<Script> read(MigrationInfo entry) {
+        try (InputStream bytes = Script.class.getResourceAsStream("/db-migrations/" + entry.getScript())) {
+            return bytes == null ? Stream.empty() : Stream.of(new Script(entry.getVersion().getMajor().intValue(), entry.getScript(),
+                new String(bytes.readAllBytes(), StandardCharsets.UTF_8)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    String sql(Schema schema) {
+        return text.replace("${schema}", schema.quotedName());
+    }
+
+    /** All objects that the script mentions. */
+    Stream<String> names() {
+        return find(NAME);
+    }
+
+    /** The tables that the script passes to {@code lock_for_migration}. */
+    Stream<String> lockedTables() {
+        return find(LOCKED);
+    }
+
+    /** The tables, views and sequences that the script creates. */
+    Stream<String> relations() {
+        return find(RELATION);
+    }
+
+    /** The functions that the script creates, each with its first argument, as in {@code ack receipt}. */
+    Stream<String> functions() {
+        return FUNCTION.matcher(text).results().map(found -> found.group(1) + " " + found.group(2));
+    }
+
+    private Stream<String> find(Pattern pattern) {
+        return pattern.matcher(text).results().map(found -> found.group(1));
+    }
+}

@@ -1,0 +1,42 @@
+package dev.lockstep.platform.database;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+/** A script that took a lock unannounced would wait for it while it holds the tables of all pending scripts. */
+@NullMarked
+class ScriptTest {
+    private static final Pattern LOCKING =
+        Pattern.compile("(?:alter table|references|(?:index|trigger) [\\w\\s,]+\\son)\\s+\\$\\{schema}\\.(\\w+)");
+
+    @Test
+    void scriptsThatShareATransactionAnnounceTheirLocks() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("db-migrations"))) {
+            for (Path file : files.toList()) {
+                String name = file.getFileName().toString();
+                Script script = new Script(Integer.parseInt(name.substring(1, name.indexOf('_'))), name, Files.readString(file));
+                if (script.version() > Script.LAST_SINGLE) {
+                    assertEquals(List.of(), unannounced(script), name + " must pass these tables to lock_for_migration");
+                }
+            }
+        }
+    }
+
+    @Test
+    void findsAnUnannouncedLock() {
+        assertEquals(List.of("queue"), unannounced(new Script(99, "", "create table ${schema}.a (id bigint references ${schema}.queue)")));
+    }
+
+    private static List<String> unannounced(Script script) {
+        List<String> held = Stream.concat(script.lockedTables(), script.relations()).toList();
+        return LOCKING.matcher(script.text()).results().map(found -> found.group(1)).filter(table -> !held.contains(table)).toList();
+    }
+}
