@@ -28,7 +28,7 @@ public final class Launcher {
     /** With this status WildFly asks to be started again. */
     private static final int RESTART = 10;
 
-    private final Path home = Path.of(System.getProperty("launcher.home")).toAbsolutePath();
+    private final Path home = installation();
     private final @Nullable String build = System.getProperty("launcher.build");
     /** The classes as the first {@code mvn -Prun} leaves them. The next ones need not parse them, which saves some 4 s of CPU. */
     private final Path classes = home.resolve("classes-" + Runtime.version() + ".jsa");
@@ -50,11 +50,18 @@ public final class Launcher {
     public static void main(String[] arguments) throws InterruptedException {
         Interrupts.heed();
         try {
+            if (arguments.length > 0 && arguments[0].equals("migrate")) {
+                System.exit(MigrateCommand.launch(installation(), List.of(arguments).subList(1, arguments.length)));
+            }
             new Launcher(List.of(arguments)).run();
         } catch (IOException | RuntimeException e) {
             System.err.println("[ERROR] " + (e instanceof IllegalStateException ? e.getMessage() : e));
             System.exit(1);
         }
+    }
+
+    private static Path installation() {
+        return Path.of(System.getProperty("launcher.home")).toAbsolutePath();
     }
 
     private void run() throws IOException, InterruptedException {
@@ -102,7 +109,10 @@ public final class Launcher {
             classes.toFile().deleteOnExit();
         }
         if (!serving && !ending) {
-            throw new IllegalStateException(log.firstError());
+            String reason = log.firstError();
+            // the server logs while it stops, and the reason must be the last line
+            end();
+            throw new IllegalStateException(reason);
         }
         return process.waitFor();
     }

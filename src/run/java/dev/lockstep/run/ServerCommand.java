@@ -28,6 +28,9 @@ final class ServerCommand {
     private static final Pattern QUOTED = Pattern.compile("([\"'])(.*?)\\1");
     /** WildFly's five minutes would cut the wait for the database, or a long migration, short. */
     private static final int START_SECONDS = 86_400;
+    /** These beans log why they fail. WildFly repeats that with long stack traces, which only its log file gets. */
+    private static final String WITHOUT_ECHOES =
+        "not(match(\"^(MSC000001|WFLYCTL0013).*lockstep[.]war.{1,3}component[.](DatabaseMigration|SecurityStart)[.]START\"))";
 
     private final Map<String, String> environment;
     private final List<String> arguments;
@@ -41,6 +44,7 @@ final class ServerCommand {
         "-Djboss.as.management.blocking.timeout=" + START_SECONDS,
         "-Dlauncher.start-timeout=" + START_SECONDS,
         LoginModule.OPTION,
+        "-Dlauncher.console-filter=" + WITHOUT_ECHOES,
         // seconds for the calls that run when the server stops
         "-Dorg.wildfly.sigterm.suspend.timeout=30",
         "-Dorg.jboss.logmanager.nocolor=" + !hasTerminal()));
@@ -146,6 +150,22 @@ final class ServerCommand {
         // otherwise calls during the start would wait instead of getting an error that says to retry
         line.add("--graceful-startup=false");
         line.addAll(arguments);
+        return withEnvironment(home, line);
+    }
+
+    /** Runs a class of the launcher with the server's settings. It gets no agent and no JMX, which would open the server's ports. */
+    ProcessBuilder buildTool(Path home, Class<?> main) {
+        List<String> line = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
+            "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-cp", System.getProperty("java.class.path")));
+        Stream.concat(usersOptions.stream(), arguments.stream())
+            .filter(option -> option.startsWith("-D") && !option.matches("-D(com\\.sun\\.management|java\\.util\\.logging).*"))
+            .forEach(line::add);
+        line.add(main.getName());
+        arguments.stream().filter(argument -> !argument.startsWith("-D")).forEach(line::add);
+        return withEnvironment(home, line);
+    }
+
+    private ProcessBuilder withEnvironment(Path home, List<String> line) {
         String preparation = System.getProperty("launcher.environment", home.resolve("bin/environment.sh").toString());
         line.addAll(0, List.of("sh", "-c", ". \"$0\" && exec \"$@\"", preparation));
 

@@ -206,6 +206,10 @@ class DistributionIT {
     void endsWhenTheDatabaseDoesNotComeInTime() throws Exception {
         assertEndsWith("Lockstep does not start", "late",
             Map.of("LOCKSTEP_PG_PORT", Integer.toString(FreePorts.next()), "LOCKSTEP_DATABASE_WAIT_S", "1"));
+
+        List<String> output = Files.readAllLines(home.resolve("late.log"));
+        assertTrue(output.get(output.size() - 1).startsWith("[ERROR] Lockstep does not start: No connection"), output::toString);
+        assertEquals(List.of(), output.stream().filter(line -> line.startsWith("\tat ") || line.contains("Caused by")).toList());
     }
 
     private void assertEndsWith(String reason, String name, Map<String, String> settings) throws IOException, InterruptedException {
