@@ -7,7 +7,6 @@ import dev.lockstep.client.LockstepClient;
 import dev.lockstep.client.RemoteLockstep.Consuming;
 import dev.lockstep.client.Subscription;
 import dev.lockstep.testing.ServerProcess;
-import dev.lockstep.worker.BesideArchive;
 import dev.lockstep.worker.spi.HandlerResult;
 import java.net.URI;
 import java.nio.file.Path;
@@ -17,7 +16,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.exporter.ZipExporter;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.NullMarked;
 
 /** Keeps a node busy with transactions of 0.5 to 5 seconds: eight handlers on ordered partitions, and eight consumers of a work queue. */
@@ -50,7 +51,9 @@ public final class SlowJobs implements AutoCloseable {
     /** An application with the {@link SlowHandler}. */
     public static Path war() {
         Path file = Path.of(System.getProperty("test.build.directory"), "slow.war");
-        BesideArchive.named("slow.war").addClass(SlowHandler.class).as(ZipExporter.class).exportTo(file.toFile(), true);
+        ShrinkWrap.create(WebArchive.class).addClass(SlowHandler.class)
+            .addAsWebInfResource(Path.of("docs/quickstart/src/main/webapp/WEB-INF/jboss-all.xml").toFile())
+            .as(ZipExporter.class).exportTo(file.toFile(), true);
         return file;
     }
 

@@ -70,6 +70,8 @@ class RestrictedNodeIT {
     @Test
     @Order(3)
     void runsAHandlerOnWhatItsRolePushesInSql() {
+        assertEquals(200, node.http().post("/api/v1/configure", Map.of("queue", SlowHandler.QUEUE, "options", Map.of())).status());
+
         roles.asNode().execute("select lockstep.push(?, '0')", SlowHandler.QUEUE);
 
         await().until(() -> SlowJobs.attemptsOfHandlers(node).equals(List.of("1")));
