@@ -14,7 +14,7 @@ public final class StartStep {
         try {
             step.run();
         } catch (RuntimeException e) {
-            // the launcher hides the container's stack traces, so an unforeseen failure brings its own
+            // a dedicated server hides the container's stack traces, so an unforeseen failure brings its own
             LOG.log(Level.ERROR, "Lockstep does not start: " + e.getMessage(), e instanceof IllegalStateException ? null : e);
             throw e;
         }

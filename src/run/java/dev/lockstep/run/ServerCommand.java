@@ -28,9 +28,6 @@ final class ServerCommand {
     private static final Pattern QUOTED = Pattern.compile("([\"'])(.*?)\\1");
     /** WildFly's five minutes would cut the wait for the database, or a long migration, short. */
     private static final int START_SECONDS = 86_400;
-    /** These beans log why they fail. WildFly repeats that with long stack traces, which only its log file gets. */
-    private static final String WITHOUT_ECHOES =
-        "not(match(\"^(MSC000001|WFLYCTL0013).*lockstep[.]war.{1,3}component[.](DatabaseMigration|SecurityStart)[.]START\"))";
 
     private final Map<String, String> environment;
     private final List<String> arguments;
@@ -44,7 +41,6 @@ final class ServerCommand {
         "-Djboss.as.management.blocking.timeout=" + START_SECONDS,
         "-Dlauncher.start-timeout=" + START_SECONDS,
         LoginModule.OPTION,
-        "-Dlauncher.console-filter=" + WITHOUT_ECHOES,
         // seconds for the calls that run when the server stops
         "-Dorg.wildfly.sigterm.suspend.timeout=30",
         "-Dorg.jboss.logmanager.nocolor=" + !hasTerminal()));

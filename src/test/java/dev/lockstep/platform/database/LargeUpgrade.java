@@ -54,7 +54,7 @@ final class LargeUpgrade {
             try {
                 server.launch();
                 await().atMost(Duration.ofMinutes(5)).until(() -> database.number("select count(*) from pg_stat_activity"
-                    + " where datname = current_database() and pid <> pg_backend_pid() and query like '%lock table%intake in access%'") > 0);
+                    + " where datname = current_database() and pid <> pg_backend_pid() and query like '%lock %intake in access%'") > 0);
                 try (SqlSession impatient = SqlSession.open(database).run("set lock_timeout = '1s'")) {
                     await().until(() -> database.number("select count(*) from pg_locks l join pg_database d on d.oid = l.database"
                         + " where d.datname = current_database() and mode = 'AccessExclusiveLock' and not granted") > 0);
