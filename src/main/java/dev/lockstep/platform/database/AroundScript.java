@@ -18,12 +18,12 @@ final class AroundScript implements Callback {
     private static final System.Logger LOG = System.getLogger(AroundScript.class.getName());
 
     private final Schema schema;
-    private final List<Script> scripts;
+    private final List<MigrationScript> scripts;
     private final Duration patience;
     private int networkTimeoutMillis;
     private String role = "none";
 
-    AroundScript(Schema schema, List<Script> scripts, Duration patience) {
+    AroundScript(Schema schema, List<MigrationScript> scripts, Duration patience) {
         this.schema = schema;
         this.scripts = scripts;
         this.patience = patience;
@@ -65,8 +65,8 @@ final class AroundScript implements Callback {
     private void prepare(MigrationSession session, int version) {
         session.execute("set local lock_timeout = '10s'; set local idle_in_transaction_session_timeout to default");
         List<String> tables = scripts.stream()
-            .filter(script -> version > Script.LAST_SINGLE ? script.version() >= version : script.version() == version)
-            .flatMap(Script::lockedTables).distinct().map(table -> schema.quotedName() + "." + table).toList();
+            .filter(script -> version > MigrationScript.LAST_SINGLE ? script.version() >= version : script.version() == version)
+            .flatMap(MigrationScript::lockedTables).distinct().map(table -> schema.quotedName() + "." + table).toList();
         TableLocks.take(session, tables, patience);
         role = session.texts("select current_setting('role')").get(0);
         SchemaOwner.actAs(session, schema);

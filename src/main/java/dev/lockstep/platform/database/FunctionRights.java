@@ -39,8 +39,8 @@ final class FunctionRights {
     }
 
     /** Fails if a function of these scripts is open. */
-    static void requireClosed(MigrationSession session, Schema schema, List<Script> scripts) {
-        List<String> ours = scripts.stream().flatMap(Script::functions).toList();
+    static void requireClosed(MigrationSession session, Schema schema, List<MigrationScript> scripts) {
+        List<String> ours = scripts.stream().flatMap(MigrationScript::functions).toList();
         List<String> open = session.rows(OPEN_TO_ALL, schema.quotedName()).stream()
             .filter(row -> ours.contains(row.get(1))).map(row -> row.get(0)).toList();
         if (!open.isEmpty()) {

@@ -57,10 +57,10 @@ final class NodeGrants {
 
     private final MigrationSession session;
     private final Schema schema;
-    private final List<Script> scripts;
+    private final List<MigrationScript> scripts;
 
     /** Covers the schema, its history, and the objects of these scripts. */
-    NodeGrants(MigrationSession session, Schema schema, List<Script> scripts) {
+    NodeGrants(MigrationSession session, Schema schema, List<MigrationScript> scripts) {
         this.session = session;
         this.schema = schema;
         this.scripts = scripts;
@@ -105,8 +105,9 @@ final class NodeGrants {
 
     private List<String> find(String query, String role) {
         return session.texts(query, schema.name(),
-            Stream.concat(Stream.of("flyway_schema_history"), scripts.stream().flatMap(Script::relations)).toArray(String[]::new),
-            scripts.stream().flatMap(Script::functions).toArray(String[]::new), role);
+            Stream.concat(Stream.of("flyway_schema_history"), scripts.stream().flatMap(MigrationScript::relations))
+                .toArray(String[]::new),
+            scripts.stream().flatMap(MigrationScript::functions).toArray(String[]::new), role);
     }
 
     /** Quotes a name for the log, on one line. */

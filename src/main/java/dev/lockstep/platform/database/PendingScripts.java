@@ -31,16 +31,17 @@ final class PendingScripts {
     /** Returns how many scripts have run. */
     int run() {
         MigrationInfoService history = flyway.info();
-        List<Script> all = Script.of(history.all());
+        List<MigrationScript> all = MigrationScript.of(history.all());
         if (MigrationSession.call(database, session -> session.finds(Citus.INSTALLED))) {
             return configuration(all).load().migrate().migrationsExecuted;
         }
-        boolean hasSingles = Script.of(history.pending()).stream().anyMatch(script -> script.version() <= Script.LAST_SINGLE);
-        int singles = hasSingles ? migrate(configuration(all).target(Integer.toString(Script.LAST_SINGLE))) : 0;
+        boolean hasSingles =
+            MigrationScript.of(history.pending()).stream().anyMatch(script -> script.version() <= MigrationScript.LAST_SINGLE);
+        int singles = hasSingles ? migrate(configuration(all).target(Integer.toString(MigrationScript.LAST_SINGLE))) : 0;
         return singles + migrate(configuration(all).group(true));
     }
 
-    private FluentConfiguration configuration(List<Script> all) {
+    private FluentConfiguration configuration(List<MigrationScript> all) {
         FluentConfiguration copy = Flyway.configure(flyway.getConfiguration().getClassLoader()).configuration(flyway.getConfiguration());
         return copy.callbacks(new AroundScript(schema, all, patience));
     }

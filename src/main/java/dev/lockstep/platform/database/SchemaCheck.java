@@ -41,7 +41,7 @@ final class SchemaCheck {
         return Integer.toString(state.version());
     }
 
-    private void requireRights(List<Script> scripts) {
+    private void requireRights(List<MigrationScript> scripts) {
         MigrationSession.run(database, session -> new NodeGrants(session, schema, scripts).requireOwn());
     }
 

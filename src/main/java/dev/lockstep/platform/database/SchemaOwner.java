@@ -81,7 +81,7 @@ final class SchemaOwner {
     /** The schema may also hold objects of an application. */
     private static String[] namesInScripts(Flyway flyway) {
         return Stream.concat(Stream.of(flyway.getConfiguration().getTable()),
-            Script.of(flyway.info().applied()).stream().flatMap(Script::names)).distinct().toArray(String[]::new);
+            MigrationScript.of(flyway.info().applied()).stream().flatMap(MigrationScript::names)).distinct().toArray(String[]::new);
     }
 
     /** Takes the owner's role for the rest of the transaction. */

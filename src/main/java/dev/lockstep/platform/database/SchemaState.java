@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The scripts that a schema has, and those that it lacks. */
 @NullMarked
-record SchemaState(List<Script> applied, List<Script> pending) {
+record SchemaState(List<MigrationScript> applied, List<MigrationScript> pending) {
     /** Changes nothing. Fails as a migration does if the schema is newer than the code. */
     static SchemaState read(DataSource database, Schema schema, Flyway flyway) {
         FluentConfiguration reading = Flyway.configure(flyway.getConfiguration().getClassLoader())
@@ -23,11 +23,11 @@ record SchemaState(List<Script> applied, List<Script> pending) {
         if (history.applied().length > 0) {
             reader.validate();
         }
-        return new SchemaState(Script.of(history.applied()), Script.of(history.pending()));
+        return new SchemaState(MigrationScript.of(history.applied()), MigrationScript.of(history.pending()));
     }
 
     /** Returns 0 without a schema. */
     int version() {
-        return applied.stream().mapToInt(Script::version).max().orElse(0);
+        return applied.stream().mapToInt(MigrationScript::version).max().orElse(0);
     }
 }

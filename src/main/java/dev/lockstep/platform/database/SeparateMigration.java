@@ -58,7 +58,7 @@ public final class SeparateMigration {
         if (before.version() > 0 && !before.pending().isEmpty()) {
             output.accept("Nodes of the old release keep serving the cell " + cell.name() + ", but cannot restart. Replace them promptly.");
         }
-        List<Script> scripts = stateOf(cell).applied();
+        List<MigrationScript> scripts = stateOf(cell).applied();
         for (String role : roles) {
             perform(cell, session -> {
                 new NodeGrants(session, cell, scripts).give(role);

@@ -84,7 +84,7 @@ class SeparateMigrationIT {
             .defaultSchema("lockstep").placeholders(Map.of("schema", "lockstep")).target("36").load();
         old.migrate();
         MigrationSession.run(roles.asOwner().dataSource(),
-            session -> new NodeGrants(session, SCHEMA, Script.of(old.info().applied())).give(roles.node()));
+            session -> new NodeGrants(session, SCHEMA, MigrationScript.of(old.info().applied())).give(roles.node()));
         database.execute("grant all on all tables in schema lockstep to pg_monitor; alter table lockstep.cursor add delayed_offset int");
         assertRefused(this::startNode, "cell lockstep has the schema of an older release", "lockstep migrate");
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** A script that took a lock unannounced would wait for it while it holds the tables of all pending scripts. */
 @NullMarked
-class ScriptTest {
+class MigrationScriptTest {
     private static final Pattern LOCKING =
         Pattern.compile("(?:alter table|references|(?:index|trigger) [\\w\\s,]+\\son)\\s+\\$\\{schema}\\.(\\w+)");
 
@@ -22,8 +22,9 @@ class ScriptTest {
         try (Stream<Path> files = Files.list(Path.of("db-migrations"))) {
             for (Path file : files.toList()) {
                 String name = file.getFileName().toString();
-                Script script = new Script(Integer.parseInt(name.substring(1, name.indexOf('_'))), name, Files.readString(file));
-                if (script.version() > Script.LAST_SINGLE) {
+                MigrationScript script =
+                    new MigrationScript(Integer.parseInt(name.substring(1, name.indexOf('_'))), name, Files.readString(file));
+                if (script.version() > MigrationScript.LAST_SINGLE) {
                     assertEquals(List.of(), unannounced(script), name + " must pass these tables to lock_for_migration");
                 }
             }
@@ -32,10 +33,11 @@ class ScriptTest {
 
     @Test
     void findsAnUnannouncedLock() {
-        assertEquals(List.of("queue"), unannounced(new Script(99, "", "create table ${schema}.a (id bigint references ${schema}.queue)")));
+        assertEquals(List.of("queue"),
+            unannounced(new MigrationScript(99, "", "create table ${schema}.a (id bigint references ${schema}.queue)")));
     }
 
-    private static List<String> unannounced(Script script) {
+    private static List<String> unannounced(MigrationScript script) {
         List<String> held = Stream.concat(script.lockedTables(), script.relations()).toList();
         return LOCKING.matcher(script.text()).results().map(found -> found.group(1)).filter(table -> !held.contains(table)).toList();
     }

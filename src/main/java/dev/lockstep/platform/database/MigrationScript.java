@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** A file of {@code db-migrations}. Its text tells Lockstep's objects from those that an application keeps in the same schema. */
 @NullMarked
-record Script(int version, String file, String text) {
+record MigrationScript(int version, String file, String text) {
     /** The last script of 1.4.0, and the last that has a transaction of its own. */
     static final int LAST_SINGLE = 39;
 
@@ -22,14 +22,14 @@ record Script(int version, String file, String text) {
     private static final Pattern FUNCTION = Pattern.compile("create [a-z ]*function \\$\\{schema}\\.(\\w+)\\(\\s*(?:out )?(\\w*)");
 
     /** Leaves out the entries of a history that are no script of this release. */
-    static List<Script> of(MigrationInfo... entries) {
-        return Stream.of(entries).filter(entry -> entry.getVersion() != null).flatMap(Script::read).toList();
+    static List<MigrationScript> of(MigrationInfo... entries) {
+        return Stream.of(entries).filter(entry -> entry.getVersion() != null).flatMap(MigrationScript::read).toList();
     }
 
-    private static Stream<Script> read(MigrationInfo entry) {
-        try (InputStream bytes = Script.class.getResourceAsStream("/db-migrations/" + entry.getScript())) {
-            return bytes == null ? Stream.empty() : Stream.of(new Script(entry.getVersion().getMajor().intValue(), entry.getScript(),
-                new String(bytes.readAllBytes(), StandardCharsets.UTF_8)));
+    private static Stream<MigrationScript> read(MigrationInfo entry) {
+        try (InputStream bytes = MigrationScript.class.getResourceAsStream("/db-migrations/" + entry.getScript())) {
+            return bytes == null ? Stream.empty() : Stream.of(new MigrationScript(entry.getVersion().getMajor().intValue(),
+                entry.getScript(), new String(bytes.readAllBytes(), StandardCharsets.UTF_8)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
