@@ -11,11 +11,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.jspecify.annotations.NullMarked;
 
 /** {@code lockstep migrate}. The launcher runs it in a JVM of its own, whose environment it prepares like that of a server. */
 @NullMarked
 public final class MigrateCommand {
+    /** The field keeps the logger, and so its level. */
+    private static final Logger FLYWAY_LOG = Logger.getLogger("org.flywaydb");
     private static final int PENDING = 2;
     private static final String GRANT = "--grant=";
     private static final String USAGE = """
@@ -44,6 +48,7 @@ public final class MigrateCommand {
 
     public static void main(String[] arguments) {
         System.setProperty("java.util.logging.SimpleFormatter.format", "[%4$s] %5$s%n");
+        FLYWAY_LOG.setLevel(Level.WARNING);
         Map<String, String> values = new HashMap<>(System.getenv());
         System.getProperties().forEach((name, value) -> values.put(name.toString(), value.toString()));
         try {
