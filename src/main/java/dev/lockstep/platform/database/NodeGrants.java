@@ -90,7 +90,8 @@ final class NodeGrants {
 
     /** Fails if the session's user lacks one of the rights. */
     void requireOwn() {
-        require(session.texts("select current_user").get(0), "As the schema's owner, run lockstep migrate --grant=ROLE");
+        String role = session.texts("select current_user").get(0);
+        require(role, "As the schema's owner, run lockstep migrate --grant=" + role);
     }
 
     private void require(String role, String remedy) {

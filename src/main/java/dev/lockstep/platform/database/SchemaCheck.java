@@ -46,6 +46,8 @@ final class SchemaCheck {
     }
 
     private IllegalStateException unmigrated(String finding) {
-        return new IllegalStateException("The cell " + schema.name() + " " + finding + ", and LOCKSTEP_MIGRATE is false. " + REMEDY);
+        String role = MigrationSession.call(database, session -> session.texts("select current_user").get(0));
+        return new IllegalStateException("The cell " + schema.name() + " " + finding + ", and LOCKSTEP_MIGRATE is false. As the schema's"
+            + " owner, run lockstep migrate --grant=" + role + " (docs/install.md)");
     }
 }

@@ -112,7 +112,8 @@ final class SchemaMigration {
             .anyMatch(cause -> cause instanceof SQLException e && "42501".equals(e.getSQLState()));
         return !lacksRight ? failure : new IllegalStateException("The user lacks a right in the database (" + description + "): "
             + reason(failure) + ". Name its own database in LOCKSTEP_PG_DATABASE, or let it own the schema " + schema.name()
-            + ". A node that owns nothing needs LOCKSTEP_MIGRATE=false (docs/install.md)", failure);
+            + ". If this user is meant to own nothing, run lockstep migrate as the owner, and the nodes with LOCKSTEP_MIGRATE=false"
+            + " (docs/install.md)", failure);
     }
 
     private String migrate(Consumer<Flyway> preparation) {
