@@ -16,6 +16,7 @@ import org.junit.platform.suite.api.Suite;
     "method:dev.lockstep.step.CallerEntitiesIT#commitOrRollBackWithTheStep",
     "method:dev.lockstep.worker.setup.InjectionIT#theInjectedLockstepJoinsTheTransaction",
     "method:dev.lockstep.consumer.HandlerConsumersIT#aFailureIsUndoneAndRetriedUpToTheLimit",
+    "method:dev.lockstep.consumer.HandlerConsumersIT#anAbortEndsOneJobAndItsNeighboursCommitOnce",
     "method:dev.lockstep.consumer.HandlerConsumersIT#aFailedListCountsAgainstNoMessage",
     "method:dev.lockstep.consumer.HandlerConsumersIT#aListThatFailsAtItsCommitCountsAgainstNoMessage",
     "method:dev.lockstep.consumer.HandlerConsumersIT#aTimeoutLeavesNothingBehind(dev.lockstep.consumer.Stuck)",
