@@ -45,6 +45,8 @@ public class ApiCalls {
             case "Jobs.status/3" -> () -> lockstep.jobs().status(queue, "p", "t");
             case "Jobs.cancel/2" -> () -> lockstep.jobs().cancel(queue, "t");
             case "Jobs.cancel/3" -> () -> lockstep.jobs().cancel(queue, "p", "t");
+            case "Jobs.abort/2" -> () -> lockstep.jobs().abort(queue, "t");
+            case "Jobs.abort/3" -> () -> lockstep.jobs().abort(queue, "p", "t");
             case "Workers.start/1" -> () -> workers.start(ShopHandlers.Stopped.class);
             case "Workers.stop/1" -> () -> workers.stop(ShopHandlers.Started.class);
             case "Workers.setConcurrency/2" -> () -> workers.setConcurrency(ShopHandlers.Stopped.class, 2);
