@@ -3575,7 +3575,7 @@ components:
         conflationConflict: {type: boolean, description: Present if the pop asks for conflation and the group is registered without}
         filtered: {type: boolean, description: Present if the group has a filter}
         paused: {type: boolean, description: Present during pop maintenance if the group has conflation or a filter}
-        prefetch: {type: object, description: Present if the pop has perPartition, properties: {ordered: {type: boolean}, allowed: {type: boolean}, backlog: {type: integer}, ttlMs: {type: array, items: {type: integer}}, sharedAcks: {type: boolean}}}
+        prefetch: {type: object, description: Present if the pop has perPartition, properties: {ordered: {type: boolean}, allowed: {type: boolean}, backlog: {type: integer}, ttlMs: {type: array, items: {type: integer}}, sharedAcks: {type: boolean}, retryLimit: {type: integer, description: Only for a work queue}}}
         autopilot: {type: object, description: The sizes that were used, properties: {partitions: {type: integer}, batch: {type: integer}}}
     Message:
       type: object

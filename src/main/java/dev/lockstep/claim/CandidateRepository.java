@@ -115,7 +115,7 @@ public class CandidateRepository extends PipelineRepository {
                 (select m.created_at < clock_timestamp() - r.age + interval '2 minutes' from lockstep.message m
                  where m.partition_id = p.id and m.message_offset = greatest(s.next_read, p.log_start)), true) as is_aging,
             p.largest_message,
-            q.max_leased, q.rate_limit, q.rate_interval, q.limit_key, q.shared_limits, q.max_deliveries, q.dead_letter_queue,
+            q.max_leased, q.rate_limit, q.rate_interval, q.limit_key, q.shared_limits, q.max_deliveries, q.retry_limit, q.dead_letter_queue,
             case when c.attempt_offset is not null then c.expired_offset end as expired_offset,
             c.expired_count,
             g.message_filter, p.expiring_end > s.next_read as may_expire, p.swept_end > greatest(s.next_read, p.log_start) as has_gaps,
@@ -265,7 +265,8 @@ public class CandidateRepository extends PipelineRepository {
         long rate = row.getLong("rate_limit");
         Limits limits = maxLeased == 0 && rate == 0 ? null
             : new Limits(maxLeased, rate, row.getLong("rate_interval"), row.getString("limit_key"), row.getBoolean("shared_limits"));
-        return new DeliveryRule(row.getLong("lease_time"), row.getLong("max_deliveries"), row.getBoolean("dead_letter_queue"), limits);
+        return new DeliveryRule(row.getLong("lease_time"), row.getLong("max_deliveries"), row.getLong("retry_limit"),
+            row.getBoolean("dead_letter_queue"), limits);
     }
 
     private static DeliveryCap cap(ResultSet row) throws SQLException {

@@ -14,11 +14,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param leaseTime the option of that name, in seconds
  * @param maxDeliveries 0 for any number
+ * @param retryLimit pops only tell it to their consumers; acks apply it
  * @param keepsDeadLetters otherwise a message that is given up is dropped
  * @param limits null if the queue has none
  */
 @NullMarked
-public record DeliveryRule(long leaseTime, long maxDeliveries, boolean keepsDeadLetters, @Nullable Limits limits) {
+public record DeliveryRule(long leaseTime, long maxDeliveries, long retryLimit, boolean keepsDeadLetters, @Nullable Limits limits) {
     /**
      * What is known of a message for one group.
      *

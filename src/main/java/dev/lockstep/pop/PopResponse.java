@@ -30,17 +30,20 @@ public record PopResponse(boolean success, String queue, @Nullable String partit
      * @param backlog of the first ordered partition, with the popped messages
      * @param ttlMs how long each message may wait before it expires, or 0 for no limit; absent if all have 0
      * @param sharedAcks true if nobody can see that the acks of several jobs share a call; otherwise absent
+     * @param retryLimit of a work queue, so that the consumer knows which failure makes a dead letter; absent for ordered partitions
      */
     public record Prefetch(boolean ordered, boolean allowed, long backlog,
                            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Long> ttlMs,
-                           @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean sharedAcks) {
+                           @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean sharedAcks,
+                           @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long retryLimit) {
         static Prefetch of(Delivery delivery, boolean recordsSteps) {
             Claim first = delivery.claims().get(0);
             boolean ordered = delivery.decision().shared() == null;
             List<Long> ttls = delivery.messages().stream().map(PoppedMessage::ttlMillis).toList();
             boolean allowed = !first.candidate().rule().countsDeliveries();
             return new Prefetch(ordered, allowed, ordered ? first.candidate().nextOffset() - first.start() : 0,
-                ttls.stream().anyMatch(ttl -> ttl > 0) ? ttls : null, allowed && !recordsSteps ? true : null);
+                ttls.stream().anyMatch(ttl -> ttl > 0) ? ttls : null, allowed && !recordsSteps ? true : null,
+                ordered ? null : first.candidate().rule().retryLimit());
         }
     }
 
