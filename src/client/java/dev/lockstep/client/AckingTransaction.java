@@ -1,6 +1,5 @@
 package dev.lockstep.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.client.Assignment.Turn;
 import dev.lockstep.client.TransactionalHandler.Transaction;
 import dev.lockstep.worker.spi.HandlerResult;
@@ -10,7 +9,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +23,7 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
 
     private final Plan plan;
     private final Assignment assignment;
-    private final Function<Attempt, JsonNode> afterTimeout;
+    private final Consumer<Attempt> afterTimeout;
     private final TransactionProgress progress;
     private List<Leased> messages;
     private boolean mayTakeMore;
@@ -34,7 +33,7 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
     private @Nullable SQLException refusedCommit;
 
     /** @param afterTimeout runs on the thread that takes the assignment over */
-    AckingTransaction(Plan plan, Assignment assignment, Turn turn, Function<Attempt, JsonNode> afterTimeout) {
+    AckingTransaction(Plan plan, Assignment assignment, Turn turn, Consumer<Attempt> afterTimeout) {
         this.plan = plan;
         this.assignment = assignment;
         this.afterTimeout = afterTimeout;
@@ -45,7 +44,7 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
     }
 
     private RunningCall beginCall() {
-        return assignment.beginCall(messages, timeout -> afterTimeout.apply(progress.outcomeOfTimeout(messages, timeout)));
+        return assignment.beginCall(messages, timeout -> afterTimeout.accept(progress.outcomeOfTimeout(messages, timeout)));
     }
 
     /** The transactor begins the transaction, calls {@link #begin} and {@link #allowCommit}, and commits. */

@@ -1,6 +1,5 @@
 package dev.lockstep.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.worker.spi.Message;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -8,7 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
@@ -88,8 +87,8 @@ final class Assignment {
         return taken;
     }
 
-    /** @param afterTimeout settles the messages on another thread, and returns as {@link Consumer.Handler#handle} does */
-    RunningCall beginCall(List<Leased> messages, Function<TimeoutException, JsonNode> afterTimeout) {
+    /** @param afterTimeout settles the messages on another thread */
+    RunningCall beginCall(List<Leased> messages, Consumer<TimeoutException> afterTimeout) {
         return slot.begin(new RunningCall(context, this, messages, afterTimeout));
     }
 

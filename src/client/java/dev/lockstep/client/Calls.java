@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,7 +18,6 @@ import java.util.function.Supplier;
 
 /** The HTTP calls of a client. They go to one of its servers, and to the next one when that fails. */
 final class Calls {
-    private static final Set<Integer> UNAVAILABLE = Set.of(502, 503, 504);
     private static final long MAX_CLAIM_SECONDS = 10;
     private static final String AUTHENTICATOR_ADVICE = ". Before Java 24, an HttpClient with an Authenticator does not send the header"
         + " Authorization, which has the token (JDK-8326949). Use an HttpClient without an Authenticator, or Java 24 or later";
@@ -57,6 +55,17 @@ final class Calls {
 
     Calls with(Supplier<String> otherToken) {
         return new Calls(http, servers, current, otherToken, traceparent, timeout, patience);
+    }
+
+    /** Calls that throw a {@link FailedCalls.NoTokenException} in place of whatever the supplier of tokens throws. */
+    Calls markingMissingTokens() {
+        return with(() -> {
+            try {
+                return bearer();
+            } catch (RuntimeException e) {
+                throw new FailedCalls.NoTokenException(e);
+            }
+        });
     }
 
     Calls waitingAtMost(Duration limit) {
@@ -116,7 +125,7 @@ final class Calls {
         headers.forEach(request::header);
         try {
             HttpResponse<String> response = http.send(request.build());
-            if (UNAVAILABLE.contains(response.statusCode())) {
+            if (FailedCalls.isUnavailable(response.statusCode())) {
                 leave(server);
             }
             return response;
@@ -159,10 +168,15 @@ final class Calls {
     private HttpRequest.Builder request(int server, String path, Duration wait) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(servers.get(server) + path)).timeout(timeout.plus(wait))
             .header("Content-Type", "application/json");
+        String bearer = bearer();
+        return bearer == null ? request : request.header("Authorization", "Bearer " + bearer.strip());
+    }
+
+    private String bearer() {
         String bearer = token.get();
         if (bearer != null && !WireText.isPrintableAscii(bearer.strip())) {
             throw new IllegalArgumentException("the token has a character that an HTTP header cannot hold");
         }
-        return bearer == null ? request : request.header("Authorization", "Bearer " + bearer.strip());
+        return bearer;
     }
 }

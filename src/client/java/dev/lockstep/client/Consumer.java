@@ -1,6 +1,5 @@
 package dev.lockstep.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.client.PopSizer.Sizes;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Takes the messages of a queue and gives them to a handler. The ack of a message is one transaction with the step that a
@@ -25,8 +23,6 @@ import java.util.function.Supplier;
 public final class Consumer implements RemoteLockstep.Consuming {
     private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long TICK_MILLIS = 100;
-    /** So that a failure that lasts is logged about once a minute. */
-    private static final int FAILURES_PER_WARNING = 12;
     /** For so long a stop waits for the answer to a pop. */
     private static final long MAX_POP_NANOS = TimeUnit.SECONDS.toNanos(5);
     /** For so long an interrupted stop waits for the outstanding acks. */
@@ -34,28 +30,26 @@ public final class Consumer implements RemoteLockstep.Consuming {
 
     /** Settles the messages of an assignment. An exception makes its thread wait before it takes more. */
     interface Handler {
-        /** Returns the response to a pop, if the call that settled a message has had one; otherwise {@link PoppedBatch#NO_POP}. */
-        JsonNode handle(Assignment assignment);
+        void handle(Assignment assignment);
     }
 
     private final ConsumerContext context;
     private final Handler handler;
     private final PrefetchBuffer buffer;
     private final Fetcher fetcher;
-    private final OutstandingAcks outstanding;
+    private final Completer completer;
     private final ExecutorService fetching;
     private final HandlerThreads threads;
     private final Renewals renewals;
     private final ExecutorService watching;
-    private volatile Exception failure;
 
-    Consumer(ConsumerContext context, Consumers options, Function<StepHandling.Sharing, Handler> handlerWith) {
+    Consumer(ConsumerContext context, Consumers options, Function<Completer, Handler> handlerWith) {
         String queue = context.subscription().queue();
         this.context = context;
         this.buffer = new PrefetchBuffer(context);
         this.fetcher = new Fetcher(context, buffer);
-        this.outstanding = new OutstandingAcks(context, named("lockstep-acks-of-" + queue + "-"), e -> noteFailure(e, 1));
-        this.handler = handlerWith.apply(new StepHandling.Sharing(new SharedSteps(context, buffer, fetcher), outstanding));
+        this.completer = new Completer(context, buffer, fetcher, named("lockstep-acks-of-" + queue + "-"));
+        this.handler = handlerWith.apply(completer);
         this.fetching = Executors.newSingleThreadExecutor(named("lockstep-pops-of-" + queue + "-"));
         this.threads = new HandlerThreads(context, buffer,
             options.threads() != null ? options.threads() : named("lockstep-" + queue + "-"), new Work());
@@ -90,7 +84,7 @@ public final class Consumer implements RemoteLockstep.Consuming {
 
     private void report(Throwable error) {
         try {
-            failure = new ExecutionException(error);
+            context.failure().set(new ExecutionException(error));
             ConsumerContext.LOG.log(System.Logger.Level.WARNING,
                 "Queue " + context.subscription().queue() + ": a thread of the consumer starts again after " + error, error);
         } catch (Throwable ignored) {
@@ -106,7 +100,7 @@ public final class Consumer implements RemoteLockstep.Consuming {
                 if (hasNothingToWatch()) {
                     context.wakeup().awaitRingAfter(rings);
                 }
-                if (threads.awaitEnd(TICK_MILLIS) && outstanding.awaitNone(TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS))) {
+                if (threads.awaitEnd(TICK_MILLIS) && completer.awaitNone(TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS))) {
                     return;
                 }
                 task.run();
@@ -118,13 +112,13 @@ public final class Consumer implements RemoteLockstep.Consuming {
 
     /** Looks in the order in which a message moves, so that it misses none. */
     private boolean hasNothingToWatch() throws InterruptedException {
-        return !context.isClosing() && buffer.engagedSlots() == 0 && outstanding.awaitNone(0) && !context.releases().hasPending()
+        return !context.isClosing() && buffer.engagedSlots() == 0 && completer.awaitNone(0) && !context.releases().hasPending()
             && !context.timedOutCalls().hasAny();
     }
 
     private void renew() {
         renewals.sendDue(buffer.leases());
-        renewals.sendDue(outstanding.leases());
+        renewals.sendDue(completer.leases());
     }
 
     private void releaseStale() {
@@ -174,10 +168,10 @@ public final class Consumer implements RemoteLockstep.Consuming {
 
     /** Returns whether this thread was interrupted, now or before. */
     private boolean sendOutstandingAcks(boolean wasInterrupted) {
-        ExecutorService senders = outstanding.flush();
+        ExecutorService senders = completer.flush();
         boolean interrupted = wasInterrupted;
         try {
-            outstanding.awaitNone(interrupted ? 0 : Long.MAX_VALUE);
+            completer.awaitNone(interrupted ? 0 : Long.MAX_VALUE);
         } catch (InterruptedException e) {
             interrupted = true;
         }
@@ -202,7 +196,7 @@ public final class Consumer implements RemoteLockstep.Consuming {
 
     @Override
     public Optional<Exception> failure() {
-        return context.timedOutCalls().failure().or(() -> Optional.ofNullable(failure));
+        return context.timedOutCalls().failure().or(() -> Optional.ofNullable(context.failure().get()));
     }
 
     @Override
@@ -216,12 +210,12 @@ public final class Consumer implements RemoteLockstep.Consuming {
             try {
                 boolean hasMessages = fetcher.pop(wanted.get());
                 if (failures > 0 || !hasMessages && buffer.isIdle()) {
-                    failure = null;
+                    context.failure().set(null);
                 }
                 failures = 0;
                 if (!hasMessages) {
                     // after a failure, only a pop can show that the consumer works again
-                    fetcher.awaitMessages(() -> failure == null);
+                    fetcher.awaitMessages(() -> context.failure().get() == null);
                 }
             } catch (RuntimeException | IOException | InterruptedException e) {
                 if (!context.isClosing()) {
@@ -238,7 +232,7 @@ public final class Consumer implements RemoteLockstep.Consuming {
         }
 
         @Override
-        public void resume(Assignment assignment, Supplier<JsonNode> rest) {
+        public void resume(Assignment assignment, Runnable rest) {
             finish(assignment, rest, 0);
         }
     }
@@ -260,11 +254,11 @@ public final class Consumer implements RemoteLockstep.Consuming {
     }
 
     /** Returns the number of failures in a row. */
-    private int finish(Assignment assignment, Supplier<JsonNode> handling, int failures) {
+    private int finish(Assignment assignment, Runnable handling, int failures) {
         try {
             try {
-                fetcher.store(handling.get());
-                failure = null;
+                handling.run();
+                context.failure().set(null);
                 return 0;
             } finally {
                 assignment.releaseRest();
@@ -278,13 +272,7 @@ public final class Consumer implements RemoteLockstep.Consuming {
     }
 
     private void pauseAfter(Exception e, int failures) {
-        noteFailure(e, failures);
+        context.noteFailure(e, failures);
         context.awaitClosing(Math.min(5000, 100L << Math.min(failures, 6)));
-    }
-
-    private void noteFailure(Exception e, int failures) {
-        failure = e;
-        ConsumerContext.LOG.log(failures % FAILURES_PER_WARNING == 1 ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
-            "Queue " + context.subscription().queue() + ": " + e, e);
     }
 }

@@ -1,16 +1,21 @@
 package dev.lockstep.client;
 
 import dev.lockstep.internal.PrefetchPolicy;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** What the parts of one consumer have in common. */
 @NullMarked
 final class ConsumerContext {
     static final System.Logger LOG = System.getLogger("dev.lockstep.client.Consumer");
+    /** So that a failure that lasts is logged about once a minute. */
+    private static final int FAILURES_PER_WARNING = 12;
 
     private final Calls calls;
     private final Subscription subscription;
@@ -22,6 +27,7 @@ final class ConsumerContext {
     private final Releases releases = new Releases();
     private final Wakeup wakeup = new Wakeup();
     private final DroppedStepWarning droppedSteps = new DroppedStepWarning(LOG);
+    private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
     private final CountDownLatch closing = new CountDownLatch(1);
 
     ConsumerContext(Calls calls, Subscription subscription, boolean isTransactional) {
@@ -74,6 +80,17 @@ final class ConsumerContext {
 
     TimedOutCalls timedOutCalls() {
         return timedOutCalls;
+    }
+
+    /** Holds what keeps the consumer from working, if anything does. */
+    AtomicReference<@Nullable Exception> failure() {
+        return failure;
+    }
+
+    /** @param failures how many have happened in a row */
+    void noteFailure(Exception e, int failures) {
+        failure.set(e);
+        LOG.log(failures % FAILURES_PER_WARNING == 1 ? Level.WARNING : Level.DEBUG, "Queue " + subscription.queue() + ": " + e, e);
     }
 
     void close() {

@@ -24,7 +24,7 @@ record Consumers(@Nullable ThreadFactory threads, @Nullable Duration timeout) {
         // a slot that waits for its step gets its next message with it
         ConsumerContext context =
             new ConsumerContext(calls, subscription.batchAcks() ? subscription : subscription.leaseAhead(false), false);
-        return new Consumer(context, this, sharing -> assignment -> StepHandling.run(context, assignment, sharing, handler));
+        return new Consumer(context, this, StepHandling.of(context, handler));
     }
 
     Consumer ofMessages(Calls calls, String schema, Subscription subscription, Transactor transactions, TransactionalHandler handler) {
@@ -46,7 +46,7 @@ record Consumers(@Nullable ThreadFactory threads, @Nullable Duration timeout) {
         SqlFunctions sql = new SqlFunctions(schema);
         sql.requireIn(transactions);
         ConsumerContext context = new ConsumerContext(calls, subscription, true);
-        return new Consumer(context, this,
-            sharing -> new TransactionalHandling(new AckingTransaction.Plan(context, sql, transactions, handler, new TransactionPolicy())));
+        AckingTransaction.Plan plan = new AckingTransaction.Plan(context, sql, transactions, handler, new TransactionPolicy());
+        return new Consumer(context, this, completer -> new TransactionalHandling(plan, completer));
     }
 }

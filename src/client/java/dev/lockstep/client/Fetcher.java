@@ -1,11 +1,13 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.client.PopSizer.Sizes;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -77,6 +79,13 @@ final class Fetcher {
     /** Whether no pop is in flight, so that a stop may interrupt the fetching thread. */
     boolean isInIdleWait() {
         return isInIdleWait;
+    }
+
+    /** The pop of a step that frees so many slots. Empty if the consumer needs no messages. */
+    Optional<ObjectNode> popOfStep(int slots) {
+        int wanted = context.subscription().leaseAhead() ? slots - buffer.waiting() : slots;
+        return wanted <= 0 || context.isClosing() || context.timedOutCalls().areTooMany() ? Optional.empty()
+            : Optional.of(context.subscription().popOfStep(wanted));
     }
 
     /** Buffers the messages of a pop, which may have been part of a step. */

@@ -1,6 +1,5 @@
 package dev.lockstep.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Comparator;
@@ -9,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +26,7 @@ final class HandlerThreads {
         void loop(Slot slot);
 
         /** Finishes the assignment of a call that has timed out. */
-        void resume(Assignment assignment, Supplier<JsonNode> rest);
+        void resume(Assignment assignment, Runnable rest);
     }
 
     private final ConsumerContext context;
@@ -96,7 +94,7 @@ final class HandlerThreads {
     }
 
     private void succeed(Slot slot, RunningCall call, Duration timeout) {
-        Optional<Supplier<JsonNode>> rest = call.timeOut(timeout, () -> replaceThread(slot));
+        Optional<Runnable> rest = call.timeOut(timeout, () -> replaceThread(slot));
         if (rest.isPresent()) {
             try {
                 work.resume(call.assignment(), rest.get());

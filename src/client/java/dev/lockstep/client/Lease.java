@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class Lease {
     private static final long WHOLE_PARTITION = -1;
-    private static final Set<Integer> REFUSED = Set.of(400, 401, 403, 404);
 
     private final ConsumerContext context;
     private final String id;
@@ -132,7 +131,8 @@ final class Lease {
         try {
             extend();
         } catch (RuntimeException e) {
-            boolean warns = !hasWarned && e instanceof CallFailedException failed && REFUSED.contains(failed.status());
+            boolean warns = !hasWarned && e instanceof CallFailedException failed
+                && (FailedCalls.isRejected(failed.status()) || FailedCalls.isDenied(failed.status()));
             if (warns) {
                 hasWarned = true;
             }

@@ -2,6 +2,8 @@ package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.internal.PrefetchPolicy;
+import dev.lockstep.step.Ack;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -12,22 +14,33 @@ import org.jspecify.annotations.Nullable;
  *
  * @param receipt null if the server is too old for an ack in SQL
  * @param failures how many of its earlier deliveries have failed
+ * @param hasRetryLeft whether the queue's limit allows another failure; false if the server has not told the limit
  * @param ttlMillis what was left of its time to live at the pop; 0 if it has none
  */
 @NullMarked
-record Leased(ReceivedMessage received, @Nullable String receipt, int failures, long ttlMillis, Lease lease) {
+record Leased(ReceivedMessage received, @Nullable String receipt, int failures, boolean hasRetryLeft, long ttlMillis, Lease lease) {
     private static final Pattern UNSAMPLED = Pattern.compile("00-.{32}-.{16}-.[02468ace]");
 
-    static Leased of(ReceivedMessage received, JsonNode popped, long ttlMillis, Lease lease) {
+    static Leased of(ReceivedMessage received, JsonNode popped, long retryLimit, long ttlMillis, Lease lease) {
         // a server before 1.2.0 does not tell failures from other deliveries
-        return new Leased(received, popped.path("receipt").textValue(), popped.path("failedAttempts").asInt(received.attempt() - 1),
-            ttlMillis, lease);
+        int failures = popped.path("failedAttempts").asInt(received.attempt() - 1);
+        return new Leased(received, popped.path("receipt").textValue(), failures, failures < retryLimit, ttlMillis, lease);
     }
 
-    /** A job in a recorded trace keeps the span of its own step. An ack that will probably be rejected must not take others with it. */
+    /** An ack that will probably be rejected must not take others with it. */
     boolean mayShareCall() {
+        return lease.sharesAcks() && !lease.hasLost(received.message());
+    }
+
+    boolean isSampled() {
         String trace = received.message().traceparent();
-        return lease.sharesAcks() && !lease.hasLost(received.message()) && (trace == null || UNSAMPLED.matcher(trace).matches());
+        return trace != null && !UNSAMPLED.matcher(trace).matches();
+    }
+
+    /** Whether the ack is of this delivery, with any status. */
+    boolean isNamedBy(Ack ack) {
+        Ack own = received.ack();
+        return new Conflicts(own).isOwnAck(ack) && Objects.equals(ack.leaseId(), own.leaseId()) && ack.offset().equals(own.offset());
     }
 
     boolean hasExpired() {

@@ -1,9 +1,6 @@
 package dev.lockstep.client;
 
-import dev.lockstep.step.StepFailedException;
-import dev.lockstep.step.StepRefusedException;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -12,11 +9,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class MissingRight extends IllegalStateException {
-    static final String CODE = "forbidden";
-
     private static final long serialVersionUID = 1;
-    /** A role without a pattern is refused without a code. */
-    private static final Set<String> CODES = Set.of(CODE, "http_403");
 
     /** Marks the refusal of one of Lockstep's SQL functions, unlike that of a table of the application. */
     interface InSql {
@@ -38,10 +31,7 @@ final class MissingRight extends IllegalStateException {
         }
     }
 
-    /** A gateway's 403 is none: it may be about the content. */
     private static boolean isRefusal(Throwable failure) {
-        return failure instanceof InSql || failure instanceof StepRefusedException refused && CODES.contains(refused.code())
-            || failure instanceof StepFailedException failed && failed.code().equals(CODE)
-            || failure instanceof CallFailedException call && call.code().equals(CODE);
+        return failure instanceof InSql || FailedCalls.lacksRight(failure);
     }
 }

@@ -1,7 +1,6 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.lockstep.worker.spi.Message;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,9 +28,6 @@ record PoppedBatch(Lease lease, List<Leased> messages, @Nullable Prefetch prefet
     record Prefetch(boolean ordered, boolean allowed, long backlog) {
     }
 
-    /** Stands for the response to a pop that was not made. It has no messages. */
-    static final JsonNode NO_POP = MissingNode.getInstance();
-
     /** Empty if the response has no messages. */
     static Optional<PoppedBatch> of(ConsumerContext context, JsonNode response) {
         JsonNode all = response.path("messages");
@@ -44,8 +40,9 @@ record PoppedBatch(Lease lease, List<Leased> messages, @Nullable Prefetch prefet
         Lease lease = new Lease(context, all.get(0).path("leaseId").asText(), all.size(), prefetch != null && prefetch.ordered(),
             !context.isTransactional() && mark.path("sharedAcks").asBoolean());
         List<ReceivedMessage> received = StepJson.receivedAll(all);
+        long retryLimit = mark.path("retryLimit").asLong();
         List<Leased> messages = IntStream.range(0, all.size())
-            .mapToObj(i -> Leased.of(received.get(i), all.get(i), mark.path("ttlMs").path(i).asLong(), lease)).toList();
+            .mapToObj(i -> Leased.of(received.get(i), all.get(i), retryLimit, mark.path("ttlMs").path(i).asLong(), lease)).toList();
         return Optional.of(new PoppedBatch(lease, messages, prefetch));
     }
 

@@ -3,7 +3,6 @@ package dev.lockstep.client;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 public final class PushHints {
     /** After a push, nodes poll quickly for longer than this. */
     static final long QUIET = TimeUnit.MILLISECONDS.toNanos(400);
-
-    /** The token may not hint, or the server is too old for it. */
-    private static final Set<Integer> REFUSALS = Set.of(401, 403, 404);
 
     private final Calls calls;
     private final boolean isAddressKnown;
@@ -70,7 +66,7 @@ public final class PushHints {
 
     private void send() {
         try {
-            if (REFUSALS.contains(calls.aside().post("/api/v1/intake/hint", "", Map.of()).statusCode())) {
+            if (FailedCalls.isDenied(calls.aside().post("/api/v1/intake/hint", "", Map.of()).statusCode())) {
                 isRefused = true;
             }
         } catch (IOException | RuntimeException ignored) {

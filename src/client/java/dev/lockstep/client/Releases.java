@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -74,7 +73,7 @@ final class Releases {
             lease.release(messages.stream().map(Leased::received).toList());
             return true;
         } catch (RuntimeException e) {
-            boolean isRejected = e instanceof CallFailedException failed && Set.of(400, 403, 404).contains(failed.status());
+            boolean isRejected = e instanceof CallFailedException failed && FailedCalls.isRejected(failed.status());
             if (isRejected || System.nanoTime() - lease.endsAt() > RETRY_AFTER_EXPIRY) {
                 warn(messages, e.toString());
                 return true;

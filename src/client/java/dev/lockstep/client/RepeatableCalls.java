@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,7 +14,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class RepeatableCalls {
     private static final System.Logger LOG = System.getLogger(RepeatableCalls.class.getPackageName());
-    private static final Set<Integer> PASSING = Set.of(0, 408, 429, 502, 503, 504);
 
     private final Calls calls;
 
@@ -58,7 +56,7 @@ final class RepeatableCalls {
                 firstFailure = attempt == 1 ? System.nanoTime() : firstFailure;
                 // even a call without patience gets one attempt with an HTTP client that works
                 boolean isOwnFault = attempt == 1 && e.getCause() instanceof Transport.BrokenClientException;
-                if (!isOwnFault && (!PASSING.contains(e.status()) || !calls.awaitRepetition(attempt, firstFailure))) {
+                if (!isOwnFault && (!FailedCalls.isOutage(e.status()) || !calls.awaitRepetition(attempt, firstFailure))) {
                     throw e;
                 }
             }
@@ -81,8 +79,13 @@ final class RepeatableCalls {
     }
 
     private JsonNode attempt(String method, String path, String body, Map<String, String> headers, Duration wait) {
+        return read(exchange(method, path, body, headers, wait));
+    }
+
+    /** Makes one attempt, and returns its response with any status. */
+    HttpResponse<String> exchange(String method, String path, String body, Map<String, String> headers, Duration wait) {
         try {
-            return read(calls.send(method, path, body, headers, wait));
+            return calls.send(method, path, body, headers, wait);
         } catch (IOException e) {
             throw new CallFailedException(0, "unreachable", "no response from " + calls.server(), e);
         } catch (InterruptedException e) {

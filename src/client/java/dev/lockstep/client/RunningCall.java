@@ -1,6 +1,5 @@
 package dev.lockstep.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.client.internal.OwnTransactions;
 import dev.lockstep.client.internal.WatchedTransaction;
 import dev.lockstep.internal.CallState;
@@ -11,8 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +29,7 @@ final class RunningCall {
     private final OwnTransactions ownTransactions = new OwnTransactions(state);
     private final ConsumerContext context;
     private final Assignment assignment;
-    private final Function<TimeoutException, JsonNode> afterTimeout;
+    private final Consumer<TimeoutException> afterTimeout;
     private volatile List<Leased> messages;
     /** Only the call's thread uses it. */
     private Optional<WatchedTransaction> transactionOfAck = Optional.empty();
@@ -43,7 +41,7 @@ final class RunningCall {
     private boolean hasSuccessor;
     private boolean hasReleasedOthers;
 
-    RunningCall(ConsumerContext context, Assignment assignment, List<Leased> messages, Function<TimeoutException, JsonNode> afterTimeout) {
+    RunningCall(ConsumerContext context, Assignment assignment, List<Leased> messages, Consumer<TimeoutException> afterTimeout) {
         this.context = context;
         this.assignment = assignment;
         this.messages = messages;
@@ -236,11 +234,11 @@ final class RunningCall {
      * @param takeOver runs before the handler's thread can notice
      * @return what remains to be done for the assignment; empty if the call has ended in time
      */
-    Optional<Supplier<JsonNode>> timeOut(Duration limit, Runnable takeOver) {
+    Optional<Runnable> timeOut(Duration limit, Runnable takeOver) {
         TimeoutException timeout = state.withStack(new TimeoutException("the handler timed out after " + text(limit)));
-        Supplier<JsonNode> rest = () -> {
+        Runnable rest = () -> {
             awaitRollbacks();
-            return afterTimeout.apply(timeout);
+            afterTimeout.accept(timeout);
         };
         boolean isAbandoned = abandon(() -> {
             isOpen = false;

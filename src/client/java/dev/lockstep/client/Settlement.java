@@ -1,33 +1,27 @@
 package dev.lockstep.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
 import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the outcome of one delivery over HTTP, for any kind of handler. */
+/** Turns the outcome of one delivery into a step for the {@link Completer}, and decides what follows if the server refuses that. */
 @NullMarked
-final class Settlement {
-    /** What has become of the step that settles a message. */
-    sealed interface Result {
-        record Committed(JsonNode response) implements Result {
-        }
-
-        /** Its ack goes in a batch, for which the slot does not wait. */
-        record Outstanding() implements Result {
-        }
-
+final class Settlement implements Completion.Owner {
+    /** What has become of a message. */
+    enum Result {
+        /** Its step is committed, or is in a batch. */
+        COMMITTED,
+        /** Its step was refused, and an ack has settled it instead. */
+        REPLACED,
         /** Nothing was committed, and another consumer may have the message. */
-        record LeaseLost() implements Result {
-        }
+        LEASE_LOST,
+        /** The attempt does not count. The handler runs again, unless the consumer stops. */
+        UNSETTLED
     }
 
     static final String CAUSES_OF_A_LOST_LEASE = "The job was aborted, its lease has expired, or an operator has released or skipped it";
@@ -35,24 +29,22 @@ final class Settlement {
     private final ConsumerContext context;
     private final ReceivedMessage received;
     private final Leased leased;
-    private final StepSender sender;
-    /** Empty if its steps neither pop nor are shared. */
-    private final Optional<SharedSteps> shared;
+    private final Completer completer;
+    private final Conflicts conflicts;
     private final long begunAt = System.nanoTime();
+    private boolean freesSlot;
     private @Nullable Throwable cause;
     /** For a failure and for a lost lease. */
     private Level level = Level.WARNING;
 
-    Settlement(ConsumerContext context, Leased leased) {
-        this(context, leased, Optional.empty());
-    }
-
-    Settlement(ConsumerContext context, Leased leased, Optional<SharedSteps> shared) {
+    /** @param freesSlot as in {@link Completer#commit} */
+    Settlement(ConsumerContext context, Completer completer, Leased leased, boolean freesSlot) {
         this.context = context;
+        this.completer = completer;
         this.received = leased.received();
         this.leased = leased;
-        this.sender = new StepSender(context);
-        this.shared = shared;
+        this.conflicts = new Conflicts(received.ack());
+        this.freesSlot = freesSlot;
     }
 
     String subject() {
@@ -86,7 +78,8 @@ final class Settlement {
 
     Result settle(Ack outcome) {
         try {
-            return prepare(new Step().ack(outcome)).get();
+            completer.commit(completion(new Step().ack(outcome)), freesSlot);
+            return Result.COMMITTED;
         } catch (StepRefusedException e) {
             if (e.reason() != StepRefusedException.Reason.REJECTED_ACK) {
                 throw e;
@@ -102,9 +95,9 @@ final class Settlement {
     boolean settleWithoutLease(Ack outcome) {
         Step step = new Step().ack(outcome.lease(null).offset(received.message().offset()));
         try {
-            noteDeadLetter(step, submission(context.calls().with(Duration.ZERO), step).commit());
+            completer.commitOnce(completion(step));
             return true;
-        } catch (StepRefusedException | StepFailedException e) {
+        } catch (StepRefusedException | StepFailedException | FailedCalls.NoTokenException e) {
             return false;
         }
     }
@@ -117,56 +110,59 @@ final class Settlement {
     Result leaseLost(@Nullable String reason) {
         ConsumerContext.LOG.log(level,
             "The lease of " + subject() + " is lost, so its step was not committed. " + CAUSES_OF_A_LOST_LEASE + ": " + reason);
-        return new Result.LeaseLost();
+        return Result.LEASE_LOST;
     }
 
-    /**
-     * Returns the commit of a step, which waits for the end of a pause, an overload or an outage, until the consumer is closed.
-     *
-     * @throws IllegalArgumentException if HTTP cannot express the step
-     */
-    Supplier<Result> prepare(Step step) {
-        Optional<Ack> ack = sharableAck(step);
-        if (shared.isPresent() && ack.isPresent()) {
-            return () -> committed(step, shared.get().commit(leased, ack.get(), System.nanoTime() - begunAt,
-                () -> sender.commit(submission(context.calls(), step), this::subject)));
-        }
-        Submission submission = submission(context.calls(), step);
-        return () -> committed(step, sender.commit(submission, this::subject));
+    /** @throws IllegalArgumentException if HTTP cannot express the step */
+    Completion completion(Step step) {
+        return new Completion(this, begunAt, leased, step);
     }
 
-    /** Empty unless the step is only an ack of this delivery, and may go in one call with those of other jobs. */
-    Optional<Ack> sharableAck(Step step) {
-        boolean isOneOperation = step.operations().size() == 1 && step.leases().isEmpty() && step.keys().isEmpty()
-            && step.timers().isEmpty() && step.positions().isEmpty() && step.tenant() == null && step.producer() == null;
-        Ack own = received.ack();
-        return isOneOperation && step.operations().get(0) instanceof Ack ack && new Conflicts(own).isOwnAck(ack)
-            && Objects.equals(ack.leaseId(), own.leaseId()) && ack.offset().equals(own.offset()) && leased.mayShareCall()
-            ? Optional.of(ack) : Optional.empty();
+    Result commit(Completion completion) {
+        return resultOf(completion.step, () -> completer.commit(completion, freesSlot));
     }
 
-    /** Its pushes continue the trace of the message. */
-    private Submission submission(Calls calls, Step step) {
-        return sender.submission(calls, step, shared.map(steps -> steps.popFor(1)).orElse(0), received.message().traceparent());
+    @Override
+    public boolean afterBatch(Step step, Runnable commit) {
+        freesSlot = false;
+        return resultOf(step, commit) != Result.UNSETTLED;
     }
 
-    private Result committed(Step step, JsonNode response) {
-        noteDeadLetter(step, response);
-        return new Result.Committed(response);
-    }
-
-    private void noteDeadLetter(Step step, JsonNode response) {
-        Conflicts own = new Conflicts(received.ack());
-        for (int i = 0; i < step.operations().size(); i++) {
-            if (step.operations().get(i) instanceof Ack ack && ack.status().isFailure() && own.isOwnAck(ack)
-                && response.path("results").path(i).path("dlq").asBoolean()) {
-                try {
-                    context.subscription().observer().onDeadLetter(received, Objects.toString(ack.error(), ""), cause);
-                } catch (Throwable e) {
-                    ConsumerContext.LOG.log(Level.WARNING, "The observer failed at the dead letter of " + subject(), e);
-                }
-                return;
+    private Result resultOf(Step step, Runnable commit) {
+        try {
+            commit.run();
+            return Result.COMMITTED;
+        } catch (StepRefusedException e) {
+            return FailedCalls.willPass(e) ? Result.UNSETTLED : refused(step, e);
+        } catch (StepFailedException e) {
+            if (FailedCalls.willPass(e)) {
+                throw e;
             }
+            // if the step was committed after all, its lease has ended and this ack changes nothing
+            return replaceBy(failed(e.getMessage(), e));
+        }
+    }
+
+    private Result refused(Step step, StepRefusedException refusal) {
+        context.droppedSteps().note(subject(), step, refusal);
+        return switch (conflicts.judge(step, refusal)) {
+            case APPLIED_BEFORE -> replaceBy(received.ack());
+            case RUN_AGAIN -> Result.UNSETTLED;
+            case LEASE_LOST -> leaseLost(refusal.getMessage());
+            case FAILED -> replaceBy(failed(refusal.getMessage(), refusal));
+        };
+    }
+
+    private Result replaceBy(Ack outcome) {
+        return settle(outcome) == Result.COMMITTED ? Result.REPLACED : Result.LEASE_LOST;
+    }
+
+    @Override
+    public void onDeadLetter(Ack ack) {
+        try {
+            context.subscription().observer().onDeadLetter(received, Objects.toString(ack.error(), ""), cause);
+        } catch (Throwable e) {
+            ConsumerContext.LOG.log(Level.WARNING, "The observer failed at the dead letter of " + subject(), e);
         }
     }
 }

@@ -27,7 +27,6 @@ record StepAnswer(int status, String text, JsonNode body) {
         "Unknown key ID", "Invalid token signature", "Token has expired", "Token not yet valid", "Token issued in the future",
         "Invalid token issuer", "Invalid token audience", "Insufficient permissions");
     private static final Pattern BODY_TOO_LARGE = Pattern.compile("the body has more than \\d+ bytes");
-    private static final Set<String> TRANSIENT = Set.of("reserved", "unavailable", "overloaded");
 
     static StepAnswer of(HttpResponse<String> response) {
         return new StepAnswer(response.statusCode(), response.body(), ResponseJson.read(response.body()));
@@ -49,7 +48,7 @@ record StepAnswer(int status, String text, JsonNode body) {
 
     /** Whether Lockstep would answer the same again. */
     boolean isRefusal() {
-        return isOfLockstep() && status < 500 && !TRANSIENT.contains(code());
+        return isOfLockstep() && status < 500 && !FailedCalls.isBusy(code());
     }
 
     private boolean isOfLockstep() {

@@ -1,94 +1,69 @@
 package dev.lockstep.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.client.Settlement.Result;
 import dev.lockstep.client.StepHandler.Delivery;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
-import dev.lockstep.step.StepFailedException;
-import dev.lockstep.step.StepRefusedException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** One delivery of a message to a {@link StepHandler}, from its call until the message is settled. The consumer renews the lease. */
 @NullMarked
 final class StepHandling {
-    /** One pop of larger messages cannot keep the slots busy, and their outstanding acks would hold much memory. */
-    private static final int MAX_CHARACTERS_FOR_BATCH = 65_536;
-
-    /** The ways in which the acks of a consumer's slots share calls. */
-    record Sharing(SharedSteps steps, OutstandingAcks outstanding) {
-    }
-
     private final ConsumerContext context;
+    private final Completer completer;
     private final Assignment assignment;
     private final Leased leased;
-    private final Sharing sharing;
     private final Settlement settlement;
     private final Ack ack;
-    private final Conflicts conflicts;
 
-    private StepHandling(ConsumerContext context, Assignment assignment, Leased leased, Sharing sharing, Settlement settlement) {
+    private StepHandling(ConsumerContext context, Completer completer, Assignment assignment, Leased leased) {
         this.context = context;
+        this.completer = completer;
         this.assignment = assignment;
         this.leased = leased;
-        this.sharing = sharing;
-        this.settlement = settlement;
+        this.settlement = new Settlement(context, completer, leased, true);
         this.ack = leased.received().ack();
-        this.conflicts = new Conflicts(ack);
     }
 
-    /** Handles the one message of an assignment, and returns the pop of its step. */
-    static JsonNode run(ConsumerContext context, Assignment assignment, Sharing sharing, StepHandler handler) {
-        return assignment.next().map(turn -> new StepHandling(context, assignment, turn.message(), sharing,
-            new Settlement(context, turn.message(), Optional.of(sharing.steps()))).handle(handler)).orElse(PoppedBatch.NO_POP);
+    static Function<Completer, Consumer.Handler> of(ConsumerContext context, StepHandler handler) {
+        return completer -> assignment -> assignment.next()
+            .ifPresent(turn -> new StepHandling(context, completer, assignment, turn.message()).handle(handler));
     }
 
-    private JsonNode handle(StepHandler handler) {
-        for (int repetition = 1; assignment.goesOn(); repetition++) {
-            Optional<Result> result = attempt(handler);
-            if (result.isPresent()) {
-                return settled(result.get());
-            }
+    private void handle(StepHandler handler) {
+        for (int repetition = 1; assignment.goesOn() && !settled(attempt(handler)); repetition++) {
             context.pauseBeforeRepetition(repetition);
         }
-        return PoppedBatch.NO_POP;
     }
 
-    private JsonNode settled(Result result) {
-        assignment.settled(List.of(leased));
-        return result instanceof Result.Committed committed ? committed.response().path("pop") : PoppedBatch.NO_POP;
+    private boolean settled(Result result) {
+        if (result != Result.UNSETTLED) {
+            assignment.settled(List.of(leased));
+        }
+        return result != Result.UNSETTLED;
     }
 
-    /** Empty if the message is not settled, and the attempt does not count. */
-    private Optional<Result> attempt(StepHandler handler) {
+    private Result attempt(StepHandler handler) {
         Delivery delivery = new Delivery(leased.received().attempt(), ack);
-        RunningCall call = assignment.beginCall(List.of(leased),
-            timeout -> failedUnlessStopped(timeout).map(this::settled).orElse(PoppedBatch.NO_POP));
-        Step step;
-        Supplier<Result> commit;
+        RunningCall call = assignment.beginCall(List.of(leased), timeout -> settled(failUnlessStopped(timeout)));
+        Completion completion;
         try {
             Step returned = call.run(List.of(leased), delivery, () -> handler.onMessage(leased.received().message(), delivery));
             if (!finish(call)) {
-                return Optional.empty();
+                return Result.UNSETTLED;
             }
-            step = withAck(returned);
-            commit = settlement.prepare(step);
+            completion = settlement.completion(withAck(returned));
         } catch (Throwable e) {
-            return finish(call) ? failedUnlessStopped(e) : Optional.empty();
+            return finish(call) ? failUnlessStopped(e) : Result.UNSETTLED;
         } finally {
             call.close();
         }
-        if (call.hasToldOfLostLease()) {
-            return Optional.of(drop());
-        }
-        return goesInBatch(step) && sharing.outstanding().add(new AckBatches.Completed(leased, () -> commitLater(step)))
-            ? Optional.of(new Result.Outstanding()) : commit(step, commit);
+        return call.hasToldOfLostLease() ? drop() : settlement.commit(completion);
     }
 
     private boolean finish(RunningCall call) {
@@ -106,44 +81,19 @@ final class StepHandling {
     private Result drop() {
         Result lost = settlement.leaseLost("its handler was asked to stop");
         if (leased.lease().sharesAcks() && leased.lease().size() > 1 && !leased.lease().hasDenied(leased.received().message())) {
-            new Settlement(context, leased).settle(ack.retry().delay(Duration.ZERO));
+            new Settlement(context, completer, leased, false).settle(ack.retry().delay(Duration.ZERO));
         }
         return lost;
     }
 
-    private boolean goesInBatch(Step step) {
-        return leased.lease().batchesAcks() && leased.received().message().payload().length() <= MAX_CHARACTERS_FOR_BATCH
-            && settlement.sharableAck(step).filter(ack::equals).isPresent();
-    }
-
-    /** For an ack whose batch has failed. The slot has gone on, so this step pops nothing. Returns whether the message is settled. */
-    private boolean commitLater(Step step) {
-        Settlement plain = new Settlement(context, leased);
-        return new StepHandling(context, assignment, leased, sharing, plain).commit(step, plain.prepare(step)).isPresent();
-    }
-
-    private Optional<Result> failedUnlessStopped(Throwable failure) {
-        return settlement.wasStopped(failure) ? Optional.empty() : Optional.of(fail(failure.toString(), failure));
-    }
-
-    private Optional<Result> commit(Step step, Supplier<Result> commit) {
-        try {
-            return Optional.of(commit.get());
-        } catch (StepRefusedException e) {
-            return StepSender.willPass(e) ? Optional.empty() : refused(step, e);
-        } catch (StepFailedException e) {
-            if (StepSender.willPass(e)) {
-                throw e;
-            }
-            // if the step was committed after all, its lease has ended and this ack changes nothing
-            return Optional.of(fail(e.getMessage(), e));
-        }
+    private Result failUnlessStopped(Throwable failure) {
+        return settlement.wasStopped(failure) ? Result.UNSETTLED : settlement.settle(settlement.failed(failure.toString(), failure));
     }
 
     /** A copy, because the handler may return its step again. */
     private Step withAck(@Nullable Step returned) {
         Step step = returned == null ? new Step() : copy(returned);
-        return step.operations().stream().anyMatch(conflicts::isOwnAck) ? step : step.ack(ack);
+        return step.operations().stream().anyMatch(new Conflicts(ack)::isOwnAck) ? step : step.ack(ack);
     }
 
     private static Step copy(Step step) {
@@ -160,19 +110,5 @@ final class StepHandling {
         step.timers().forEach(copy::timer);
         step.positions().forEach(copy::position);
         return copy;
-    }
-
-    private Optional<Result> refused(Step step, StepRefusedException refusal) {
-        context.droppedSteps().note(leased.subject(), step, refusal);
-        return switch (conflicts.judge(step, refusal)) {
-            case APPLIED_BEFORE -> Optional.of(settlement.settle(ack));
-            case RUN_AGAIN -> Optional.empty();
-            case LEASE_LOST -> Optional.of(settlement.leaseLost(refusal.getMessage()));
-            case FAILED -> Optional.of(fail(refusal.getMessage(), refusal));
-        };
-    }
-
-    private Result fail(@Nullable String error, Throwable cause) {
-        return settlement.settle(settlement.failed(error, cause));
     }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.client;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -8,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
  * busy one must get few calls. Times are in nanoseconds. It is not thread-safe.
  */
 @NullMarked
-final class StepPace {
+final class StepPace implements SharedCalls.Pace {
     /** The largest step that the server still commits together with others. */
     private static final int MAX_ACKS = 40;
     /** About half of a pop's size limit, so that the step can pop a new message for each of its slots. */
@@ -29,13 +30,20 @@ final class StepPace {
     }
 
     private final int concurrency;
+    private final IntSupplier engagedSlots;
     /** Of recent steps; 0 before the first. */
     private long fastest;
     /** The moving average of how much longer they took. */
     private long congestion;
 
-    StepPace(int concurrency) {
+    StepPace(int concurrency, IntSupplier engagedSlots) {
         this.concurrency = concurrency;
+        this.engagedSlots = engagedSlots;
+    }
+
+    @Override
+    public boolean isFull(SharedCalls.Call call) {
+        return isFull(call.members.size(), call.characters);
     }
 
     /** Half of the slots fill a step, so that the other half work while it is under way. */
@@ -43,11 +51,19 @@ final class StepPace {
         return acks >= Math.min(MAX_ACKS, (concurrency + 1) / 2) || payloadCharacters >= MAX_CHARACTERS;
     }
 
-    void noteStep(long took) {
+    @Override
+    public void noteCall(long took) {
         long beyond = Math.min(took - fastest, MAX_CONGESTION);
         // it creeps up, in case the way to the server has become longer
         fastest = fastest == 0 || beyond < 0 ? took : fastest + beyond / 1024;
         congestion = (7 * congestion + Math.min(took - fastest, MAX_CONGESTION)) / 8;
+    }
+
+    @Override
+    public long waitOf(SharedCalls.Call call, int callsUnderWay, int membersUnderWay, long sinceLastStart) {
+        long now = System.nanoTime();
+        Others others = new Others(callsUnderWay, membersUnderWay, engagedSlots.getAsInt() - membersUnderWay - call.members.size());
+        return waitOf(others, call.firstJoinedAt - call.members.get(0).begunAt, now - call.firstJoinedAt, now - call.lastJoinedAt);
     }
 
     /**

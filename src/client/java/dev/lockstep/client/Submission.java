@@ -12,7 +12,7 @@ import java.net.http.HttpConnectTimeoutException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ final class Submission {
     private final Map<String, String> headers = new HashMap<>();
     /** The last failure after which the step may be committed. */
     private @Nullable StepFailedException unknown;
-    private Set<String> finalCodes = Set.of();
+    private Predicate<String> finalCodes = code -> false;
 
     /**
      * Sends nothing yet.
@@ -57,7 +57,7 @@ final class Submission {
     }
 
     /** A failure with one of these codes is not repeated, unless an earlier call may have committed the step. */
-    Submission givingUpAt(Set<String> codes) {
+    Submission givingUpAt(Predicate<String> codes) {
         finalCodes = codes;
         return this;
     }
@@ -73,7 +73,7 @@ final class Submission {
             try {
                 return send();
             } catch (StepFailedException e) {
-                boolean isFinal = e.code().equals(MissingRight.CODE) || (unknown == null && finalCodes.contains(e.code()));
+                boolean isFinal = e.code().equals(FailedCalls.FORBIDDEN) || (unknown == null && finalCodes.test(e.code()));
                 unknown = e.isOutcomeUnknown() ? e : unknown;
                 firstFailure = attempt == 1 ? System.nanoTime() : firstFailure;
                 if (isFinal || !calls.awaitRepetition(attempt, firstFailure)) {
@@ -89,8 +89,8 @@ final class Submission {
             return answer.body();
         }
         // rights are checked before the key, so the earlier call may have committed
-        if (unknown != null && answer.code().equals(MissingRight.CODE)) {
-            throw failure(MissingRight.CODE, answer.message(), true, unknown);
+        if (unknown != null && answer.code().equals(FailedCalls.FORBIDDEN)) {
+            throw failure(FailedCalls.FORBIDDEN, answer.message(), true, unknown);
         }
         String message = answer.message() + calls.adviceOn(answer.status(), answer.body());
         // a refused token or route says nothing of an earlier call

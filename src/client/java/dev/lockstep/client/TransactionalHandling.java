@@ -1,6 +1,5 @@
 package dev.lockstep.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.client.AckingTransaction.Plan;
 import dev.lockstep.client.Assignment.Turn;
 import dev.lockstep.client.internal.ResultAcks;
@@ -32,19 +31,21 @@ final class TransactionalHandling implements Consumer.Handler {
     }
 
     private final Plan plan;
+    private final Completer completer;
     /**
      * Failures and snoozes that the server has refused, because the lease had expired: it cannot be renewed while the ack locks the
      * message. They are reported at the next delivery. Otherwise a slow handler would never reach the retry limit, or never rest.
      */
     private final Map<UUID, Unreported> unreported = new ConcurrentHashMap<>();
 
-    TransactionalHandling(Plan plan) {
+    TransactionalHandling(Plan plan, Completer completer) {
         this.plan = plan;
+        this.completer = completer;
     }
 
     /** The only loop: a message that has to run again goes back into the assignment. */
     @Override
-    public JsonNode handle(Assignment assignment) {
+    public void handle(Assignment assignment) {
         for (Optional<Turn> turn = assignment.next(); turn.isPresent(); turn = assignment.next()) {
             Delivery delivery = new Delivery(assignment, turn.get());
             if (!delivery.reportEarlierOutcome()) {
@@ -52,7 +53,6 @@ final class TransactionalHandling implements Consumer.Handler {
                 delivery.settle(attempt);
             }
         }
-        return PoppedBatch.NO_POP;
     }
 
     /** Settles the message of one turn. An exception from here releases the messages of the assignment. */
@@ -68,7 +68,7 @@ final class TransactionalHandling implements Consumer.Handler {
             this.turn = turn;
             this.leased = turn.message();
             this.ack = leased.received().ack();
-            this.settlement = new Settlement(plan.context(), leased);
+            this.settlement = new Settlement(plan.context(), completer, leased, false);
             if (leased.receipt() == null) {
                 throw new IllegalStateException("the server gave " + settlement.subject() + " no receipt: it is too old for an ack in SQL");
             }
@@ -85,9 +85,9 @@ final class TransactionalHandling implements Consumer.Handler {
             return remainder.isPresent();
         }
 
-        JsonNode settleAndGoOn(Attempt timedOut) {
+        void settleAndGoOn(Attempt timedOut) {
             settle(timedOut);
-            return handle(assignment);
+            handle(assignment);
         }
 
         /** An abandoned call needs nothing: after a stop its messages are released, and after a timeout another thread has them. */
@@ -160,7 +160,7 @@ final class TransactionalHandling implements Consumer.Handler {
 
         private void report(Ack outcome, boolean isLate) {
             boolean hasCounted = isLate && settlement.settleWithoutLease(outcome)
-                || settlement.settle(outcome) instanceof Settlement.Result.Committed;
+                || settlement.settle(outcome) == Settlement.Result.COMMITTED;
             if (!hasCounted) {
                 if (unreported.size() >= MAX_UNREPORTED) {
                     // other consumers have settled them

@@ -204,7 +204,7 @@ class SharedAcksIT {
     @ParameterizedTest
     @ValueSource(strings = {"maxDeliveries", "maxLeased", "recorded", "traced", "older server"})
     void eachJobHasItsOwnStepWhereSharingCouldBeSeen(String reason) throws IOException {
-        subscription = subscription.batchAcks(true);
+        subscription = subscription.batchAcks(!reason.equals("traced"));
         switch (reason) {
             case "recorded" -> recordSteps(true);
             case "traced" -> client = LockstepClient.builder(Gateway.SERVER).traceparent(() -> TRACE + "01").build();
@@ -308,7 +308,7 @@ class SharedAcksIT {
     }
 
     @Test
-    void failuresAndStepsWaitForNoBatch() throws IOException {
+    void failuresAndStepsUseTheRouteOfSteps() throws IOException {
         subscription = subscription.batchAcks(true);
         TestQueue receipts = new TestQueue();
         consume((message, delivery) -> {

@@ -13,17 +13,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StepPaceTest {
     private static final long MILLI = 1_000_000;
 
-    private final StepPace pace = new StepPace(32);
+    private final StepPace pace = new StepPace(32, () -> 0);
 
     private void note(int steps, long millis) {
-        IntStream.range(0, steps).forEach(step -> pace.noteStep(millis * MILLI));
+        IntStream.range(0, steps).forEach(step -> pace.noteCall(millis * MILLI));
     }
 
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 1", "3, 2", "32, 16", "1000, 40"})
     void halfOfTheSlotsFillAStep(int slots, int acks) {
-        assertFalse(new StepPace(slots).isFull(acks - 1, 0));
-        assertTrue(new StepPace(slots).isFull(acks, 0));
+        assertFalse(new StepPace(slots, () -> 0).isFull(acks - 1, 0));
+        assertTrue(new StepPace(slots, () -> 0).isFull(acks, 0));
     }
 
     @Test

@@ -1,0 +1,157 @@
+package dev.lockstep.client;
+
+import dev.lockstep.client.AckSender.Outcome;
+import dev.lockstep.client.SharedCalls.Call;
+import dev.lockstep.step.StepFailedException;
+import dev.lockstep.step.StepRefusedException;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Settles the outcomes of a consumer's slots over HTTP. Slots that wait for their acks share a step, which the first of them sends, and
+ * which pops for all of them. Acks that no slot waits for go in batches, each on a thread of its own.
+ */
+@NullMarked
+final class Completer {
+    private static final int MAX_OUTSTANDING = 1000;
+
+    private final ConsumerContext context;
+    private final AckSender sender;
+    private final ExecutorService threads;
+    private final SharedCalls steps;
+    private final SharedCalls batches = new SharedCalls(new BatchPace(), MAX_OUTSTANDING);
+
+    Completer(ConsumerContext context, PrefetchBuffer buffer, Fetcher fetcher, ThreadFactory factory) {
+        this.context = context;
+        this.sender = new AckSender(context, fetcher);
+        this.threads = Executors.newCachedThreadPool(factory);
+        this.steps = new SharedCalls(new StepPace(context.subscription().concurrency(), buffer::engagedSlots), Integer.MAX_VALUE);
+    }
+
+    /**
+     * Commits a completion, or leaves it to a batch.
+     *
+     * @param freesSlot whether its slot needs a new message afterwards. Otherwise it gets a call of its own, which pops nothing
+     * @throws StepRefusedException if nothing was committed
+     * @throws StepFailedException if the step keeps failing, or the consumer stops during an outage
+     */
+    void commit(Completion one, boolean freesSlot) {
+        try {
+            if (freesSlot && one.mayGoInBatch()) {
+                batches.join(one, call -> threads.execute(() -> sendBatch(call)));
+            } else if (freesSlot && one.mayShareStep()) {
+                share(one, steps.join(one, call -> { }));
+            } else {
+                sender.alone(one, freesSlot ? 1 : 0);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            sender.alone(one, 0);
+        }
+    }
+
+    /** Commits a completion at once or never. */
+    void commitOnce(Completion one) {
+        sender.once(one);
+    }
+
+    private void share(Completion one, Call call) {
+        if (call.beginsWith(one)) {
+            Outcome outcome = AckSender.EACH_ALONE;
+            try {
+                steps.awaitStart(call);
+                if (call.members.size() == 1) {
+                    sender.alone(one, 1);
+                    return;
+                }
+                outcome = sender.inStep(call.members, call.members.size());
+            } finally {
+                // allocates nothing, so that no error leaves a member waiting
+                call.outcome = outcome;
+                for (int i = 1; i < call.members.size(); i++) {
+                    LockSupport.unpark(call.members.get(i).thread);
+                }
+                steps.end(call);
+            }
+        }
+        conclude(one, awaitOutcome(call), 1);
+    }
+
+    /** A stop that interrupts this thread also interrupts the one that sends. */
+    private static Outcome awaitOutcome(Call call) {
+        boolean isInterrupted = false;
+        Outcome outcome = call.outcome;
+        for (; outcome == null; outcome = call.outcome) {
+            LockSupport.park(call);
+            isInterrupted |= Thread.interrupted();
+        }
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return outcome;
+    }
+
+    /** Returns or throws as a step of this member alone would have. */
+    private void conclude(Completion member, Outcome outcome, int slots) {
+        if (outcome instanceof AckSender.Failed failed) {
+            throw failed.failure();
+        }
+        if (!(outcome instanceof AckSender.Answered answered)) {
+            sender.alone(member, slots);
+        } else if (answered.rejected().containsKey(member)) {
+            throw new StepRefusedException("rejected_ack", answered.rejected().get(member));
+        } else if (answered.deadLetters().contains(member)) {
+            member.owner.onDeadLetter(member.ack());
+        }
+    }
+
+    /** Failures go in a step, because its key tells a repetition exactly which of them have counted, or have made dead letters. */
+    private void sendBatch(Call call) {
+        try {
+            batches.awaitStart(call);
+            settle(call.members.stream().filter(Completion::isPlainSuccess).toList(), sender::inBatch);
+            settle(call.members.stream().filter(member -> !member.isPlainSuccess()).toList(), failures -> sender.inStep(failures, 0));
+        } finally {
+            batches.end(call);
+        }
+    }
+
+    /** Releases the messages that it cannot settle. */
+    private void settle(List<Completion> members, Function<List<Completion>, Outcome> call) {
+        int settled = 0;
+        try {
+            Outcome outcome = members.isEmpty() ? AckSender.EACH_ALONE : call.apply(members);
+            for (Completion member : members) {
+                if (!member.owner.afterBatch(member.step, () -> conclude(member, outcome, 0))) {
+                    break;
+                }
+                settled++;
+            }
+        } catch (RuntimeException e) {
+            context.noteFailure(e, 1);
+        } finally {
+            context.releases().releaseLater(members.stream().skip(settled).map(member -> member.message).toList());
+        }
+    }
+
+    /** The leases of the acks that no slot waits for. They have to be renewed. */
+    List<Lease> leases() {
+        return batches.leases();
+    }
+
+    /** Returns whether no such ack is outstanding, after waiting so long for that. */
+    boolean awaitNone(long nanos) throws InterruptedException {
+        return batches.awaitNone(nanos);
+    }
+
+    /** For a stop, after the slots have ended: sends the last batch at once, and returns the threads to wait for. */
+    ExecutorService flush() {
+        batches.flush();
+        return threads;
+    }
+}

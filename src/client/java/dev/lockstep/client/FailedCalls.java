@@ -1,0 +1,79 @@
+package dev.lockstep.client;
+
+import dev.lockstep.step.StepFailedException;
+import dev.lockstep.step.StepRefusedException;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/** Classifies the failures of HTTP calls: which will pass, and which the call itself may have caused. Status 0 means no response. */
+@NullMarked
+final class FailedCalls {
+    /** The application's supplier has given no usable token, so the call was not sent. */
+    static final class NoTokenException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        final RuntimeException ofSupplier;
+
+        NoTokenException(RuntimeException ofSupplier) {
+            super("there is no token: " + ofSupplier, ofSupplier);
+            this.ofSupplier = ofSupplier;
+        }
+    }
+
+    /** The code with which Lockstep refuses a token that lacks a right. */
+    static final String FORBIDDEN = "forbidden";
+
+    private FailedCalls() {
+    }
+
+    /** Whether the next call should go to another server. */
+    static boolean isUnavailable(int status) {
+        return status >= 502 && status <= 504;
+    }
+
+    /** Whether the server is away or overloaded. */
+    static boolean isOutage(int status) {
+        return isUnavailable(status) || status == 0 || status == 408 || status == 429;
+    }
+
+    /** Whether the token may not use the route, or the server is too old to have it. */
+    static boolean isDenied(int status) {
+        return status == 401 || status == 403 || status == 404;
+    }
+
+    /** Whether the call would be rejected again, even with a renewed token. */
+    static boolean isRejected(int status) {
+        return status == 400 || status == 403 || status == 404;
+    }
+
+    /** Whether Lockstep was too busy to judge a step. */
+    static boolean isBusy(String code) {
+        return Set.of("reserved", "unavailable", "overloaded").contains(code);
+    }
+
+    /** A gateway may refuse a step for its size or for an error text in it, and still pass other steps. */
+    static boolean isRefusalOfGateway(String code) {
+        return Set.of("http_400", "http_403", "http_413").contains(code);
+    }
+
+    /** A role without a pattern is refused without a code. A gateway's 403 does not count, because it may be about the content. */
+    static boolean lacksRight(Throwable failure) {
+        return failure instanceof StepRefusedException refused && Set.of(FORBIDDEN, "http_403").contains(refused.code())
+            || failure instanceof StepFailedException failed && failed.code().equals(FORBIDDEN)
+            || failure instanceof CallFailedException call && call.code().equals(FORBIDDEN);
+    }
+
+    /** Whether acks should wait and be sent again. If their call may be to blame, waiting could block a partition for ever. */
+    static boolean willPass(RuntimeException failure) {
+        if (failure instanceof StepRefusedException refused) {
+            return Set.of("kv_disabled", "timers_disabled", "queue_full", "http_401", "body_too_slow").contains(refused.code());
+        }
+        if (failure instanceof StepFailedException failed) {
+            return !isRefusalOfGateway(failed.code()) && !Set.of("internal", "http_500", FORBIDDEN).contains(failed.code());
+        }
+        if (failure instanceof CallFailedException call) {
+            return !isRejected(call.status()) && !Set.of(405, 413, 500).contains(call.status());
+        }
+        return failure instanceof NoTokenException;
+    }
+}

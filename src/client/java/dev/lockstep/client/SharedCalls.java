@@ -1,0 +1,166 @@
+package dev.lockstep.client;
+
+import dev.lockstep.progress.app.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Gathers completions into calls. One call is being filled while others are under way, and a {@link Pace} says when it starts. */
+@NullMarked
+final class SharedCalls {
+    /** Its methods are called under the lock. Times are in nanoseconds. */
+    interface Pace {
+        boolean isFull(Call call);
+
+        /** How much longer the call waits; 0 or less for not at all. */
+        long waitOf(Call call, int callsUnderWay, int membersUnderWay, long sinceLastStart);
+
+        default void noteCall(long took) {
+        }
+    }
+
+    /** Until it starts, it changes under the lock. Afterwards only its outcome changes. */
+    static final class Call {
+        final List<Completion> members = new ArrayList<>();
+        final long firstJoinedAt = System.nanoTime();
+        long lastJoinedAt;
+        long characters;
+        volatile AckSender.@Nullable Outcome outcome;
+        private final Completion first;
+        private long startedAt;
+
+        private Call(Completion first) {
+            this.first = first;
+        }
+
+        boolean beginsWith(Completion member) {
+            return first.equals(member);
+        }
+    }
+
+    private final Lock lock = new ReentrantLock();
+    private final Condition isDue = lock.newCondition();
+    private final Condition hasFewer = lock.newCondition();
+    private final Pace pace;
+    private final int capacity;
+    /** The calls under way, and the one that is being filled. */
+    private final List<Call> calls = new ArrayList<>();
+    private @Nullable Call next;
+    private int members;
+    private long lastStart = System.nanoTime() - TimeUnit.MINUTES.toNanos(1);
+
+    /** @param capacity the most members of all calls together */
+    SharedCalls(Pace pace, int capacity) {
+        this.pace = pace;
+        this.capacity = capacity;
+    }
+
+    /**
+     * Waits for room, and adds a member to the next call.
+     *
+     * @param onNewCall must see to it that a thread calls {@link #awaitStart} and {@link #end}. If it throws, nothing is added
+     */
+    Call join(Completion member, java.util.function.Consumer<Call> onNewCall) throws InterruptedException {
+        long characters = member.characters();
+        lock.lock();
+        try {
+            while (members >= capacity) {
+                hasFewer.await();
+            }
+            Call call = next == null ? new Call(member) : next;
+            call.members.add(member);
+            if (next == null) {
+                onNewCall.accept(call);
+                calls.add(call);
+                next = call;
+            }
+            members++;
+            call.characters += characters;
+            call.lastJoinedAt = System.nanoTime();
+            if (pace.isFull(call) || !call.beginsWith(member) && waitOf(call) <= 0) {
+                start(call);
+            }
+            return call;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private long waitOf(Call call) {
+        return call.equals(next) ? pace.waitOf(call, calls.size() - 1, members - call.members.size(), System.nanoTime() - lastStart) : 0;
+    }
+
+    private void start(Call call) {
+        if (call.equals(next)) {
+            next = null;
+            lastStart = System.nanoTime();
+            call.startedAt = lastStart;
+            isDue.signalAll();
+        }
+    }
+
+    /** When this returns or throws, the call takes no more members. */
+    void awaitStart(Call call) {
+        lock.lock();
+        try {
+            for (long wait = waitOf(call); wait > 0; wait = waitOf(call)) {
+                isDue.awaitNanos(wait);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            start(call);
+            lock.unlock();
+        }
+    }
+
+    void end(Call call) {
+        lock.lock();
+        try {
+            members -= calls.remove(call) ? call.members.size() : 0;
+            pace.noteCall(System.nanoTime() - call.startedAt);
+            isDue.signalAll();
+            hasFewer.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Starts the next call at once. */
+    void flush() {
+        lock.lock();
+        try {
+            Optional.ofNullable(next).ifPresent(this::start);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    List<Lease> leases() {
+        lock.lock();
+        try {
+            return calls.stream().flatMap(call -> call.members.stream()).map(member -> member.message.lease()).distinct().toList();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns whether all calls have ended, after waiting so long for that. */
+    boolean awaitNone(long nanos) throws InterruptedException {
+        lock.lock();
+        try {
+            for (long left = nanos; members > 0 && left > 0;) {
+                left = hasFewer.awaitNanos(left);
+            }
+            return members == 0;
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,223 @@
+package dev.lockstep.client;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.client.Gateway.Answer;
+import dev.lockstep.step.Step;
+import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.TestQueue;
+import dev.lockstep.worker.spi.Message;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which outcomes a slot leaves to a batch, and what becomes of them when calls fail. Each consumer has one slot. */
+@ArquillianTest
+@RunAsClient
+class CompleterIT {
+    private static final String STEP = "/api/v1/transaction";
+    private static final String BATCH = "/api/v1/ack/batch";
+    private static final int JOBS = 10;
+
+    private final TestQueue queue = new TestQueue("ordered", false, "retryLimit", 1);
+    private final Queue<String> calls = new ConcurrentLinkedQueue<>();
+    private final Queue<String> told = new ConcurrentLinkedQueue<>();
+    private final Queue<String> responses = new ConcurrentLinkedQueue<>();
+    private final CompletableFuture<Void> acksPass = new CompletableFuture<>();
+    private final AtomicInteger tokenFailures = new AtomicInteger();
+    private final ThreadLocal<Boolean> isSlot = ThreadLocal.withInitial(() -> false);
+    private Subscription subscription = Subscription.to(queue.name(), "g").leaseSeconds(300).batchAcks(true)
+        .backoff(Duration.ofMinutes(10), Duration.ofHours(1)).observer(new ConsumerObserver() {
+            @Override
+            public void onDeadLetter(ReceivedMessage message, String reason, Throwable cause) {
+                told.add(cause.getMessage() + (isSlot.get() ? " in its slot" : ""));
+            }
+        });
+    private UnaryOperator<Answer> changeResponse = UnaryOperator.identity();
+    private Gateway gateway;
+    private Consumer consumer;
+
+    @Deployment(testable = false)
+    static WebArchive war() {
+        return LockstepArchive.with();
+    }
+
+    @AfterEach
+    void stop() {
+        acksPass.complete(null);
+        consumer.close();
+        gateway.close();
+    }
+
+    private void consume(StepHandler handler) throws IOException {
+        gateway = new Gateway(step -> null, answer -> {
+            responses.add(answer.body());
+            return changeResponse.apply(answer);
+        }, path -> {
+            if (path.equals(STEP) || path.equals(BATCH)) {
+                acksPass.join();
+            }
+            return path;
+        });
+        consumer = gateway.client(Duration.ZERO).token(this::token).consume(subscription, (message, delivery) -> {
+            isSlot.set(true);
+            calls.add(message.payload() + "@" + delivery.attempt());
+            return handler.onMessage(message, delivery);
+        });
+    }
+
+    private String token() {
+        boolean sendsAcks = isSlot.get() || Thread.currentThread().getName().startsWith("lockstep-acks-");
+        if (sendsAcks && tokenFailures.getAndDecrement() > 0) {
+            throw new IllegalStateException("the identity provider is busy");
+        }
+        return null;
+    }
+
+    private static Step fail(Message message, StepHandler.Delivery delivery) throws IOException {
+        throw new IOException("job " + message.payload());
+    }
+
+    private static List<String> forEachJob(String format) {
+        return IntStream.range(0, JOBS).mapToObj(format::formatted).toList();
+    }
+
+    private void pushJobs() {
+        queue.pushAll(IntStream.range(0, JOBS).boxed().toList());
+    }
+
+    /** The slot has run all jobs, although no ack has reached the server. */
+    private void awaitAllCalls() {
+        await().untilAsserted(() -> assertEquals(forEachJob("%d@1"), calls.stream().sorted().toList()));
+    }
+
+    private void loseFirstResponseToStep() {
+        AtomicBoolean isLost = new AtomicBoolean();
+        changeResponse = answer -> answer.body().contains("\"results\"") && !isLost.getAndSet(true) ? new Answer(true, 502, "") : answer;
+    }
+
+    private List<String> failures() {
+        return TestDatabase.ofTestServer().texts("""
+            select concat_ws(' ', o.failures, o.error, o.due_at - o.failed_at)
+            from lockstep.open_message o join lockstep.partition p on p.id = o.partition_id join lockstep.queue q on q.id = p.queue_id
+            where q.name = ? and o.lease_id is null order by o.message_offset""", queue.name());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, success", "true, failure", "false, success", "false, failure", "false, step"})
+    void acksWaitWhileTheSupplierOfTokensFails(boolean batchAcks, String outcome) throws IOException {
+        subscription = subscription.batchAcks(batchAcks);
+        tokenFailures.set(3);
+        acksPass.complete(null);
+        pushJobs();
+
+        consume((message, delivery) -> outcome.equals("failure") ? fail(message, delivery)
+            : outcome.equals("step") ? new Step().push(queue.name() + "-out", 1) : null);
+
+        await().until(() -> queue.depth("g") == 0 || failures().equals(forEachJob("1 java.io.IOException: job %d 00:10:00")));
+        assertEquals(forEachJob("%d@1"), calls.stream().sorted().toList());
+        assertTrue(tokenFailures.get() < 0);
+    }
+
+    @Test
+    void aSlotDoesNotWaitForTheAckOfATracedJob() throws IOException {
+        Step jobs = new Step();
+        IntStream.range(0, JOBS).forEach(job -> jobs.push(queue.name(), job));
+        LockstepClient.builder(Gateway.SERVER).traceparent(() -> "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01").build()
+            .apply(jobs);
+
+        consume((message, delivery) -> null);
+        awaitAllCalls();
+        acksPass.complete(null);
+
+        await().until(() -> queue.depth("g") == 0);
+        assertEquals(0, gateway.steps());
+    }
+
+    @Test
+    void aBatchedFailureKeepsItsErrorAndBackOffAndCountsOnceAfterALostResponse() throws IOException {
+        loseFirstResponseToStep();
+        pushJobs();
+
+        consume(CompleterIT::fail);
+        awaitAllCalls();
+        acksPass.complete(null);
+
+        await().untilAsserted(() -> assertEquals(forEachJob("1 java.io.IOException: job %d 00:10:00"), failures()));
+        await("the repeated step").until(() -> {
+            List<String> steps = responses.stream().map(body -> ResponseJson.read(body).path("transactionId").asText())
+                .filter(id -> !id.isEmpty()).toList();
+            return steps.stream().distinct().count() < steps.size();
+        });
+        consumer.close();
+        assertEquals(List.of(), responses.stream().filter(body -> body.contains("\"success\":false")).toList());
+        assertEquals(forEachJob("1 java.io.IOException: job %d 00:10:00"), failures());
+    }
+
+    @Test
+    void theObserverHearsOnceOfADeadLetterThatALoweredLimitMakes() throws IOException {
+        loseFirstResponseToStep();
+        pushJobs();
+        consume(CompleterIT::fail);
+        awaitAllCalls();
+
+        queue.configure("retryLimit", 0);
+        acksPass.complete(null);
+
+        await().until(() -> told.size() >= JOBS);
+        consumer.close();
+        assertEquals(forEachJob("job %d"), told.stream().sorted().toList());
+    }
+
+    @Test
+    void aFailureWhoseJobWasSkippedIsNotToldAndCostsNoOther() throws IOException {
+        String last = "last";
+        queue.pushAll(IntStream.range(0, JOBS - 1).boxed().toList());
+        queue.push(JOBS - 1, "transactionId", last);
+        consume(CompleterIT::fail);
+        awaitAllCalls();
+
+        assertEquals(200, queue.control("skip", "transactionId", last).status());
+        acksPass.complete(null);
+
+        await().untilAsserted(() -> assertEquals(forEachJob("1 java.io.IOException: job %d 00:10:00").subList(0, JOBS - 1), failures()));
+        consumer.close();
+        assertEquals(List.of(), List.copyOf(told));
+    }
+
+    /** A server before 1.6.0 does not tell the limit. */
+    @ParameterizedTest
+    @ValueSource(strings = {"retryLimit", "unknown"})
+    void theLastFailureIsToldInItsSlot(String field) throws IOException {
+        subscription = subscription.backoff(Duration.ZERO, Duration.ZERO);
+        changeResponse = answer -> new Answer(true, answer.status(), answer.body().replace("retryLimit", field));
+        acksPass.complete(null);
+        pushJobs();
+
+        consume(CompleterIT::fail);
+
+        await().until(() -> told.size() >= JOBS);
+        consumer.close();
+        assertEquals(forEachJob("job %d in its slot"), told.stream().sorted().toList());
+        assertEquals(2 * JOBS, calls.size());
+    }
+}
