@@ -11,6 +11,8 @@ import dev.lockstep.step.StepRefusedException;
 import java.lang.System.Logger.Level;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -81,12 +83,18 @@ final class AckSender {
     /** Commits acks in one step. Its pop is stored before any of the slots is free, or the fetcher would pop for it too. */
     Outcome inStep(List<Completion> members, int slots) {
         Step step = new Step();
-        members.forEach(member -> step.ack(member.ack()));
+        List<Completion> owners = new ArrayList<>();
+        for (Completion member : members) {
+            // the last ack of a run implies the others, but not for the metrics, nor if the queue has become a work queue
+            member.earlier.forEach(message -> step.ack(message.received().ack()));
+            step.ack(member.ack());
+            owners.addAll(Collections.nCopies(member.earlier.size() + 1, member));
+        }
         Submission submission = submission(calls, step, StepJson.body(step), slots, null).givingUpAt(FailedCalls::isRefusalOfGateway);
         return together(members, submission::commit, response -> {
             fetcher.store(response.path("pop"));
             List<Step.Operation> acks = step.operations();
-            return new Answered(IntStream.range(0, acks.size()).filter(i -> isDeadLetter(acks, i, response)).mapToObj(members::get)
+            return new Answered(IntStream.range(0, acks.size()).filter(i -> isDeadLetter(acks, i, response)).mapToObj(owners::get)
                 .collect(Collectors.toSet()), Map.of());
         });
     }

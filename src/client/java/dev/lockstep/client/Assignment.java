@@ -1,5 +1,6 @@
 package dev.lockstep.client;
 
+import dev.lockstep.internal.PrefetchPolicy;
 import dev.lockstep.worker.spi.Message;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,6 +32,9 @@ final class Assignment {
     private final Deque<Leased> notBegun;
     /** Begun or not. */
     private final List<Leased> unsettled;
+    private final List<Leased> run;
+    private final long begunAt;
+    private volatile Runnable onLongCall = () -> { };
     private boolean hasBegun;
     private long since = System.nanoTime();
 
@@ -41,6 +45,13 @@ final class Assignment {
         this.lease = run.get(0).lease();
         this.notBegun = new ArrayDeque<>(run);
         this.unsettled = new ArrayList<>(run);
+        this.run = run;
+        this.begunAt = context.prefetch().now();
+    }
+
+    /** False once another thread has taken over. */
+    boolean isOfThisThread() {
+        return slot.isOfThisThread();
     }
 
     /** False once the consumer stops, or another thread has taken over. */
@@ -56,11 +67,46 @@ final class Assignment {
         if (!toRepeat.isEmpty()) {
             return Optional.of(toRepeat.remove());
         }
-        if (hasBegun && lease.isStale()) {
+        if (hasBegun && (lease.isStale() || isOutOfTime())) {
             return Optional.empty();
         }
         hasBegun = true;
         return nextOfRun().map(one -> new Turn(one, one.received().attempt() == 1, 0, false));
+    }
+
+    /** The time slice limits how long finished jobs stay without an ack. */
+    private boolean isOutOfTime() {
+        return lease.acksRuns() && context.prefetch().now() - begunAt >= PrefetchPolicy.TIME_SLICE.toNanos();
+    }
+
+    /** Whether a run that is acked together has messages that have not begun. */
+    boolean hasRest() {
+        return lease.acksRuns() && !notBegun.isEmpty();
+    }
+
+    /** Such a run is measured without its last ack. Otherwise a slow server would shorten the runs, and get more calls. */
+    void noteEndOfCall() {
+        if (lease.acksRuns() && (notBegun.isEmpty() || isOutOfTime())) {
+            buffer.noteDuration((context.prefetch().now() - begunAt) / (run.size() - notBegun.size()));
+        }
+    }
+
+    /** Sets what {@link #endRunAt} does for the finished jobs. */
+    void onLongCall(Runnable ackFinished) {
+        onLongCall = ackFinished;
+    }
+
+    /**
+     * For the watching thread: frees the neighbours of a call that has outlasted its run. If its job is then aborted or skipped, those
+     * before it are not repeated, and those behind it do not wait for its thread. Returns false if the run still has time.
+     */
+    boolean endRunAt(Leased running) {
+        if (run.size() == 1 || !isOutOfTime()) {
+            return false;
+        }
+        buffer.drop(slot, run.stream().filter(one -> !one.id().equals(running.id())).toList());
+        onLongCall.run();
+        return true;
     }
 
     private Optional<Leased> nextOfRun() {
@@ -107,7 +153,11 @@ final class Assignment {
     void settled(List<Leased> messages) {
         messages.forEach(message -> unsettled.remove(place(message)));
         long now = System.nanoTime();
-        buffer.settled(slot, messages, now - since);
+        if (lease.acksRuns()) {
+            buffer.drop(slot, messages);
+        } else {
+            buffer.settled(slot, messages, now - since);
+        }
         since = now;
     }
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.NullMarked;
 /** Decides when a batch of acks is sent. No slot waits for it, so a busy consumer makes few calls. */
 @NullMarked
 final class BatchPace implements SharedCalls.Pace {
-    private static final int MAX_ACKS = 250;
+    static final int MAX_ACKS = 250;
     private static final long INTERVAL = TimeUnit.MILLISECONDS.toNanos(20);
     /** After this time, another batch starts beside the one under way. */
     private static final long SLOW = TimeUnit.MILLISECONDS.toNanos(100);
@@ -15,7 +15,7 @@ final class BatchPace implements SharedCalls.Pace {
 
     @Override
     public boolean isFull(SharedCalls.Call call) {
-        return call.members.size() >= MAX_ACKS;
+        return call.acks >= MAX_ACKS;
     }
 
     @Override

@@ -47,11 +47,11 @@ final class Completer {
             } else if (freesSlot && one.mayShareStep()) {
                 share(one, steps.join(one, call -> { }));
             } else {
-                sender.alone(one, freesSlot ? 1 : 0);
+                alone(one, freesSlot ? 1 : 0);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            sender.alone(one, 0);
+            alone(one, 0);
         }
     }
 
@@ -60,13 +60,33 @@ final class Completer {
         sender.once(one);
     }
 
+    void runInBackground(Runnable commit) {
+        threads.execute(() -> {
+            try {
+                commit.run();
+            } catch (RuntimeException e) {
+                context.noteFailure(e, 1);
+            }
+        });
+    }
+
+    /** If the acks of a run fail together, its last one goes alone. That is a small call, and settles the earlier messages too. */
+    private void alone(Completion one, int slots) {
+        Outcome outcome = one.earlier.isEmpty() ? AckSender.EACH_ALONE : sender.inStep(List.of(one), slots);
+        if (outcome instanceof AckSender.EachAlone) {
+            sender.alone(one, slots);
+        } else {
+            conclude(one, outcome, slots);
+        }
+    }
+
     private void share(Completion one, Call call) {
         if (call.beginsWith(one)) {
             Outcome outcome = AckSender.EACH_ALONE;
             try {
                 steps.awaitStart(call);
                 if (call.members.size() == 1) {
-                    sender.alone(one, 1);
+                    alone(one, 1);
                     return;
                 }
                 outcome = sender.inStep(call.members, call.members.size());
@@ -102,7 +122,7 @@ final class Completer {
             throw failed.failure();
         }
         if (!(outcome instanceof AckSender.Answered answered)) {
-            sender.alone(member, slots);
+            alone(member, slots);
         } else if (answered.rejected().containsKey(member)) {
             throw new StepRefusedException("rejected_ack", answered.rejected().get(member));
         } else if (answered.deadLetters().contains(member)) {

@@ -3,6 +3,7 @@ package dev.lockstep.client;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Step;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -31,16 +32,19 @@ final class Completion {
     final long begunAt;
     final Leased message;
     final Step step;
+    /** The finished messages before this one in its run. */
+    final List<Leased> earlier;
     /** Empty unless the step is only an ack of this delivery. */
     private final Optional<Ack> onlyAck;
     private final Optional<ObjectNode> body;
 
     /** @throws IllegalArgumentException if HTTP cannot express the step */
-    Completion(Owner owner, long begunAt, Leased message, Step step) {
+    Completion(Owner owner, long begunAt, Leased message, Step step, List<Leased> earlier) {
         this.owner = owner;
         this.begunAt = begunAt;
         this.message = message;
         this.step = step;
+        this.earlier = earlier;
         boolean isOneOperation = step.operations().size() == 1 && step.leases().isEmpty() && step.keys().isEmpty()
             && step.timers().isEmpty() && step.positions().isEmpty() && step.tenant() == null && step.producer() == null;
         this.onlyAck = isOneOperation && step.operations().get(0) instanceof Ack ack && message.isNamedBy(ack) ? Optional.of(ack)
@@ -62,9 +66,15 @@ final class Completion {
         return onlyAck.filter(message.received().ack()::equals).isPresent();
     }
 
-    /** A job in a sampled trace keeps the span of its own step. */
+    /** Whether the step leaves the lease of the next messages as it is. */
+    boolean keepsLease() {
+        return step.positions().isEmpty()
+            && step.operations().stream().allMatch(part -> !(part instanceof Ack) || part.equals(message.received().ack()));
+    }
+
+    /** A job in a sampled trace keeps the span of its own step, unless its consumer acks runs. */
     boolean mayShareStep() {
-        return onlyAck.isPresent() && message.mayShareCall() && !message.isSampled();
+        return onlyAck.isPresent() && message.mayShareCall() && (message.lease().acksRuns() || !message.isSampled());
     }
 
     /** The slot waits for a failure that makes a dead letter, so that the observer runs on the handler's thread. */
@@ -79,6 +89,6 @@ final class Completion {
     }
 
     long characters() {
-        return message.received().message().payload().length();
+        return message.characters() + (earlier.isEmpty() ? 0 : earlier.stream().mapToLong(Leased::characters).sum());
     }
 }

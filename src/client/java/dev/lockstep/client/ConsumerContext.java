@@ -7,6 +7,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -23,14 +24,16 @@ final class ConsumerContext {
     private final RepeatableCalls briefCalls;
     private final RepeatableCalls renewals;
     private final TimedOutCalls timedOutCalls = new TimedOutCalls();
-    private final PrefetchPolicy prefetch = new PrefetchPolicy(Duration.ofMillis(400), System::nanoTime);
+    private final PrefetchPolicy prefetch;
     private final Releases releases = new Releases();
     private final Wakeup wakeup = new Wakeup();
     private final DroppedStepWarning droppedSteps = new DroppedStepWarning(LOG);
     private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
     private final CountDownLatch closing = new CountDownLatch(1);
 
-    ConsumerContext(Calls calls, Subscription subscription, boolean isTransactional) {
+    /** @param clock measures jobs and runs, like {@link System#nanoTime} */
+    ConsumerContext(Calls calls, Subscription subscription, boolean isTransactional, LongSupplier clock) {
+        this.prefetch = new PrefetchPolicy(Duration.ofMillis(400), clock);
         this.calls = calls;
         this.subscription = subscription;
         this.isTransactional = isTransactional;

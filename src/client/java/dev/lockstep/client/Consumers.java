@@ -23,7 +23,7 @@ record Consumers(@Nullable ThreadFactory threads, @Nullable Duration timeout) {
         }
         // a slot that waits for its step gets its next message with it
         ConsumerContext context =
-            new ConsumerContext(calls, subscription.batchAcks() ? subscription : subscription.leaseAhead(false), false);
+            new ConsumerContext(calls, subscription.batchAcks() ? subscription : subscription.leaseAhead(false), false, System::nanoTime);
         return new Consumer(context, this, StepHandling.of(context, handler));
     }
 
@@ -40,12 +40,13 @@ record Consumers(@Nullable ThreadFactory threads, @Nullable Duration timeout) {
 
     Consumer ofLists(Calls calls, String schema, Subscription subscription, Transactor transactions, TransactionalListHandler handler) {
         Objects.requireNonNull(handler);
-        if (subscription.batchAcks()) {
-            throw new IllegalArgumentException("the ack of a transactional handler is in its transaction, so remove batchAcks");
+        if (subscription.batchAcks() || subscription.messagesPerAck() > 1) {
+            throw new IllegalArgumentException("the ack of a transactional handler is in its transaction, so remove "
+                + (subscription.batchAcks() ? "batchAcks" : "messagesPerAck"));
         }
         SqlFunctions sql = new SqlFunctions(schema);
         sql.requireIn(transactions);
-        ConsumerContext context = new ConsumerContext(calls, subscription, true);
+        ConsumerContext context = new ConsumerContext(calls, subscription, true, System::nanoTime);
         AckingTransaction.Plan plan = new AckingTransaction.Plan(context, sql, transactions, handler, new TransactionPolicy());
         return new Consumer(context, this, completer -> new TransactionalHandling(plan, completer));
     }

@@ -83,9 +83,8 @@ final class Fetcher {
 
     /** The pop of a step that frees so many slots. Empty if the consumer needs no messages. */
     Optional<ObjectNode> popOfStep(int slots) {
-        int wanted = context.subscription().leaseAhead() ? slots - buffer.waiting() : slots;
-        return wanted <= 0 || context.isClosing() || context.timedOutCalls().areTooMany() ? Optional.empty()
-            : Optional.of(context.subscription().popOfStep(wanted));
+        return slots == 0 || context.isClosing() || context.timedOutCalls().areTooMany() ? Optional.empty()
+            : buffer.demandOf(slots).map(context.subscription()::popOfStep);
     }
 
     /** Buffers the messages of a pop, which may have been part of a step. */

@@ -78,6 +78,7 @@ final class HandlerThreads {
                     call.releaseOthersIfStuck(timeout);
                 } else {
                     call.stopIfLeaseIsLost();
+                    call.endRunIfLong();
                 }
                 call.reportIfSlow();
             });

@@ -69,6 +69,11 @@ final class Lease {
         return sharesAcks && !isOrdered && context.subscription().batchAcks();
     }
 
+    /** Whether a slot acks several messages of a partition together. */
+    boolean acksRuns() {
+        return sharesAcks && isOrdered && context.subscription().messagesPerAck() > 1;
+    }
+
     long age() {
         return System.nanoTime() - poppedAt;
     }

@@ -47,6 +47,10 @@ record Leased(ReceivedMessage received, @Nullable String receipt, int failures, 
         return PrefetchPolicy.hasExpired(lease.age(), ttlMillis);
     }
 
+    int characters() {
+        return received.message().payload().length();
+    }
+
     UUID id() {
         return received.message().id();
     }

@@ -14,12 +14,15 @@ final class PopSizer {
     }
 
     private static final int MAX_AHEAD_OF_BATCHES = 500;
+    /** Each slot holds a run in memory. */
+    private static final int MAX_CHARACTERS_OF_RUN = 1_000_000;
 
     private final Subscription subscription;
     private final PrefetchPolicy policy;
     /** What the last pop said about the queue. While that is unknown, a pop takes one message. */
     private @Nullable Prefetch queue;
     private int lastWithBatchedAcks;
+    private int longestRun = 1;
 
     PopSizer(Subscription subscription, PrefetchPolicy policy) {
         this.subscription = subscription;
@@ -36,6 +39,17 @@ final class PopSizer {
         lastWithBatchedAcks = messages;
     }
 
+    /** Notes whether the last pop allows {@code messagesPerAck}, and how many characters its largest payload has. */
+    void noteRuns(boolean areAllowed, int largestPayload) {
+        longestRun = areAllowed ? Math.min(subscription.messagesPerAck(), MAX_CHARACTERS_OF_RUN / Math.max(1, largestPayload)) : 1;
+    }
+
+    /** A message or a run for each slot. A run fills three quarters of a time slice, because releasing a rest costs two more calls. */
+    Optional<Sizes> forSlots(int slots) {
+        int run = Math.max(1, Math.min(longestRun, 3 * policy.messagesPerTimeSlice() / 4));
+        return slots <= 0 ? Optional.empty() : Optional.of(new Sizes(Math.min(slots * run, PrefetchPolicy.MAX_MESSAGES), slots, run));
+    }
+
     /**
      * Empty if it is not time for a pop.
      *
@@ -46,9 +60,8 @@ final class PopSizer {
         if (queue == null) {
             return idle > 0 ? Optional.of(new Sizes(1, 1, 1)) : Optional.empty();
         }
-        if (subscription.batchAcks()) {
-            int wanted = Math.min(PrefetchPolicy.MAX_MESSAGES, idle + aheadOfBatches(waiting));
-            return wanted == 0 ? Optional.empty() : Optional.of(new Sizes(wanted, wanted, 1));
+        if (subscription.batchAcks() || subscription.messagesPerAck() > 1) {
+            return forSlots(Math.min(PrefetchPolicy.MAX_MESSAGES, idle + aheadOfBatches(waiting)));
         }
         boolean prefetches = subscription.leaseAhead() && queue.allowed();
         int ahead = prefetches ? policy.prefetchCount(waiting, subscription.concurrency()) : 0;

@@ -46,6 +46,10 @@ record PoppedBatch(Lease lease, List<Leased> messages, @Nullable Prefetch prefet
         return Optional.of(new PoppedBatch(lease, messages, prefetch));
     }
 
+    int largestPayload() {
+        return messages.stream().mapToInt(Leased::characters).max().orElse(0);
+    }
+
     /**
      * Splits the messages into runs, each of which one thread handles in order. A run has the messages of an ordered partition. On a work
      * queue it has those with the same transactionId, because servers of earlier releases apply an ack to the oldest of them. Those

@@ -76,6 +76,7 @@ final class PrefetchBuffer {
         return locked(() -> {
             sizer.notePop(popped.prefetch());
             sizer.noteBatchedAcks(popped.lease().batchesAcks() ? popped.messages().size() : 0);
+            sizer.noteRuns(popped.lease().acksRuns(), popped.largestPayload());
             if (popped.prefetch() == null && popped.messages().size() > 1) {
                 return false;
             }
@@ -138,6 +139,11 @@ final class PrefetchBuffer {
         });
     }
 
+    /** The jobs of a run have taken so many nanoseconds each. */
+    void noteDuration(long took) {
+        change(() -> context.prefetch().recordDuration(took));
+    }
+
     /** The slot has released the messages, or lost their lease. */
     void drop(Slot slot, List<Leased> messages) {
         change(() -> forget(slot, messages));
@@ -185,9 +191,9 @@ final class PrefetchBuffer {
         return locked(busy::isEmpty);
     }
 
-    /** How many messages wait for a slot. */
-    int waiting() {
-        return locked(() -> waiting);
+    /** What to pop for so many slots that are about to be free. */
+    Optional<Sizes> demandOf(int slots) {
+        return locked(() -> sizer.forSlots(context.subscription().leaseAhead() ? slots - runs.size() : slots));
     }
 
     /** How many slots are busy, or find a run. */

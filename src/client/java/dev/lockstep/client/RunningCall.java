@@ -3,6 +3,7 @@ package dev.lockstep.client;
 import dev.lockstep.client.internal.OwnTransactions;
 import dev.lockstep.client.internal.WatchedTransaction;
 import dev.lockstep.internal.CallState;
+import dev.lockstep.internal.PrefetchPolicy;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.time.Duration;
@@ -216,6 +217,13 @@ final class RunningCall {
             ConsumerContext.LOG.log(Level.WARNING, "The handler of " + messages.get(0).subject() + " has returned, but its commit or a"
                 + " callback after it is still running. The other messages of its thread are released",
                 state.withStack(new Exception("the stack of the call's thread")));
+        }
+    }
+
+    /** The call's thread cannot pass {@link #close} meanwhile, so its slot still has this run. */
+    synchronized void endRunIfLong() {
+        if (isOpen && !hasSuccessor && !hasReleasedOthers && hasRunFor(PrefetchPolicy.TIME_SLICE)) {
+            hasReleasedOthers = assignment.endRunAt(messages.get(0));
         }
     }
 

@@ -5,6 +5,7 @@ import dev.lockstep.step.Step;
 import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
 import java.lang.System.Logger.Level;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Settlement implements Completion.Owner {
     /** What has become of a message. */
     enum Result {
-        /** Its step is committed, or is in a batch. */
+        /** Its step is committed, or its ack waits in a batch or a run. */
         COMMITTED,
         /** Its step was refused, and an ack has settled it instead. */
         REPLACED,
@@ -115,7 +116,12 @@ final class Settlement implements Completion.Owner {
 
     /** @throws IllegalArgumentException if HTTP cannot express the step */
     Completion completion(Step step) {
-        return new Completion(this, begunAt, leased, step);
+        return new Completion(this, begunAt, leased, step, List.of());
+    }
+
+    /** Completes the message together with the earlier ones of its run. */
+    Result completeWith(List<Leased> earlier) {
+        return commit(new Completion(this, begunAt, leased, new Step().ack(received.ack()), earlier));
     }
 
     Result commit(Completion completion) {

@@ -31,6 +31,7 @@ final class SharedCalls {
         final long firstJoinedAt = System.nanoTime();
         long lastJoinedAt;
         long characters;
+        int acks;
         volatile AckSender.@Nullable Outcome outcome;
         private final Completion first;
         private long startedAt;
@@ -82,6 +83,7 @@ final class SharedCalls {
             }
             members++;
             call.characters += characters;
+            call.acks += member.earlier.size() + 1;
             call.lastJoinedAt = System.nanoTime();
             if (pace.isFull(call) || !call.beginsWith(member) && waitOf(call) <= 0) {
                 start(call);

@@ -7,7 +7,9 @@ import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -17,41 +19,53 @@ final class StepHandling {
     private final ConsumerContext context;
     private final Completer completer;
     private final Assignment assignment;
+    private final FinishedJobs finished;
     private final Leased leased;
     private final Settlement settlement;
     private final Ack ack;
+    private boolean keepsLease;
 
-    private StepHandling(ConsumerContext context, Completer completer, Assignment assignment, Leased leased) {
+    private StepHandling(ConsumerContext context, Completer completer, Assignment assignment, FinishedJobs finished, Leased leased) {
         this.context = context;
         this.completer = completer;
         this.assignment = assignment;
+        this.finished = finished;
         this.leased = leased;
-        this.settlement = new Settlement(context, completer, leased, true);
+        this.settlement = new Settlement(context, completer, leased, !assignment.hasRest());
         this.ack = leased.received().ack();
     }
 
     static Function<Completer, Consumer.Handler> of(ConsumerContext context, StepHandler handler) {
-        return completer -> assignment -> assignment.next()
-            .ifPresent(turn -> new StepHandling(context, completer, assignment, turn.message()).handle(handler));
+        return completer -> assignment -> {
+            FinishedJobs finished = new FinishedJobs(context, completer, assignment);
+            assignment.onLongCall(finished::ackInBackground);
+            Optional<Assignment.Turn> turn = assignment.next();
+            while (turn.isPresent() && new StepHandling(context, completer, assignment, finished, turn.get().message()).handle(handler)) {
+                turn = assignment.next();
+            }
+            if (assignment.isOfThisThread()) {
+                finished.ack(!assignment.hasRest());
+            }
+        };
     }
 
-    private void handle(StepHandler handler) {
-        for (int repetition = 1; assignment.goesOn() && !settled(attempt(handler)); repetition++) {
+    /** Returns whether the run goes on. */
+    private boolean handle(StepHandler handler) {
+        for (int repetition = 1; assignment.goesOn(); repetition++) {
+            Result result = attempt(handler);
+            if (result != Result.UNSETTLED) {
+                return result == Result.COMMITTED && keepsLease;
+            }
             context.pauseBeforeRepetition(repetition);
         }
-    }
-
-    private boolean settled(Result result) {
-        if (result != Result.UNSETTLED) {
-            assignment.settled(List.of(leased));
-        }
-        return result != Result.UNSETTLED;
+        return false;
     }
 
     private Result attempt(StepHandler handler) {
         Delivery delivery = new Delivery(leased.received().attempt(), ack);
-        RunningCall call = assignment.beginCall(List.of(leased), timeout -> settled(failUnlessStopped(timeout)));
+        RunningCall call = assignment.beginCall(List.of(leased), this::failUnlessStopped);
         Completion completion;
+        keepsLease = false;
         try {
             Step returned = call.run(List.of(leased), delivery, () -> handler.onMessage(leased.received().message(), delivery));
             if (!finish(call)) {
@@ -63,11 +77,31 @@ final class StepHandling {
         } finally {
             call.close();
         }
-        return call.hasToldOfLostLease() ? drop() : settlement.commit(completion);
+        if (call.hasToldOfLostLease()) {
+            return afterFinished(this::drop);
+        }
+        keepsLease = leased.lease().acksRuns() && completion.keepsLease();
+        if (keepsLease && completion.isPlainSuccess()) {
+            finished.add(leased);
+            return Result.COMMITTED;
+        }
+        return afterFinished(() -> settlement.commit(completion));
+    }
+
+    /** The finished jobs of the run get a call of their own, because a refused step would take their acks with it. */
+    private Result afterFinished(Supplier<Result> settle) {
+        Result result = finished.ack(false) ? settle.get() : Result.UNSETTLED;
+        if (result != Result.UNSETTLED) {
+            assignment.settled(List.of(leased));
+        }
+        return result;
     }
 
     private boolean finish(RunningCall call) {
         boolean isInTime = call.finish();
+        if (isInTime) {
+            assignment.noteEndOfCall();
+        }
         if (call.hasLoggedLostLease()) {
             settlement.noteLossIsLogged();
         }
@@ -87,7 +121,8 @@ final class StepHandling {
     }
 
     private Result failUnlessStopped(Throwable failure) {
-        return settlement.wasStopped(failure) ? Result.UNSETTLED : settlement.settle(settlement.failed(failure.toString(), failure));
+        return afterFinished(() -> settlement.wasStopped(failure) ? Result.UNSETTLED
+            : settlement.settle(settlement.failed(failure.toString(), failure)));
     }
 
     /** A copy, because the handler may return its step again. */

@@ -43,7 +43,7 @@ final class StepPace implements SharedCalls.Pace {
 
     @Override
     public boolean isFull(SharedCalls.Call call) {
-        return isFull(call.members.size(), call.characters);
+        return call.acks >= BatchPace.MAX_ACKS || isFull(call.members.size(), call.characters);
     }
 
     /** Half of the slots fill a step, so that the other half work while it is under way. */

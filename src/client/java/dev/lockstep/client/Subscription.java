@@ -30,10 +30,6 @@ public record Subscription(String queue, String group, boolean fromStart, int co
     private static final ConsumerObserver LOGGING = new ConsumerObserver() { };
     private static final int MAX_PARTITIONS = 64;
 
-    /** A released record cannot get another component, so the field {@code observer} holds this mark around the real one. */
-    private record BatchingAcks(ConsumerObserver observer) implements ConsumerObserver {
-    }
-
     /** @throws IllegalArgumentException if a number is out of range, or the queue has no name */
     public Subscription {
         Objects.requireNonNull(group, "group");
@@ -113,34 +109,55 @@ public record Subscription(String queue, String group, boolean fromStart, int co
 
     /** The same with another observer. */
     public Subscription observer(ConsumerObserver other) {
-        return with(other, batchAcks());
+        return with(new AddedOptions(other, batchAcks(), messagesPerAck()));
     }
 
     /** Surrounds the calls of the handler, and learns of dead letters. */
     @Override
     public ConsumerObserver observer() {
-        return observer instanceof BatchingAcks mark ? mark.observer() : observer;
+        return AddedOptions.of(observer).observer();
     }
 
     /**
-     * The same, but with true a thread takes the next job of a work queue without waiting for the ack of one that has succeeded and
-     * returned no step. A crash repeats up to 1,000 such jobs. Only for a {@link StepHandler}. The constructors do not copy this option.
+     * The same, but with true a thread takes the next job of a work queue without waiting for the ack of the last one. It still waits for
+     * a returned step, and for a failure that makes a dead letter. A crash, or an outage that outlasts the lease, repeats up to 1,000
+     * finished jobs, and does not count their failures. Only for a {@link StepHandler}. The constructors do not copy this option.
      *
-     * <p>A stop sends all acks. The option has no effect on named partitions, payloads over 64 KB, jobs in a sampled trace or a queue
-     * with limits or {@code maxDeliveries}, nor while steps are recorded or with a server before 1.5.0.
+     * <p>A stop sends all acks. The option has no effect on named partitions, payloads over 64 KB or a queue with limits or
+     * {@code maxDeliveries}, nor while steps are recorded or with a server before 1.5.0. Failures are batched with servers from 1.6.0.
      */
     public Subscription batchAcks(boolean isOn) {
-        return with(observer(), isOn);
+        return with(new AddedOptions(observer(), isOn, messagesPerAck()));
     }
 
     /** Whether {@link #batchAcks(boolean)} is on. */
     public boolean batchAcks() {
-        return observer instanceof BatchingAcks;
+        return AddedOptions.of(observer).batchAcks();
     }
 
-    private Subscription with(ConsumerObserver other, boolean batchesAcks) {
-        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, where, firstDelay, maxDelay,
-            batchesAcks ? new BatchingAcks(Objects.requireNonNull(other, "observer")) : other, messagesPerTransaction, leaseAhead);
+    /**
+     * The same, but a thread leases up to so many waiting messages of an ordered partition, calls the handler for each in order, and acks
+     * them together. A crash, or an outage that outlasts the lease, repeats up to so many messages for each thread, and they may show
+     * attempt 1 again. Only for a {@link StepHandler}. The constructors do not copy this option.
+     *
+     * <p>A thread takes only what it can handle in about 100 ms, and never waits for more messages. The option has no effect on a work
+     * queue's unordered jobs or a queue with limits or {@code maxDeliveries}, nor while steps are recorded or with a server before 1.5.0.
+     *
+     * @param messages 1, the default, to 1000
+     */
+    public Subscription messagesPerAck(int messages) {
+        require("messagesPerAck", messages, 1000);
+        return with(new AddedOptions(observer(), batchAcks(), messages));
+    }
+
+    /** The value of {@link #messagesPerAck(int)}. */
+    public int messagesPerAck() {
+        return AddedOptions.of(observer).messagesPerAck();
+    }
+
+    private Subscription with(AddedOptions options) {
+        return new Subscription(queue, group, fromStart, concurrency, leaseSeconds, where, firstDelay, maxDelay, options.toField(),
+            messagesPerTransaction, leaseAhead);
     }
 
     /** The same with up to so many messages in each list of {@code consumeLists}. Other handlers get one message at a time. */
@@ -164,10 +181,10 @@ public record Subscription(String queue, String group, boolean fromStart, int co
         return fromStart ? "all" : "new";
     }
 
-    /** The field {@code pop} of a step that takes the next messages, one at most of each ordered partition. */
-    ObjectNode popOfStep(int batch) {
-        return JsonNodeFactory.instance.objectNode().put("queue", queue).put("consumerGroup", group).put("batch", batch)
-            .put("partitions", Math.min(batch, MAX_PARTITIONS)).put("perPartition", 1)
+    /** The field {@code pop} of a step that takes the next messages. */
+    ObjectNode popOfStep(PopSizer.Sizes sizes) {
+        return JsonNodeFactory.instance.objectNode().put("queue", queue).put("consumerGroup", group).put("batch", sizes.batch())
+            .put("partitions", Math.min(sizes.partitions(), MAX_PARTITIONS)).put("perPartition", sizes.perPartition())
             .put("leaseSeconds", leaseSeconds).put("subscriptionMode", mode()).put("where", where.isBlank() ? null : where);
     }
 

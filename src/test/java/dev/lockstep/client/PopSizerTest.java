@@ -89,6 +89,21 @@ class PopSizerTest {
     }
 
     @Test
+    void aRunFitsIntoATimeSliceAndAMegabyteAndNoneIsLeasedAhead() {
+        PopSizer sizer = busy(FOUR.messagesPerAck(100), new Prefetch(true, true, 0));
+
+        sizer.noteRuns(true, 1000);
+        assertEquals(Optional.of(new Sizes(30, 2, 15)), sizer.next(2, 0));
+        assertEquals(Optional.empty(), sizer.next(0, 0));
+        sizer.noteRuns(true, 250_000);
+        assertEquals(Optional.of(new Sizes(8, 2, 4)), sizer.next(2, 0));
+        sizer.noteRuns(true, 5_000_000);
+        assertEquals(Optional.of(new Sizes(2, 2, 1)), sizer.next(2, 0));
+        sizer.noteRuns(false, 1000);
+        assertEquals(Optional.of(new Sizes(2, 2, 1)), sizer.next(2, 0));
+    }
+
+    @Test
     void aTransactionHas1To1000MessagesAndAStepOne() {
         assertEquals(1000, busy(FOUR.messagesPerTransaction(1000), WORK_QUEUE).next(4, 0).orElseThrow().batch());
         assertThrows(IllegalArgumentException.class, () -> FOUR.messagesPerTransaction(1001));

@@ -26,6 +26,19 @@ class SubscriptionTest {
     }
 
     @Test
+    void messagesPerAckIs1To1000AndPartOfItsValue() {
+        Subscription runs = plain.messagesPerAck(1000);
+
+        assertEquals(1, plain.messagesPerAck());
+        assertNotEquals(plain, runs);
+        assertEquals(plain, runs.messagesPerAck(1));
+        assertEquals(runs.batchAcks(true), batching.messagesPerAck(1000));
+        assertEquals(1000, runs.observer(new ConsumerObserver() { }).concurrency(2).batchAcks(false).messagesPerAck());
+        assertThrows(IllegalArgumentException.class, () -> plain.messagesPerAck(0));
+        assertThrows(IllegalArgumentException.class, () -> plain.messagesPerAck(1001));
+    }
+
+    @Test
     void theOtherOptionsKeepBatchAcks() {
         ConsumerObserver observer = new ConsumerObserver() { };
         Subscription changed = batching.observer(observer).fromNow().concurrency(2).leaseSeconds(5).where("a = 1")
@@ -36,7 +49,7 @@ class SubscriptionTest {
     }
 
     @Test
-    void aTransactionalConsumerRefusesBatchAcks() {
+    void aTransactionalConsumerRefusesBothOptions() {
         LockstepClient client = new LockstepClient(URI.create("http://localhost"));
         Transactor unused = work -> {
             throw new AssertionError("the database is not needed");
@@ -44,5 +57,8 @@ class SubscriptionTest {
         Exception refusal = assertThrows(IllegalArgumentException.class,
             () -> client.consume(batching, unused, (message, transaction) -> HandlerResult.completed()));
         assertTrue(refusal.getMessage().contains("batchAcks"));
+        assertTrue(assertThrows(IllegalArgumentException.class,
+            () -> client.consume(plain.messagesPerAck(2), unused, (message, transaction) -> HandlerResult.completed()))
+            .getMessage().contains("messagesPerAck"));
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 public interface AbortCases extends Cases {
     @Test
     default void anAbortEndsOneJobAndItsNeighboursCommitOnce() {
-        variants().together(run -> run.retryLimit(0).startWarm().push("gate", "ok", "ok").awaitGate(), run -> {
+        variants().together(run -> run.retryLimit(0).startWarm().push(beyondRun(run) + "gate", "ok", "ok").awaitGate(), run -> {
             Cancellation outcome = run.abort(0);
             run.openGate();
             run.awaitSettled().assertDead(Map.of());
@@ -21,6 +21,11 @@ public interface AbortCases extends Cases {
             assertEquals(rollsBack ? List.of(1, 2) : List.of(0, 1, 2), run.committedJobs().stream().sorted().toList());
             assertEquals(List.of("0@1"), run.calls().stream().filter(call -> call.startsWith("0@")).toList());
         });
+    }
+
+    /** A run of {@code messagesPerAck} cannot know of an abort, so it may begin the next jobs during its first 100 ms. */
+    private static String beyondRun(Run run) {
+        return run.has(Trait.MESSAGES_PER_ACK) ? "work:100; " : "";
     }
 
     /** Only a consumer in the server keeps the job of a transaction under a lease, and only on a work queue. */

@@ -7,6 +7,7 @@ import dev.lockstep.client.StepHandler.Delivery;
 import dev.lockstep.client.TransactionalHandler.Transaction;
 import dev.lockstep.consumer.job.Job;
 import dev.lockstep.consumer.job.JobContext;
+import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.queues.Queues;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -31,6 +32,8 @@ final class ClientDriver implements Driver, AutoCloseable {
             lists.with(Trait.TIMEOUT)));
         Variant batching = regular.with(Trait.PREFETCH, Trait.BATCH_ACKS);
         all.addAll(List.of(regular.with(Trait.UNSHARED_ACKS), batching, batching.with(Trait.ORDERED), batching.with(Trait.TIMEOUT)));
+        Variant runs = regular.with(Trait.PREFETCH, Trait.ORDERED, Trait.MESSAGES_PER_ACK);
+        all.addAll(List.of(runs, runs.with(Trait.TIMEOUT)));
         return all;
     }
 

@@ -29,7 +29,7 @@ public interface Driver {
         public Subscription subscription(Variant variant) {
             return new Subscription(queue, group, true, concurrency, leaseSeconds).backoff(FIRST_DELAY, MAX_DELAY)
                 .leaseAhead(variant.has(Trait.PREFETCH)).messagesPerTransaction(variant.messagesPerTransaction())
-                .batchAcks(variant.has(Trait.BATCH_ACKS));
+                .batchAcks(variant.has(Trait.BATCH_ACKS)).messagesPerAck(variant.has(Trait.MESSAGES_PER_ACK) ? 16 : 1);
         }
     }
 

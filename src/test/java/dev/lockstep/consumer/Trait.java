@@ -5,8 +5,10 @@ public enum Trait {
     /** It reads an ordered queue, and not a work queue. */
     ORDERED,
     PREFETCH,
-    /** Its threads do not wait for the acks of successful jobs. */
+    /** Its threads do not wait for the acks of a work queue. */
     BATCH_ACKS,
+    /** It acks several messages of an ordered partition together. */
+    MESSAGES_PER_ACK,
     /** Its queue has {@code maxDeliveries}, so each ack has a call of its own. */
     UNSHARED_ACKS,
     /** A handler in regular mode whose {@code maxInFlight} is above its concurrency. */

@@ -14,6 +14,7 @@ import dev.lockstep.consumer.Variant;
 import dev.lockstep.consumer.job.Job;
 import dev.lockstep.consumer.job.JobContext;
 import dev.lockstep.consumer.job.JobRow;
+import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.queues.Queues;
 import dev.lockstep.spring.ListenerDiscovery.Listener;
 import dev.lockstep.worker.spi.HandlerResult;
@@ -64,7 +65,7 @@ public final class SpringDriver implements Driver, AutoCloseable {
         List<Variant> all = new ArrayList<>(Variant.onBothQueues(regular, plain.with(Trait.PREFETCH, Trait.UNUSED_LIST_OPTION),
             plain.with(Trait.JPA), lists, lists.with(Trait.JPA), regular.with(Trait.TIMEOUT),
             plain.with(Trait.JPA, Trait.PREFETCH, Trait.TIMEOUT), lists.with(Trait.TIMEOUT)));
-        all.add(regular.with(Trait.PREFETCH, Trait.BATCH_ACKS));
+        all.addAll(Variant.onBothQueues(regular.with(Trait.PREFETCH, Trait.BATCH_ACKS, Trait.MESSAGES_PER_ACK)));
         return all;
     }
 

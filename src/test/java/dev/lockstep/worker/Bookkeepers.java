@@ -21,12 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * The client's transactional consumers in a {@link BankHistory}. Each keeps a book of the credits, which are in order, or of the fees,
  * which are a work queue, with one message in a transaction or several. Two more consumers mail the fees without a transaction, and share
- * their acks in steps or in batches.
+ * their acks in steps or in batches. Another mails the credits, and acks them in runs.
  */
 final class Bookkeepers implements AutoCloseable {
     private static final List<String> QUEUES = List.of("credits", "fees");
@@ -34,6 +35,7 @@ final class Bookkeepers implements AutoCloseable {
     private static final List<String> MAILERS = List.of("steps", "batches");
 
     private final Set<String> mailed = ConcurrentHashMap.newKeySet();
+    private final Map<String, Set<String>> mailedCredits = new ConcurrentHashMap<>();
     private final TestDatabase database;
     private final HikariDataSource pool = new HikariDataSource();
     private final List<Consuming> consumers = new ArrayList<>();
@@ -62,6 +64,14 @@ final class Bookkeepers implements AutoCloseable {
                 .backoff(Duration.ofMillis(5), Duration.ofMillis(5));
             consumers.add(client.consume(subscription, (message, delivery) -> mail(group, message.as(Debit.class))));
         }
+        client.queues().open("credits", "runs", List.of(), 0);
+        consumers.add(client.consume(Subscription.to("credits", "runs").concurrency(2).leaseSeconds(3).messagesPerAck(5)
+            .backoff(Duration.ofMillis(5), Duration.ofMillis(5)), (message, delivery) -> {
+                Debit debit = message.as(Debit.class);
+                mail("runs", debit);
+                mailedCredits.computeIfAbsent(debit.account(), any -> new CopyOnWriteArraySet<>()).add(debit.id());
+                return null;
+            }));
     }
 
     private Step mail(String group, Debit debit) {
@@ -111,6 +121,8 @@ final class Bookkeepers implements AutoCloseable {
                     "fees-" + size);
             });
         }
+        ScriptedMessages.await().pollDelay(Duration.ZERO)
+            .untilAsserted(() -> assertEquals(debits, List.copyOf(mailedCredits.getOrDefault(account, Set.of())), "runs"));
         MAILERS.forEach(group -> ScriptedMessages.await().pollDelay(Duration.ZERO).untilAsserted(
             () -> assertEquals(List.of(), debits.stream().filter(debit -> !mailed.contains(group + debit)).toList(), group)));
     }

@@ -1,0 +1,258 @@
+package dev.lockstep.client;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.client.Gateway.Answer;
+import dev.lockstep.step.Ack;
+import dev.lockstep.step.Cancellation;
+import dev.lockstep.step.Position;
+import dev.lockstep.step.Push;
+import dev.lockstep.step.Step;
+import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.TestQueue;
+import dev.lockstep.worker.spi.Message;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Runs of an ordered partition. The test has the consumer's clock, so a job takes no time unless it says so. A consumer's first pop takes
+ * only job 0, and the jobs 1 to 5 are its first run.
+ */
+@ArquillianTest
+@RunAsClient
+class MessagesPerAckIT {
+    private static final String ALL_ONCE = "0@1 1@1 2@1 3@1 4@1 5@1 6@1 7@1";
+
+    private final TestQueue queue = new TestQueue("retryLimit", 1);
+    private final AtomicLong clock = new AtomicLong(System.nanoTime());
+    private final Queue<String> calls = new ConcurrentLinkedQueue<>();
+    private final Queue<JsonNode> steps = new ConcurrentLinkedQueue<>();
+    private final CompletableFuture<Step> gate = new CompletableFuture<>();
+    private LockstepClient client = new LockstepClient(Gateway.SERVER);
+    private Subscription subscription = Subscription.to(queue.name(), "g").leaseSeconds(300).backoff(Duration.ZERO, Duration.ZERO)
+        .leaseAhead(false).messagesPerAck(5);
+    private IntFunction<Answer> answerStep = step -> null;
+    private UnaryOperator<String> changeResponse = UnaryOperator.identity();
+    private Duration timeout;
+    private Gateway gateway;
+    private Consumer consumer;
+
+    @Deployment(testable = false)
+    static WebArchive war() {
+        return LockstepArchive.with();
+    }
+
+    @AfterEach
+    void stop() {
+        gate.complete(null);
+        consumer.close();
+        gateway.close();
+    }
+
+    private void consume(StepHandler handler) throws IOException {
+        Step jobs = new Step();
+        IntStream.range(0, 8).forEach(job -> jobs.push(Push.to(queue.name(), job).transactionId(Integer.toString(job))));
+        client.apply(jobs);
+        gateway = new Gateway(answerStep, answer -> {
+            Optional.of(ResponseJson.read(answer.body())).filter(body -> !body.path("results").isEmpty()).ifPresent(steps::add);
+            return new Answer(true, answer.status(), changeResponse.apply(answer.body()));
+        });
+        ConsumerContext context = new ConsumerContext(gateway.client(Duration.ZERO).calls, subscription, false, clock::get);
+        consumer = new Consumer(context, new Consumers(null, timeout), StepHandling.of(context, (message, delivery) -> {
+            calls.add(message.payload() + "@" + delivery.attempt());
+            return handler.onMessage(message, delivery);
+        }));
+    }
+
+    /** Only the first attempt of job 3, in the middle of the run, does anything. */
+    private void consumeWithThird(StepHandler third) throws IOException {
+        consume((message, delivery) -> message.offset() == 3 && delivery.attempt() == 1 ? third.onMessage(message, delivery) : null);
+    }
+
+    private Step take(long millis) {
+        clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(millis));
+        return null;
+    }
+
+    private Step hang(Message message, StepHandler.Delivery delivery) {
+        take(100);
+        return gate.join();
+    }
+
+    private void assertCalls(String expected) {
+        await().until(() -> queue.depth("g") == 0);
+        gate.complete(null);
+        consumer.close();
+        assertEquals(expected, String.join(" ", calls));
+    }
+
+    /** The jobs that each committed step has acked. */
+    private String acks() {
+        return steps.stream().map(step -> StepJson.stream(step.get("results")).filter(result -> result.has("dlq"))
+            .map(result -> result.get("transactionId").asText()).collect(Collectors.joining())).collect(Collectors.joining(" "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"00", "01"})
+    void aRunIsAckedInOneStepWhichPopsTheNextAndWaitsForNoMore(String traceFlags) throws IOException {
+        client = LockstepClient.builder(Gateway.SERVER)
+            .traceparent(() -> "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-" + traceFlags).build();
+        consume((message, delivery) -> null);
+
+        assertCalls(ALL_ONCE);
+        assertEquals("0 12345 67", acks());
+        assertEquals(List.of(5, 2, 0), steps.stream().map(step -> step.at("/pop/messages").size()).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"off", "slow", "work queue", "maxDeliveries", "maxLeased", "older server"})
+    void jobsComeSingly(String reason) throws IOException {
+        switch (reason) {
+            case "off" -> subscription = subscription.messagesPerAck(1);
+            case "slow" -> clock.addAndGet(-TimeUnit.MINUTES.toNanos(1));
+            case "work queue" -> queue.configure("ordered", false);
+            case "older server" -> changeResponse = body -> body.replace("sharedAcks", "x");
+            default -> queue.configure(reason, 100);
+        }
+        consume((message, delivery) -> take(reason.equals("slow") ? 60 : 0));
+
+        assertCalls(ALL_ONCE);
+        assertEquals("0 1 2 3 4 5 6 7", acks());
+        steps.forEach(step -> assertTrue(step.at("/pop/messages").size() <= 1, step::toString));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"99, 0 12345 67", "100, 0 123 4567"})
+    void noCallBeginsAfterATenthOfASecondAndTheRestLosesNoAttempt(long millis, String expected) throws IOException {
+        consumeWithThird((message, delivery) -> take(millis));
+
+        assertCalls(ALL_ONCE);
+        assertEquals(expected, acks());
+    }
+
+    @Test
+    void aFailureCountsOnlyForItsOwnMessage() throws IOException {
+        consumeWithThird((message, delivery) -> {
+            throw new IOException("the service is down");
+        });
+
+        assertCalls("0@1 1@1 2@1 3@1 3@2 4@1 5@1 6@1 7@1");
+        assertEquals("0 12 3 3 4567", acks());
+    }
+
+    @Test
+    void aRunGoesOnAfterAStep() throws IOException {
+        TestQueue receipts = new TestQueue();
+        consumeWithThird((message, delivery) -> new Step().push(receipts.name(), 3));
+
+        assertCalls(ALL_ONCE);
+        assertEquals("0 12 3 45 67", acks());
+        assertEquals(List.of("3"), receipts.drain("g"));
+    }
+
+    @Test
+    void aRefusedStepTakesNoOtherAckWithIt() throws IOException {
+        queue.configure("retryLimit", 0);
+        consumeWithThird((message, delivery) -> new Step().ack(Ack.of("unknown", message.partitionId(), "other", null)));
+
+        assertCalls(ALL_ONCE);
+        assertEquals("0 12 3 4567", acks());
+        assertEquals(List.of("3"), TestQueue.payloads(queue.deadLetters()));
+    }
+
+    @Test
+    void aStepThatMovesTheGroupEndsTheRun() throws IOException {
+        consumeWithThird((message, delivery) -> new Step().position(Position.at(queue.name(), "g", "Default", 6)));
+
+        assertCalls("0@1 1@1 2@1 3@1 6@1 7@1");
+    }
+
+    @Test
+    void aTimeoutRepeatsOnlyItsOwnJob() throws IOException {
+        timeout = Duration.ofSeconds(2);
+        consumeWithThird((message, delivery) -> gate.join());
+
+        assertCalls("0@1 1@1 2@1 3@1 3@2 4@1 5@1 6@1 7@1");
+        assertEquals("0 12 3 3 4567", acks());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"returns, 4", "throws, 3", "is interrupted, 3", "ignores the interrupt, 3"})
+    void aStopAcksWhatIsFinishedAndReleasesTheRest(String job, int next) throws IOException {
+        consumeWithThird((message, delivery) -> job.startsWith("ignores") ? hang(message, delivery) : gate.get());
+        await().until(() -> calls.contains("3@1"));
+
+        consumer.requestStop();
+        switch (job) {
+            case "returns" -> gate.complete(null);
+            case "throws" -> gate.completeExceptionally(new IOException("the pool is closed"));
+            default -> Thread.currentThread().interrupt();
+        }
+        consumer.close();
+        Thread.interrupted();
+
+        JsonNode first = queue.one();
+        assertEquals(next + "@1", first.get("data") + "@" + first.get("deliveryAttempt"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aJobThatHangsCanBeRemovedAndItsNeighboursRunOnce(boolean aborts) throws IOException {
+        subscription = subscription.concurrency(2);
+        consumeWithThird(this::hang);
+        await("the ack of the finished jobs").until(() -> queue.depth("g") == 5 && calls.contains("3@1"));
+
+        if (aborts) {
+            assertEquals(Cancellation.CANCELLED, client.jobs().abort(queue.name(), "3"));
+        } else {
+            assertEquals(200, queue.control("skip", "transactionId", "3").status());
+        }
+
+        assertCalls(ALL_ONCE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 502", "true, 500", "false, 503", "false, 413"})
+    void aFailedCallRepeatsNoJob(boolean reachesServer, int status) throws IOException {
+        subscription = subscription.messagesPerAck(7);
+        answerStep = step -> step == 1 ? new Answer(reachesServer, status, "") : null;
+        consume((message, delivery) -> null);
+
+        assertCalls(ALL_ONCE);
+    }
+
+    @Test
+    void aQueueThatBecomesAWorkQueueRepeatsNoJob() throws IOException {
+        consumeWithThird((message, delivery) -> gate.get());
+        await().until(() -> calls.contains("3@1"));
+
+        queue.configure("ordered", false);
+        assertTrue(queue.ack(queue.one(), "completed"));
+        gate.complete(null);
+
+        assertCalls("0@1 1@1 2@1 3@1 4@1 5@1 7@1");
+    }
+}
