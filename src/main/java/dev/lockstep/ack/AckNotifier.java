@@ -14,6 +14,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Counts acks and dead letters, and fires {@link PartitionsReady} for released partitions, once they are committed. */
@@ -47,9 +48,15 @@ public class AckNotifier {
 
     /** Counts and notifies when the current transaction has committed. Fires one event for each queue and group. */
     public void notifyAfterCommit(List<AckDecision> decisions, List<CursorChanges> changes, Map<Long, AckedPartition> partitions) {
+        notifyAfterCommit(decisions, changes, partitions, Set.of());
+    }
+
+    /** The same, but without events for the cursors that this transaction has leased again. */
+    public void notifyAfterCommit(List<AckDecision> decisions, List<CursorChanges> changes, Map<Long, AckedPartition> partitions,
+                                  Set<CursorKey> leasedAgain) {
         afterCommit.run(() -> decisions.forEach(this::count));
         afterCommit.fire(events(Stream.concat(changes.stream().flatMap(one -> one.released().stream()),
-            decisions.stream().flatMap(one -> one.open().released())), partitions));
+            decisions.stream().flatMap(one -> one.open().released())).filter(key -> !leasedAgain.contains(key)), partitions));
         afterCommit.fire(events(changes.stream().flatMap(one -> one.reduced().stream()), partitions).stream().map(LeaseReduced::new).toList());
     }
 

@@ -1,9 +1,15 @@
 package dev.lockstep.claim;
 
+import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.cursor.CursorState;
 import dev.lockstep.platform.trace.SpanLinks;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * The result of an attempt to claim messages.
@@ -31,6 +37,22 @@ public record Delivery(List<PoppedMessage> messages, List<Claim> claims, ClaimDe
     long messagesOf(Claim claim) {
         String partitionId = Long.toString(claim.partitionId());
         return messages.stream().filter(message -> message.partitionId().equals(partitionId)).count();
+    }
+
+    /**
+     * The ordered partitions on which this lease follows one that the same transaction has ended, and does not end earlier. Other pops
+     * need no event for them: they would find nothing, and they look again when the former lease would have expired. Limits and the counts
+     * of filters depend on every ack, so their partitions are left out.
+     *
+     * @param before the cursors as the transaction has found them
+     */
+    public Stream<CursorKey> prolonged(Map<CursorKey, CursorState> before, Instant now) {
+        return claims.stream().filter(claim -> leaseToken != null && decision.shared() == null && claim.candidate().limits() == null
+            && claim.candidate().filter() == null).flatMap(claim -> {
+                CursorKey key = new CursorKey(claim.partitionId(), decision.request().group());
+                return Optional.ofNullable(before.get(key)).map(CursorState::lease)
+                    .filter(former -> !former.isLive(now.plusSeconds(claim.leaseSeconds()))).map(former -> key).stream();
+            });
     }
 
     /** Links the trace of the pop to the traces in which the messages were pushed. */

@@ -42,6 +42,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -205,9 +206,10 @@ public class StepService {
         Supplier<List<Optional<Delivery>>> claims = wanted.isEmpty() ? List::of
             : pops.claim(reads, wanted, together ? PopService.Company.STEPS : PopService.Company.STEP);
         steps.run(reads);
-        notifyAfterCommit(decisions, state);
+        List<Optional<Delivery>> deliveries = claims.get();
+        notifyAfterCommit(decisions, state, deliveries);
         Iterator<PushDecision.Result> pushed = results.iterator();
-        Iterator<Optional<Delivery>> next = claims.get().iterator();
+        Iterator<Optional<Delivery>> next = deliveries.iterator();
         Map<KvKey, Long> version = keys.isEmpty() ? Map.of() : state.keys().versions();
         return decisions.stream().map(decision -> new Outcome(UuidCreator.getTimeOrderedEpochPlus1(),
             decision.result(pushed, version, timer),
@@ -229,11 +231,12 @@ public class StepService {
             : appends.write(pipeline, Origin.STEP, calls.get(0).tenant(), pushing.stream().map(StepCall::messages).toList(), state.pushes());
     }
 
-    private void notifyAfterCommit(List<StepDecision> decisions, State state) {
+    private void notifyAfterCommit(List<StepDecision> decisions, State state, List<Optional<Delivery>> deliveries) {
         List<StepDecision> acking = decisions.stream().filter(decision -> decision.acks() != null).toList();
         if (!acking.isEmpty()) {
             ackNotifier.notifyAfterCommit(acking.stream().map(StepDecision::acks).toList(), acking.stream().map(StepDecision::cursors).toList(),
-                state.cursors().partitions());
+                state.cursors().partitions(), deliveries.stream().flatMap(Optional::stream)
+                    .flatMap(next -> next.prolonged(state.cursors().cursors(), state.cursors().now())).collect(Collectors.toSet()));
         }
         afterCommit.fire(decisions.stream().flatMap(decision -> decision.positioned(state.targets()).stream()).toList());
     }
