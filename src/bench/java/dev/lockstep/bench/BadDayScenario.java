@@ -6,13 +6,15 @@ import org.jspecify.annotations.NullMarked;
 
 /** Consumers that start on a hard backlog of plain jobs, by turns with db-scheduler. The short mode has a tenth of the jobs. */
 @NullMarked
-record BadDayScenario(String name, Backlog full) implements Scenario {
+record BadDayScenario(String name, PlainJobs.Side product, Backlog full) implements Scenario {
     private static final int TURNS = 2;
 
     static List<BadDayScenario> all() {
-        return List.of(new BadDayScenario("storm", new Backlog(21_000, 20_000, 1, false, 1000)),
-            new BadDayScenario("abandoned", new Backlog(100_000, 0, 1, true, 10_000)),
-            new BadDayScenario("deep", new Backlog(300_000, 0, 3, false, 10_000)));
+        Backlog storm = new Backlog(21_000, 20_000, 1, false, 1000);
+        return List.of(new BadDayScenario("storm", PlainScenario.CLIENT, storm),
+            new BadDayScenario("storm-batched", PlainScenario.BATCHED, storm),
+            new BadDayScenario("abandoned", PlainScenario.CLIENT, new Backlog(100_000, 0, 1, true, 10_000)),
+            new BadDayScenario("deep", PlainScenario.CLIENT, new Backlog(300_000, 0, 3, false, 10_000)));
     }
 
     @Override
@@ -30,13 +32,13 @@ record BadDayScenario(String name, Backlog full) implements Scenario {
         int part = bench.options().sized(10, 1);
         Backlog backlog = new Backlog(full.jobs() / part, full.failing() / part, full.priorities(), full.isAbandoned(),
             full.measured() / part);
-        PlainScenario.warmUp(bench, PlainScenario.CLIENT);
+        PlainScenario.warmUp(bench, product);
         Totals products = Totals.none();
         Totals peers = Totals.none();
         long first = 0;
         long peersFirst = 0;
         for (int i = 0; i < TURNS; i++) {
-            PlainTurn own = PlainTurn.take(bench, PlainScenario.CLIENT, backlog);
+            PlainTurn own = PlainTurn.take(bench, product, backlog);
             PlainTurn peer = PlainTurn.take(bench, PlainScenario.SCHEDULER, backlog);
             products = products.plus(own.fromStart());
             peers = peers.plus(peer.fromStart());

@@ -15,10 +15,11 @@ import java.util.function.IntConsumer;
 import java.util.logging.Logger;
 import org.jspecify.annotations.NullMarked;
 
-/** Plain jobs in a work queue, for the client's {@code consume}. */
+/** Plain jobs for the client's {@code consume}. */
 @NullMarked
 class ClientPlainJobs implements PlainJobs {
     static final String GROUP = "plain";
+    private static final String SAMPLED = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
     private static final int PER_CALL = 500;
     private static final int LEASED_PER_SECOND = 2500;
     private static final Duration RETRY = Duration.ofSeconds(1);
@@ -27,16 +28,27 @@ class ClientPlainJobs implements PlainJobs {
     record Job(int number, String pad) {
     }
 
+    /**
+     * How the jobs are pushed and acked.
+     *
+     * @param partitions 0 for a work queue
+     * @param isBatched whether the consumer sets {@code batchAcks} and {@code messagesPerAck}
+     * @param isTraced whether each push belongs to a sampled trace
+     */
+    record Setup(int partitions, boolean isBatched, boolean isTraced) {
+    }
+
     final Bench bench;
     final String queue = "plain-" + UUID.randomUUID();
-    final boolean batchesAcks;
+    final Setup setup;
     private final LockstepClient client;
 
-    ClientPlainJobs(Bench bench, boolean batchesAcks) {
+    ClientPlainJobs(Bench bench, Setup setup) {
         this.bench = bench;
-        this.batchesAcks = batchesAcks;
-        this.client = new LockstepClient(URI.create("http://localhost:" + bench.httpPort()));
-        client.configure(queue, Map.of("ordered", false, "retryLimit", 1000));
+        this.setup = setup;
+        LockstepClient.Builder builder = LockstepClient.builder(URI.create("http://localhost:" + bench.httpPort()));
+        this.client = (setup.isTraced() ? builder.traceparent(() -> SAMPLED) : builder).build();
+        client.configure(queue, Map.of("ordered", setup.partitions() > 0, "retryLimit", 1000));
         // neither side logs a failed job
         LOG.setFilter(entry -> !entry.getMessage().startsWith("The handler of queue"));
     }
@@ -47,7 +59,8 @@ class ClientPlainJobs implements PlainJobs {
         for (int first = 0; first < jobs; first += PER_CALL) {
             Step step = new Step();
             for (int number = first; number < Math.min(jobs, first + PER_CALL); number++) {
-                step.push(Push.to(queue, new Job(number, Jobs.PAYLOAD)).priority(lowest + number % priorities));
+                Push job = Push.to(queue, new Job(number, Jobs.PAYLOAD)).priority(lowest + number % priorities);
+                step.push(setup.partitions() > 1 ? job.partition("p" + number % setup.partitions()) : job);
             }
             client.apply(step);
         }
@@ -67,7 +80,8 @@ class ClientPlainJobs implements PlainJobs {
 
     @Override
     public AutoCloseable start(IntConsumer job) {
-        Subscription subscription = Subscription.to(queue, GROUP).concurrency(Jobs.AT_ONCE).backoff(RETRY, RETRY).batchAcks(batchesAcks);
+        Subscription subscription = Subscription.to(queue, GROUP).concurrency(Jobs.AT_ONCE).backoff(RETRY, RETRY)
+            .batchAcks(setup.isBatched()).messagesPerAck(setup.isBatched() ? 100 : 1);
         return client.consume(subscription, (message, delivery) -> {
             job.accept(message.as(Job.class).number());
             return null;
@@ -77,7 +91,8 @@ class ClientPlainJobs implements PlainJobs {
     @Override
     public long left() {
         return bench.postgres().number("""
-            select p.next_offset - 1 - c.committed - c.ahead + (select count(*) from lockstep.open_message o where o.partition_id = p.id)
+            select sum(p.next_offset - 1 - c.committed - coalesce(c.ahead, 0)
+                + (select count(*) from lockstep.open_message o where o.partition_id = p.id))
             from lockstep.queue q join lockstep.partition p on p.queue_id = q.id join lockstep.cursor c on c.partition_id = p.id
             where q.name = ?""", queue);
     }

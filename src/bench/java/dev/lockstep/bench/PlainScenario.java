@@ -11,7 +11,8 @@ import org.jspecify.annotations.NullMarked;
 /** Jobs without a transaction that do nothing, by turns with db-scheduler. */
 @NullMarked
 record PlainScenario(String name, Side product) implements Scenario {
-    static final Side CLIENT = bench -> new ClientPlainJobs(bench, false);
+    static final Side CLIENT = client(0, false, false);
+    static final Side BATCHED = client(0, true, false);
     /** Only the profile {@code bench} has the peer's library, and compiles this class. */
     static final Side SCHEDULER = bench -> (PlainJobs) Class.forName(Jobs.class.getPackageName() + ".SchedulerPlainJobs")
         .getDeclaredConstructor(Bench.class).newInstance(bench);
@@ -21,9 +22,18 @@ record PlainScenario(String name, Side product) implements Scenario {
 
     static List<PlainScenario> all() {
         return List.of(new PlainScenario("plain-client", CLIENT),
-            new PlainScenario("plain-client-batched", bench -> new ClientPlainJobs(bench, true)),
+            new PlainScenario("plain-client-batched", BATCHED),
+            new PlainScenario("plain-traced-batched", client(0, true, true)),
+            new PlainScenario("plain-ordered", client(100, false, false)),
+            new PlainScenario("plain-ordered-batched", client(100, true, false)),
+            new PlainScenario("plain-partition", client(1, false, false)),
+            new PlainScenario("plain-partition-batched", client(1, true, false)),
             new PlainScenario("plain-spring", bench -> new SpringPlainJobs(bench, false)),
             new PlainScenario("plain-spring-batched", bench -> new SpringPlainJobs(bench, true)));
+    }
+
+    private static Side client(int partitions, boolean isBatched, boolean isTraced) {
+        return bench -> new ClientPlainJobs(bench, new ClientPlainJobs.Setup(partitions, isBatched, isTraced));
     }
 
     @Override

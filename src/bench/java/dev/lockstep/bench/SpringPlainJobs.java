@@ -20,13 +20,13 @@ final class SpringPlainJobs extends ClientPlainJobs {
     }
 
     SpringPlainJobs(Bench bench, boolean batchesAcks) {
-        super(bench, batchesAcks);
+        super(bench, new Setup(0, batchesAcks, false));
     }
 
     @Override
     public AutoCloseable start(IntConsumer job) {
         current = job;
-        return new Application("http://localhost:" + bench.httpPort(), bench.postgres()).with("jobs", queue).with("batch", batchesAcks)
-            .start(Listener.class);
+        return new Application("http://localhost:" + bench.httpPort(), bench.postgres()).with("jobs", queue)
+            .with("batch", setup.isBatched()).start(Listener.class);
     }
 }
