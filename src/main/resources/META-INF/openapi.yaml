@@ -689,6 +689,7 @@ paths:
         - {name: consumerGroup, in: query, description: This group's only, schema: {type: string}}
         - {name: partition, in: query, description: This partition only, schema: {type: string}}
         - {name: reason, in: query, description: This reason only; /api/v1/dlq/reasons lists them, schema: {type: string}}
+        - {name: errorContains, in: query, description: Only errors with this plain text; case-sensitive, schema: {type: string}}
         - {name: from, in: query, description: Failed at or after, schema: {type: string, format: date-time}}
         - {name: to, in: query, description: Failed before, schema: {type: string, format: date-time}}
       responses:
@@ -703,6 +704,7 @@ paths:
         - {name: consumerGroup, in: query, description: This group's only, schema: {type: string}}
         - {name: partition, in: query, description: This partition only, schema: {type: string}}
         - {name: reason, in: query, description: This reason only, schema: {type: string}}
+        - {name: errorContains, in: query, description: Only errors with this plain text; case-sensitive, schema: {type: string}}
         - {name: from, in: query, description: Failed at or after, schema: {type: string, format: date-time}}
         - {name: to, in: query, description: Failed before, schema: {type: string, format: date-time}}
       responses:
@@ -718,6 +720,7 @@ paths:
         - {name: consumerGroup, in: query, description: This group's only, schema: {type: string}}
         - {name: partition, in: query, description: This partition only, schema: {type: string}}
         - {name: reason, in: query, description: This reason only; /api/v1/dlq/reasons lists them, schema: {type: string}}
+        - {name: errorContains, in: query, description: Only errors with this plain text; case-sensitive, schema: {type: string}}
         - {name: from, in: query, description: Failed at or after, schema: {type: string, format: date-time}}
         - {name: to, in: query, description: Failed before, schema: {type: string, format: date-time}}
       responses:
@@ -755,10 +758,13 @@ paths:
       summary: Groups the dead letters of all queues by their errors
       description: >-
         The newest 10,000 are read. A reason is the error without the ids, dates and numbers that differ from one message to the next. By
-        default 50 reasons, at most 200.
+        default 50 reasons, at most 200. With `reason`, `errors` lists as many of the different errors that it covers.
       parameters:
         - {name: queue, in: query, description: This queue only, schema: {type: string}, example: invoices}
         - {name: consumerGroup, in: query, description: This group's only, schema: {type: string}}
+        - {name: partition, in: query, description: This partition only, schema: {type: string}}
+        - {name: reason, in: query, description: This reason only, schema: {type: string}}
+        - {name: errorContains, in: query, description: Only errors with this plain text; case-sensitive, schema: {type: string}}
         - {name: from, in: query, description: Failed at or after, schema: {type: string, format: date-time}}
         - {name: to, in: query, description: Failed before, schema: {type: string, format: date-time}}
       responses: {}
@@ -2086,6 +2092,7 @@ components:
               consumerGroup: {type: string, description: This group's only}
               partition: {type: string, description: This partition only}
               reason: {type: string, description: This reason only; /api/v1/dlq/reasons lists them}
+              errorContains: {type: string, minLength: 1, description: Only errors with this plain text; case-sensitive}
               from: {type: string, format: date-time, description: Failed at or after}
               to: {type: string, format: date-time, description: Failed before}
               ids: {type: array, items: {type: string, format: uuid}, minItems: 1, maxItems: 1000, description: These only}

@@ -33,6 +33,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.spring.SpringRegularIT",
     "dev.lockstep.spring.SpringSchedulesIT",
     "dev.lockstep.spring.SpringSharedSchedulesIT",
+    "dev.lockstep.spring.SpringSqlErrorsIT",
     "dev.lockstep.spring.SpringStoppingIT",
     "dev.lockstep.spring.SpringTestContextsIT",
     "dev.lockstep.spring.SpringTestServerIT",

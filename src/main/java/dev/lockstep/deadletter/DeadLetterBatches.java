@@ -67,15 +67,16 @@ public class DeadLetterBatches {
      * @param limit null = the maximum
      * @param dryRun whether to count only
      */
-    record Request(String queue, String consumerGroup, String partition, String reason, String from, String to,
+    record Request(String queue, String consumerGroup, String partition, String reason, String errorContains, String from, String to,
                    @Size(min = 1, max = MAX_LIMIT, message = IDS) List<@NotNull(message = IDS) UUID> ids, String after, boolean onlyFailedGroup,
                    @Min(value = 1, message = LIMITS) @Max(value = MAX_LIMIT, message = LIMITS) Long limit, boolean dryRun) {
         /** @throws Refusal bad_request without any filter, or when an instant is not one */
         Filter filter() {
-            if (Stream.of(queue, consumerGroup, partition, reason, from, to, ids).allMatch(Objects::isNull)) {
-                throw new Refusal(ErrorCode.BAD_REQUEST, "at least one of queue, consumerGroup, partition, reason, from, to and ids is required");
+            if (Stream.of(queue, consumerGroup, partition, reason, errorContains, from, to, ids).allMatch(Objects::isNull)) {
+                throw new Refusal(ErrorCode.BAD_REQUEST,
+                    "at least one of queue, consumerGroup, partition, reason, errorContains, from, to and ids is required");
             }
-            return new Filter(queue, consumerGroup, partition, reason, instant("from", from), instant("to", to), ids,
+            return new Filter(queue, consumerGroup, partition, reason, errorContains, instant("from", from), instant("to", to), ids,
                 after == null ? null : NextBatch.of(after).after());
         }
 

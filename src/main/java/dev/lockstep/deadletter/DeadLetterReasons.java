@@ -14,8 +14,16 @@ import java.util.stream.Collectors;
  *
  * @param sample how many of the newest dead letters were read; {@code total} is how many the filter has
  * @param reasons the most frequent ones first
+ * @param distinctReasons how many reasons the sample has, including those beyond the limit
+ * @param errors the different errors of the sample, the most frequent first; empty unless the filter names a reason
+ * @param distinctErrors how many of those there are, including those beyond the limit
  */
-public record DeadLetterReasons(long total, int sample, List<Reason> reasons) {
+public record DeadLetterReasons(long total, int sample, List<Reason> reasons, int distinctReasons, List<CoveredError> errors,
+                                long distinctErrors) {
+    /** Dead letters whose errors are alike also beyond the end of their reason. */
+    public record CoveredError(String example, long count) {
+    }
+
     /** A dead letter. */
     record Failure(String queue, String group, String reason, String error, Instant failedAt) {
         private String day() {
@@ -55,9 +63,15 @@ public record DeadLetterReasons(long total, int sample, List<Reason> reasons) {
     }
 
     static DeadLetterReasons of(long total, List<Failure> newestFirst, long limit) {
-        return new DeadLetterReasons(total, newestFirst.size(), newestFirst.stream().collect(Collectors.groupingBy(Failure::reason))
+        Map<String, List<Failure>> byReason = newestFirst.stream().collect(Collectors.groupingBy(Failure::reason));
+        return new DeadLetterReasons(total, newestFirst.size(), byReason
             .entrySet().stream().map(reason -> Reason.of(reason.getKey(), reason.getValue()))
-            .sorted(Comparator.comparingLong(Reason::count).reversed().thenComparing(Reason::reason)).limit(limit).toList());
+            .sorted(Comparator.comparingLong(Reason::count).reversed().thenComparing(Reason::reason)).limit(limit).toList(),
+            byReason.size(), List.of(), 0);
+    }
+
+    DeadLetterReasons withErrors(List<CoveredError> mostFrequent, long distinct) {
+        return new DeadLetterReasons(total, sample, reasons, distinctReasons, mostFrequent, distinct);
     }
 
     private static <K> Map<K, Long> tally(List<Failure> failures, Function<Failure, K> key) {

@@ -1,6 +1,7 @@
 package dev.lockstep.deadletter;
 
 import dev.lockstep.ack.DeadLetterWriteRepository;
+import dev.lockstep.deadletter.DeadLetterReasons.CoveredError;
 import dev.lockstep.deadletter.DeadLetterViews.DeadLetterList;
 import dev.lockstep.deadletter.DeadLetterViews.DeadLetterView;
 import dev.lockstep.deadletter.DeadLetterViews.DeadLetters;
@@ -100,6 +101,16 @@ public class DeadLetterRepository extends PipelineRepository {
         order by d.failed_at desc, d.id desc
         limit ?""";
 
+    /** PostgreSQL's detail quotes the failing row, and the frames of a stack trace differ between calls, so neither tells errors apart. */
+    private static final String ERRORS = """
+        select min(error collate "C") as example, sum(letters)::bigint as letters, count(*) over () as kinds
+        from (select error, count(*) as letters
+              from (select left(d.error, 4000) as error %%s order by d.failed_at desc, d.id desc limit ?) newest
+              group by error) d
+        group by %s
+        order by 2 desc, 1
+        limit ?""".formatted(ReasonAddresses.uncut("regexp_replace(d.error, '\\n\\s+(Detail:|at) [^\\n]*', '', 'g')"));
+
     private static final String COUNT_BY_QUEUE = """
         select q.name, count(*) as dead_letters
         from lockstep.queue q
@@ -111,19 +122,25 @@ public class DeadLetterRepository extends PipelineRepository {
      * Which dead letters are asked for; null = all. {@code from} is inclusive and {@code to} exclusive, both by the time of failure.
      *
      * @param reason as {@link DeadLetterReasons} has it
+     * @param errorContains plain text that the error has anywhere
      * @param after only those that come later in the order of their failures
      */
-    record Filter(String queue, String group, String partition, String reason, Instant from, Instant to, List<UUID> ids, Place after) {
-        Filter(String queue, String group, String partition, String reason, Instant from, Instant to) {
-            this(queue, group, partition, reason, from, to, null, null);
+    record Filter(String queue, String group, String partition, String reason, String errorContains, Instant from, Instant to,
+                  List<UUID> ids, Place after) {
+        Filter {
+            ErrorText.check(errorContains);
+        }
+
+        Filter(String queue, String group, String partition, String reason, String errorContains, Instant from, Instant to) {
+            this(queue, group, partition, reason, errorContains, from, to, null, null);
         }
 
         static Filter ofIds(List<UUID> ids) {
-            return new Filter(null, null, null, null, null, null, ids, null);
+            return new Filter(null, null, null, null, null, null, null, ids, null);
         }
 
         Filter behind(Place place) {
-            return new Filter(queue, group, partition, reason, from, to, ids, place);
+            return new Filter(queue, group, partition, reason, errorContains, from, to, ids, place);
         }
 
         /** For reading in the order of failures. An index has that order for a queue only if its id is known before any join. */
@@ -140,7 +157,7 @@ public class DeadLetterRepository extends PipelineRepository {
                 ReasonCode.filter(conditions, reason);
             }
             return conditions.and("q.name = ?", queue).and("d.consumer_group = ?", group).and("p.name = ?", partition)
-                .and("d.failed_at >= ?", from).and("d.failed_at < ?", to);
+                .and("d.failed_at >= ?", from).and("d.failed_at < ?", to).and("strpos(d.error, ?) > 0", errorContains);
         }
     }
 
@@ -253,7 +270,16 @@ public class DeadLetterRepository extends PipelineRepository {
                 row.getString("consumer_group"), reason(row), row.getString("error"), Columns.instant(row, "failed_at")),
             asked.between(List.of(tenant), sample));
         run(pipeline);
-        return DeadLetterReasons.of(total.first().orElse(0L), failures.list(), limit);
+        DeadLetterReasons reasons = DeadLetterReasons.of(total.first().orElse(0L), failures.list(), limit);
+        if (filter.reason() == null) {
+            return reasons;
+        }
+        record Found(CoveredError error, long kinds) {
+        }
+        Rows<Found> errors = search(ERRORS.formatted(ASKED + asked.sql()),
+            row -> new Found(new CoveredError(row.getString("example"), row.getLong("letters")), row.getLong("kinds")),
+            asked.between(List.of(tenant), sample, limit));
+        return reasons.withErrors(errors.list().stream().map(Found::error).toList(), errors.first().map(Found::kinds).orElse(0L));
     }
 
     /** Looks for codes only in the rows that the limit of the query leaves. */

@@ -77,9 +77,10 @@ public class DeadLetterResource {
     @QueueFrom(Source.QUERY)
     public DeadLetterList list(@QueryParam("queue") String queue, @QueryParam("consumerGroup") String group,
                                @QueryParam("partition") String partition, @QueryParam("reason") String reason,
+                               @QueryParam("errorContains") String errorContains,
                                @QueryParam("from") String from, @QueryParam("to") String to, @QueryParam("limit") String limit,
                                @QueryParam("offset") String offset) {
-        Filter filter = filter(queue, group, partition, reason, from, to);
+        Filter filter = filter(queue, group, partition, reason, errorContains, from, to);
         Page page = Page.of(limit, offset, LIMIT, MAX_LIMIT);
         return transactions.call(() -> deadLetters.list(caller.get().tenant(), filter, page));
     }
@@ -91,9 +92,11 @@ public class DeadLetterResource {
     @QueueFrom(Source.QUERY)
     public Response export(@QueryParam("queue") String queue, @QueryParam("consumerGroup") String group,
                            @QueryParam("partition") String partition, @QueryParam("reason") String reason,
+                           @QueryParam("errorContains") String errorContains,
                            @QueryParam("from") String from, @QueryParam("to") String to) {
         caller.requirePayloads();
-        return Response.ok(export.of(caller.get().tenant(), filter(queue, group, partition, reason, from, to)), DeadLetterExport.MEDIA_TYPE)
+        Filter filter = filter(queue, group, partition, reason, errorContains, from, to);
+        return Response.ok(export.of(caller.get().tenant(), filter), DeadLetterExport.MEDIA_TYPE)
             .header("Content-Disposition", "attachment; filename=\"dead-letters.jsonl\"").build();
     }
 
@@ -102,8 +105,10 @@ public class DeadLetterResource {
     @Path("reasons")
     @QueueFrom(Source.QUERY)
     public DeadLetterReasons reasons(@QueryParam("queue") String queue, @QueryParam("consumerGroup") String group,
+                                     @QueryParam("partition") String partition, @QueryParam("reason") String reason,
+                                     @QueryParam("errorContains") String errorContains,
                                      @QueryParam("from") String from, @QueryParam("to") String to, @QueryParam("limit") String limit) {
-        Filter filter = filter(queue, group, null, null, from, to);
+        Filter filter = filter(queue, group, partition, reason, errorContains, from, to);
         long reasons = Parameters.limit(limit, REASONS, MAX_REASONS);
         return transactions.call(() -> deadLetters.reasons(caller.get().tenant(), filter, SAMPLE, reasons));
     }
@@ -111,17 +116,19 @@ public class DeadLetterResource {
     /** Deletes the dead letters of a queue that the list has for the same filters, in as many transactions as it takes. */
     @DELETE
     @Audited
-    @Destructive(narrowedBy = "reason")
+    @Destructive(narrowedBy = {"reason", "errorContains"})
     @RequiredLevel(AccessLevel.ADMIN)
     @QueueFrom(Source.QUERY)
     public Response purge(@QueryParam("queue") String queue, @QueryParam("consumerGroup") String group,
                           @QueryParam("partition") String partition, @QueryParam("reason") String reason,
+                          @QueryParam("errorContains") String errorContains,
                           @QueryParam("from") String from, @QueryParam("to") String to) {
         // an unset variable of a script must not widen the purge. An empty consumerGroup is released with the meaning "all groups"
         if (Stream.of(partition, reason, from, to).anyMatch(""::equals)) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "partition, reason, from and to must not be empty; leave out what you do not filter by");
         }
-        Filter filter = filter(queue, group, partition, reason, from, to);
+        ErrorText.check(errorContains);
+        Filter filter = filter(queue, group, partition, reason, errorContains, from, to);
         if (filter.queue() == null) {
             return ErrorResponse.response(ErrorCode.BAD_REQUEST,
                 new NotPurged(false, "queue is required", ErrorCode.BAD_REQUEST.wireName(),
@@ -141,7 +148,7 @@ public class DeadLetterResource {
     @Path("replay")
     @RequiredLevel(AccessLevel.READ_WRITE)
     @Audited
-    @Destructive(narrowedBy = "reason")
+    @Destructive(narrowedBy = {"reason", "errorContains"})
     @QueueFrom(Source.CODE)
     public Batch replay(byte[] body) {
         return batches.replay(caller.get(), body);
@@ -152,7 +159,7 @@ public class DeadLetterResource {
     @Path("delete")
     @RequiredLevel(AccessLevel.ADMIN)
     @Audited
-    @Destructive(narrowedBy = "reason")
+    @Destructive(narrowedBy = {"reason", "errorContains"})
     @QueueFrom(Source.CODE)
     public Batch delete(byte[] body) {
         return batches.delete(caller.get(), body);
@@ -171,8 +178,8 @@ public class DeadLetterResource {
             : replayResponses.of(body, target -> replays.replay(caller.get(), deadLetter.get(), target));
     }
 
-    private static Filter filter(String queue, String group, String partition, String reason, String from, String to) {
+    private static Filter filter(String queue, String group, String partition, String reason, String errorContains, String from, String to) {
         return new Filter(Parameters.name(queue), Parameters.name(group), Parameters.name(partition), Parameters.name(reason),
-            Parameters.instant("from", from), Parameters.instant("to", to));
+            "".equals(errorContains) ? null : errorContains, Parameters.instant("from", from), Parameters.instant("to", to));
     }
 }

@@ -15,7 +15,7 @@ final class ReasonAddresses {
 
     /** What the column would have if it were not cut: where that is, depends on the length of the address. */
     private static final String UNCUT = """
-        btrim(regexp_replace(regexp_replace(regexp_replace(regexp_replace(left(d.error, 1000),
+        btrim(regexp_replace(regexp_replace(regexp_replace(regexp_replace(%s,
           '[[:xdigit:]]{8}(-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12}|\\y[[:xdigit:]]{20,}\\y', '<id>', 'g'),
           '\\y\\d{4}-\\d{2}-\\d{2}([T ][\\d:.]+(Z|[+-]\\d{2}:?\\d{2})?)?', '<date>', 'g'), '\\y\\d+\\y', '<n>', 'g'), '\\s+', ' ', 'g'))""";
 
@@ -23,9 +23,14 @@ final class ReasonAddresses {
     static final String SQL = """
         case when strpos(left(d.error, 1000), '@') > 0
           then left(regexp_replace(case when length(d.reason) < %1$d then d.reason else %2$s end, '%3$s', '%4$s', 'g'), %1$d)
-          else d.reason end""".formatted(LENGTH, UNCUT, ADDRESS, MARK);
+          else d.reason end""".formatted(LENGTH, UNCUT.formatted("left(d.error, 1000)"), ADDRESS, MARK);
 
     private ReasonAddresses() {
+    }
+
+    /** Returns SQL that makes a reason of a text, but does not cut it. */
+    static String uncut(String text) {
+        return "regexp_replace(%s, '%s', '%s', 'g')".formatted(UNCUT.formatted(text), ADDRESS, MARK);
     }
 
     /**
