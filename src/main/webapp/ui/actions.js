@@ -15,6 +15,7 @@ let asked = null
  *   A field with a heading begins a group. One with units has a second value, <name>Unit
  * @param action.typed a name to type before anything is deleted
  * @param action.count counts what will change, from the inputs; may call the server
+ * @param action.awaitsCount whether the button stays disabled until the count is shown
  * @param action.button what the button says, and action.danger whether it is red; both may be computed from the inputs
  * @param action.dismiss what the other button says, if not Cancel
  * @param action.request the call: inputs => [method, path, body]
@@ -142,13 +143,13 @@ function draw() {
     ${text ? html`<div class="text">${text}</div>` : nothing}
     ${repeat(shownFields(), field => field.name, field => html`${field.heading ? html`<h3>${field.heading}</h3>` : nothing}
       ${input(field)}${remarks(field)}`)}
-    ${asked.count ? html`<p class="counted" role="status">${counted ?? 'Counting…'}</p>` : nothing}
+    ${asked.count ? html`<div class="counted" role="status">${counted ?? 'Counting…'}</div>` : nothing}
     ${typed ? html`<div class="field"><label for="typed">Type <b>${typed}</b> to confirm</label><input id="typed" autocomplete="off" @input=${e => { asked.confirmed = e.target.value === typed; draw() }}></div>` : nothing}
     ${remarks()}
     <details><summary>Show as curl</summary>${example()}</details>
     <footer>${done ? html`<p role="status">${done}</p>` : nothing}
       <button type="button" @click=${() => dialog.close()}>${done ? 'Close' : asked.dismiss ?? 'Cancel'}</button>
-      <button class=${danger ? 'danger' : 'primary'} ?disabled=${busy || !confirmed}>${busy ? 'Working…' : button}</button></footer>
+      <button class=${danger ? 'danger' : 'primary'} ?disabled=${busy || !confirmed || asked.awaitsCount && counted === undefined}>${busy ? 'Working…' : button}</button></footer>
   </form>`, dialog)
 }
 // a new question starts with new inputs

@@ -1,14 +1,16 @@
 // Dead letters by reason, and again: one, or all that match.
 import { ask } from './actions.js'
 import { call, encode, now, path } from './api.js'
-import { count, date, group, number } from './format.js'
+import { count, group, number, utcDay } from './format.js'
 import { editable, textOf } from './json-text.js'
 import { filter, to } from './route.js'
 import { badge, empty, heading, hidden, html, icon, named, nothing, pages, payload, redraw, refresh, repeat, svg, tell, when } from './ui.js'
 
 const LIMIT = 25
 const DAYS = 14
-const FILTERS = { queue: 'Queue', consumerGroup: 'Group', partition: 'Partition', reason: 'Reason' }
+/** How many different errors a dialog lists. */
+const ERRORS = 20
+const FILTERS = { queue: 'Queue', consumerGroup: 'Group', partition: 'Partition', reason: 'Reason', errorContains: 'Error contains' }
 /** How many dead letters a request changes. Somebody who stops waits for one request. */
 const BATCH = 1000
 /** The server cuts reasons there. */
@@ -31,11 +33,11 @@ const shown = (reason, label = reason) => `${(label ?? '').replaceAll('<n>', '#'
 const chosen = query => Object.fromEntries(Object.keys(FILTERS).filter(name => query[name]).map(name => [name, query[name]]))
 
 export async function load({ get, query }, before) {
-  const { reasons } = await get(path('api/v1/dlq/reasons', { queue: query.queue, consumerGroup: query.consumerGroup, limit: 50 }))
+  const grouped = await get(path('api/v1/dlq/reasons', { ...chosen(query), reason: null, limit: 50 }))
   const stays = JSON.stringify(before?.query) === JSON.stringify(query)
   // rows stand still while somebody chooses among them
   const letters = ticked.size && stays ? before.letters : await get(path('api/v1/dlq', { ...chosen(query), limit: LIMIT, offset: query.offset }))
-  return { reasons, letters, query, stays }
+  return { grouped, letters, query, stays }
 }
 
 /** Forgets the ticks of another list, and of rows that have gone, in the moment in which this list is shown. */
@@ -70,17 +72,29 @@ async function go(action, [method, where, body], first, rate) {
   refresh()
 }
 
+/** A reason is only the start of an error, so it can cover several causes. A node before 1.6.0 does not list them. */
+function covered({ errors, distinctErrors, sample, total }) {
+  if (!errors) return html`<p>This node is too old to list their errors.</p>`
+  return html`<p>${sample < total ? `The newest ${number(sample)} of ${number(total)} have` : 'This covers'} ${count(distinctErrors, 'error', 'different errors')}.
+      ${sample < total ? 'Older ones may have others.' : nothing} ${errors.length < distinctErrors ? `These are the ${errors.length} most frequent.` : nothing}
+      ${distinctErrors > 1 || sample < total ? 'To act on only one, filter by a text in its error first.' : nothing}</p>
+    <ul class="errors" aria-label="Errors">${errors.map(one => html`<li><b>${number(one.count)}</b><span>${one.example || 'no reason given'}</span></li>`)}</ul>`
+}
+
 /** @param chosen the filters, or the ids of single ones */
 function many(action, chosen, title) {
   // those that come later stay, also the ones that fail again
   const body = { ...chosen, to: new Date(now()).toISOString() }
   const request = ({ groups, rate }) => ['POST', `api/v1/dlq/${action}`, { ...body, ...groups === 'failed' && { onlyFailedGroup: true }, limit: Math.min(BATCH, rate || Infinity) }]
+  const errors = !chosen.reason ? nothing
+    : call('GET', path('api/v1/dlq/reasons', { ...body, limit: ERRORS })).then(covered, e => html`<p>Their errors could not be listed: ${e.message}</p>`)
   ask({
     title, danger: action === 'delete', button: WORDS[action][0], fields: action === 'replay' ? [GROUPS, RATE] : [],
     text: action === 'replay' ? html`${ABOUT_REPLAY} You can stop at any time; closing this tab stops it too.` : 'The dead letters and their payloads are deleted. This cannot be undone.',
+    awaitsCount: Boolean(chosen.reason),
     count: async () => {
       const { matched } = await call('POST', `api/v1/dlq/${action}`, { ...body, dryRun: true })
-      return matched ? `${count(matched, 'dead letter')} ${matched === 1 ? 'matches' : 'match'} now.` : 'No dead letter matches any more.'
+      return matched ? html`${count(matched, 'dead letter')} ${matched === 1 ? 'matches' : 'match'} now.${await errors}` : 'No dead letter matches any more.'
     },
     request,
     told: answer => answer.remaining ? `${WORDS[action][1]} the first ${number(answer.done)}. Continuing with the rest.` : `${WORDS[action][1]} ${count(answer.done, 'dead letter')}.`,
@@ -134,12 +148,17 @@ function days(entries) {
   const top = Math.max(1, ...shown.map(day => counts.get(day) ?? 0))
   return html`<svg class="days" viewBox="0 0 ${DAYS * 4} 16" role="img" aria-label="Dead letters a day, two weeks">${shown.map((day, i) => {
     const height = counts.get(day) ? Math.max(1.5, counts.get(day) / top * 16) : .5
-    return svg`<rect x=${i * 4} width="3" y=${16 - height} height=${height}><title>${date(day)}: ${number(counts.get(day) ?? 0)}</title></rect>`
+    return svg`<rect x=${i * 4} width="3" y=${16 - height} height=${height}><title>${utcDay(day)}: ${number(counts.get(day) ?? 0)}</title></rect>`
   })}</svg>`
 }
 
-const reasons = (entries, query) => html`<ul class="reasons" aria-label="Reasons">${entries.map(one => html`<li data-row><a href=${to(['dead-letters'], { ...query, reason: one.reason === query.reason ? null : one.reason, offset: null })} aria-current=${one.reason === query.reason ? 'true' : nothing}>
-    <b>${shown(one.reason, one.label) || 'no reason given'}</b>${days(one.days)}<span class="number">${number(one.count)}</span>
+/** Says what the list of reasons leaves out. */
+const omitted = ({ reasons, distinctReasons, sample, total }) => html`
+  ${sample < total ? html`<p class="sample soft">These are the reasons of the newest ${number(sample)} of ${count(total, 'dead letter')}. Older ones may have other reasons: filter by a text in the error to find them. Choose a reason to see its full count.</p>` : nothing}
+  ${reasons.length < distinctReasons ? html`<p class="sample soft">These are the ${reasons.length} most frequent of ${number(distinctReasons)} reasons.</p>` : nothing}`
+
+const reasons = ({ reasons: entries, sample, total }, query) => html`<ul class="reasons" aria-label="Reasons">${entries.map(one => html`<li data-row><a href=${to(['dead-letters'], { ...query, reason: one.reason === query.reason ? null : one.reason, offset: null })} aria-current=${one.reason === query.reason ? 'true' : nothing}>
+    <b>${shown(one.reason, one.label) || 'no reason given'}</b>${days(one.days)}<span class="number">${number(one.count)}${sample < total ? '+' : ''}</span>
     <small>${one.queues.slice(0, 3).map(where => `${where.queue} → ${group(where.consumerGroup)}`).join(', ')}${one.queues.length > 3 ? ` and ${one.queues.length - 3} more` : ''} · last ${when(one.lastAt)}</small></a></li>`)}</ul>`
 
 function tick(id, on) {
@@ -162,15 +181,17 @@ const letter = (one, me) => html`<li data-row>
   ${me.mayOperate ? html`<button class="plain" @click=${() => replay(`api/v1/dlq/${encode(one.id)}/replay`, one)}>Replay…</button>` : nothing}</li>`
 
 /** The filters are those of the rows, also while the address already names others. */
-export function view({ reasons: found, letters, query }, { me }) {
+export function view({ grouped, letters, query }, { me }) {
+  const found = grouped.reasons
   const filters = chosen(query)
   const total = letters.total
   const busy = run?.state === 'running'
   return html`${heading('Dead letters')}
     ${run ? progress(run) : nothing}
-    ${Object.keys(filters).length ? html`<div class="filters">${Object.entries(filters).map(([name, value]) => html`<button class="chip" aria-label="Remove the filter ${FILTERS[name]}: ${value}" @click=${() => filter({ [name]: null, offset: null })}>${FILTERS[name]}: <b>${name === 'reason' ? shown(value, found.find(one => one.reason === value)?.label) : value}</b>${icon('close')}</button>`)}</div>` : nothing}
+    ${total || Object.keys(filters).length ? html`<div class="filters"><label class="search">${icon('search')}<input type="search" id="error-contains" aria-label="Text in the error" placeholder="Text in the error, press Enter" title="Plain text, case-sensitive" spellcheck="false" autocomplete="off" .value=${query.errorContains ?? ''} @change=${event => filter({ errorContains: event.target.value, offset: null })}></label>
+      ${Object.entries(filters).map(([name, value]) => html`<button class="chip" aria-label="Remove the filter ${FILTERS[name]}: ${value}" @click=${() => filter({ [name]: null, offset: null })}>${FILTERS[name]}: <b>${name === 'reason' ? shown(value, found.find(one => one.reason === value)?.label) : value}</b>${icon('close')}</button>`)}</div>` : nothing}
     ${!letters.messages.length && !found.length && !Object.keys(filters).length ? empty('No dead letters', html`A message appears here when its last retry has failed, or when a consumer acks it with the status <code>dlq</code>. You can then replay or delete it.`)
-      : html`<div class=${found.length ? 'split' : ''}>${found.length ? html`<div><div class="bar"><h2>Reasons</h2></div>${reasons(found, query)}</div>` : nothing}<div>
+      : html`<div class=${found.length ? 'split' : ''}>${found.length ? html`<div><div class="bar"><h2>Reasons</h2></div>${omitted(grouped)}${reasons(grouped, query)}</div>` : nothing}<div>
         <div class="bar"><h2>${count(total, 'dead letter')}</h2><span class="actions">
           ${me.mayReadPayloads && total ? html`<button ?disabled=${isExporting} title="All that match, as JSON Lines"
           @click=${() => save(filters)}>${isExporting ? 'Exporting' : 'Export'}</button>` : nothing}

@@ -3,12 +3,20 @@ import { now } from './api.js'
 
 const plain = new Intl.NumberFormat('en', { maximumFractionDigits: 1 })
 const short = new Intl.NumberFormat('en', { notation: 'compact', maximumFractionDigits: 1 })
-const day = new Intl.DateTimeFormat('en', { day: 'numeric', month: 'short' })
+const calendar = timeZone => ({
+  thisYear: new Intl.DateTimeFormat('en', { day: 'numeric', month: 'short', timeZone }),
+  otherYear: new Intl.DateTimeFormat('en', { day: 'numeric', month: 'short', year: 'numeric', timeZone })
+})
+const local = calendar()
+const utc = calendar('UTC')
 const clock = new Intl.DateTimeFormat('en', { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' })
 
 export const number = value => value === null || value === undefined ? '–' : plain.format(value)
 /** For large numbers in small places. */
 export const compact = value => value === null || value === undefined ? '–' : value < 100_000 ? plain.format(value) : short.format(value)
+/** The statistics count dead letters and timers up to this number. A larger one may be a sum of such counts. */
+const MAX_COUNTED = 100_000
+export const capped = value => `${compact(value)}${value >= MAX_COUNTED ? '+' : ''}`
 export const count = (value, one, many = `${one}s`) => `${number(value)} ${value === 1 ? one : many}`
 
 /** Such as "3 of 5"; a limit that nobody reaches is left out. */
@@ -32,7 +40,10 @@ export function relative(instant) {
   return Math.abs(seconds) < 1.5 ? 'now' : seconds > 0 ? `in ${duration(seconds)}` : `${duration(-seconds)} ago`
 }
 export const time = instant => clock.format(new Date(instant))
-export const date = instant => day.format(new Date(instant))
+const dayIn = (formats, at, year) => (year === new Date(now()).getFullYear() ? formats.thisYear : formats.otherYear).format(at)
+export const date = instant => dayIn(local, new Date(instant), new Date(instant).getFullYear())
+/** Names a day by which the server counts, such as 2026-12-31. It is the same day in every time zone. */
+export const utcDay = day => `${dayIn(utc, new Date(day), new Date(day).getUTCFullYear())} (UTC)`
 export const moment = instant => new Date(instant).toDateString() === new Date(now()).toDateString() ? time(instant) : `${date(instant)}, ${time(instant)}`
 
 export const bytes = value => value === null || value === undefined ? '–' : value < 1024 ? `${value} B`

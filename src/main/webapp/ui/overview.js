@@ -1,6 +1,6 @@
 // Does anything need me?
 import { curl } from './api.js'
-import { age, compact, count, duration, group, number, relative } from './format.js'
+import { age, capped, compact, count, duration, group, number, relative } from './format.js'
 import { loadHistory, rangedChart } from './history.js'
 import { retain } from './queue-actions.js'
 import { to } from './route.js'
@@ -68,7 +68,7 @@ function card(item, capturedAt, me) {
   return html`<li data-row class=${item.severity}>${mark(item.severity)}
     <div><h2>${WORDS[item.kind] ?? item.kind}${item.name ? html`<span> ${subject(item)}</span>` : item.queue !== undefined && item.queue !== null ? html`<span> ${named(item.queue)}${item.consumerGroup ? html` <span aria-label="to">→</span> ${group(item.consumerGroup)}` : nothing}</span>` : nothing}</h2>
       <p>${about(item)}${item.error ? html` <q>${item.error}</q>` : nothing}</p></div>
-    <dl>${item.waiting ? html`<div><dt>${item.kind !== 'dead_letters' ? item.kind === 'timers_overdue' ? 'overdue' : 'unsettled' : item.waiting === 1 ? 'dead letter' : 'dead letters'}</dt><dd>${compact(item.waiting)}</dd></div>` : nothing}
+    <dl>${item.waiting ? html`<div><dt>${item.kind !== 'dead_letters' ? item.kind === 'timers_overdue' ? 'overdue' : 'unsettled' : item.waiting === 1 ? 'dead letter' : 'dead letters'}</dt><dd>${['dead_letters', 'timers_overdue'].includes(item.kind) ? capped(item.waiting) : compact(item.waiting)}</dd></div>` : nothing}
       ${item.since ? html`<div><dt>${item.kind === 'dead_letters' ? 'since the first' : 'ago'}</dt><dd>${age(item.since, capturedAt)}</dd></div>` : nothing}
       ${item.secondsToCatchUp ? html`<div><dt>to go</dt><dd>${duration(item.secondsToCatchUp)}</dd></div>` : nothing}</dl>
     ${item.kind === 'keeps_settled' && me.mayOperate
@@ -105,8 +105,8 @@ export function view({ attention: verdict, activity, backlogs, all, history }, {
       <div class="tiles">
         ${tile('Unsettled', compact(activity.waiting), activity.waiting ? html`oldest ${age(activity.oldestAt, activity.capturedAt)}` : 'all settled', to(['queues'], { sort: 'waiting' }))}
         ${tile('Settled', number(rate), 'a minute', to(['queues']))}
-        ${tile('Dead letters', compact(activity.deadLetters), activity.deadLetters ? 'by reason' : 'none', to(['dead-letters']))}
-        ${tile('Timers', compact(activity.timers?.pending), activity.timers?.overdue ? `${number(activity.timers.overdue)} late` : activity.timers?.nextAt ? `next ${relative(activity.timers.nextAt)}` : 'nothing scheduled', to(['timers']))}
+        ${tile('Dead letters', capped(activity.deadLetters), activity.deadLetters ? 'by reason' : 'none', to(['dead-letters']))}
+        ${tile('Timers', capped(activity.timers?.pending), activity.timers?.overdue ? `${capped(activity.timers.overdue)} late` : activity.timers?.nextAt ? `next ${relative(activity.timers.nextAt)}` : 'nothing scheduled', to(['timers']))}
       </div></div>
     ${section('Queues', table(backlogs.queues, backlogs.capturedAt), backlogs.total > backlogs.queues.length ? html`<a href=${to(['queues'])}>All ${number(backlogs.total)}</a>` : nothing)}`
 }

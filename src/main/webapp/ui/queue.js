@@ -2,7 +2,7 @@
 import { ask } from './actions.js'
 import { encode, now, path } from './api.js'
 import { consumers } from './consumers.js'
-import { age, byName, compact, count, duration, group, moment, number } from './format.js'
+import { age, byName, capped, compact, count, duration, group, moment, number } from './format.js'
 import { loadHistory, rangedChart } from './history.js'
 import { attention } from './overview.js'
 import { pause, paused, resume } from './pauses.js'
@@ -158,7 +158,7 @@ export function view(data, { path: [, name], query, me }) {
     ${section('Groups', counts.unread ? unread(name, data.kind) : groups(name, data, me))}
     ${section('Consumers', consumers(data.workers, figures, counts))}
     ${figures ? section('Traffic', html`${facts([['Oldest', age(figures.oldestAt, capturedAt)], ['In / min', number(figures.pushedPerMinute)], ['Out / min', number(figures.settledPerMinute)],
-        ['Dead letters of all groups', figures.deadLetters ? html`<a href=${to(['dead-letters'], { queue: name })}>${number(figures.deadLetters)}</a>` : 0]])}
+        ['Dead letters of all groups', figures.deadLetters ? html`<a href=${to(['dead-letters'], { queue: name })}>${capped(figures.deadLetters)}</a>` : 0]])}
       ${rangedChart(data.history ?? { label: 'Messages pushed and settled in the last 30 minutes', unit: 'messages a minute', times: figures.pushed.map((_, i) => start + i * 60_000), series: [{ name: 'Pushed', values: figures.pushed }, { name: 'Settled', values: figures.settled }] }, '30 min')}`)
       : html`<p class="band spaced">${mark('idle')}<span>The chart appears in a few seconds, when the statistics are refreshed.</span></p>`}
     <nav class="tabs" aria-label="Parts of the queue">${Object.entries(TABS).map(([key, label]) => html`<a href=${to(['queues', name], { tab: key === 'partitions' ? null : key, range: query.range })} aria-current=${key === tab ? 'true' : nothing}>${label}</a>`)}</nav>

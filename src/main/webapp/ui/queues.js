@@ -1,7 +1,7 @@
 // All queues: searched, sorted and paged by the server.
 import { path } from './api.js'
 import { sparkline } from './chart.js'
-import { age, compact, group, number } from './format.js'
+import { age, capped, compact, group, number } from './format.js'
 import { create } from './queue-actions.js'
 import { filter, to } from './route.js'
 import { badge, cell, empty, heading, html, icon, named, nothing, pages, repeat } from './ui.js'
@@ -29,7 +29,7 @@ export const table = (queues, capturedAt) => html`<table class="rows queues"><th
     ${cell('Waiting', html`${compact(queue.waiting - queue.retrying)}${besides(queue)}`, queue.waiting > queue.retrying ? 'n' : 'n soft')}${cell('Oldest', age(queue.oldestAt, capturedAt), queue.oldestAt ? 'n' : 'n soft')}
     ${cell('In / min', number(queue.pushedPerMinute), queue.pushedPerMinute ? 'n' : 'n soft')}${cell('Out / min', number(queue.settledPerMinute), queue.settledPerMinute ? 'n' : 'n soft')}
     ${cell('30 minutes', sparkline(queue.pushed, queue.settled), 'graph')}
-    ${cell('Dead letters', queue.deadLetters ? html`<a href=${to(['dead-letters'], { queue: queue.queue })}>${compact(queue.deadLetters)}</a>` : 0, queue.deadLetters ? 'n' : 'n soft')}</tr>`)}</tbody></table>`
+    ${cell('Dead letters', queue.deadLetters ? html`<a href=${to(['dead-letters'], { queue: queue.queue })}>${capped(queue.deadLetters)}</a>` : 0, queue.deadLetters ? 'n' : 'n soft')}</tr>`)}</tbody></table>`
 
 export function view(data, { query, me }) {
   const sort = query.sort ?? 'attention'

@@ -3,7 +3,7 @@ import { ask } from './actions.js'
 import { encode, now, path } from './api.js'
 import { Counts } from './bundles.js'
 import { bars } from './chart.js'
-import { moment, number, relative } from './format.js'
+import { capped, moment, number, relative } from './format.js'
 import { filter, to } from './route.js'
 import { cell, empty, heading, html, icon, mark, named, nothing, repeat, when } from './ui.js'
 
@@ -65,7 +65,7 @@ const EXAMPLE = ['POST', 'api/v1/timers', { operations: [{ op: 'schedule', queue
 
 export function view({ timers, page, counts }, { query, me }) {
   const chosen = query.queue || query.from
-  return html`${heading('Timers', { beside: html`<span class="soft">${number(timers.pending)}${timers.overdue ? html` · <span class="bad">${number(timers.overdue)} late</span>` : nothing}</span>` })}
+  return html`${heading('Timers', { beside: html`<span class="soft">${capped(timers.pending)}${timers.overdue ? html` · <span class="bad">${capped(timers.overdue)} late</span>` : nothing}</span>` })}
     ${query.queue ? nothing : hours(timers)}
     ${page.rows.length || chosen || query.after ? html`<div class="filters"><label class="search">${icon('search')}<input type="search" aria-label="Queue" placeholder="Name of a queue" autocomplete="off" spellcheck="false" .value=${query.queue ?? ''} @change=${event => filter({ queue: event.target.value, after: null })}></label>
       <label>From <input type="datetime-local" .value=${query.from ?? ''} @change=${event => filter({ from: event.target.value, after: null })}></label></div>` : nothing}

@@ -143,6 +143,11 @@ public final class Browser implements AutoCloseable {
         driver.executeCdpCommand("Network.setBlockedURLs", Map.of("urls", List.of(patterns)));
     }
 
+    /** Sets the time zone of the pages that are opened from now on. The empty text means that of the machine. */
+    void timeZone(String zone) {
+        driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", zone));
+    }
+
     String hash() {
         return (String) run("return location.hash");
     }
