@@ -4,8 +4,10 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
+import com.fasterxml.jackson.databind.exc.InvalidFormatException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.PropertyBindingException;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -32,7 +34,22 @@ final class ReadFailures {
     static String describe(JsonProcessingException failure) {
         String path = failure instanceof JsonMappingException mapping
             ? mapping.getPath().stream().map(ReadFailures::step).collect(Collectors.joining()).replaceFirst("^\\.", "") : "";
-        return reason(failure) + (path.isEmpty() ? "" : ", at " + path);
+        return reason(failure) + (path.isEmpty() ? "" : ", at " + path) + remedy(failure);
+    }
+
+    /** Covers the failures that a change of the class causes. Jackson tells two of them apart only by their messages. */
+    private static String remedy(JsonProcessingException failure) {
+        if (failure instanceof UnrecognizedPropertyException) {
+            return ". Add the field, or disable FAIL_ON_UNKNOWN_PROPERTIES";
+        }
+        if (failure instanceof InvalidFormatException format && format.getTargetType() != null && format.getTargetType().isEnum()) {
+            return ". The enum has no such constant. Deploy a consumer that has it, and replay the message";
+        }
+        String message = String.valueOf(failure.getOriginalMessage());
+        if (message.startsWith("Cannot map `null` into type")) {
+            return ". The field is missing or null. Use a wrapper type, or disable FAIL_ON_NULL_FOR_PRIMITIVES";
+        }
+        return message.startsWith("Missing required creator property") ? ". The field is missing. Make it optional" : "";
     }
 
     private static String reason(JsonProcessingException failure) {

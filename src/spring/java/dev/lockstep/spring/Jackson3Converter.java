@@ -7,6 +7,7 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.deser.BeanDeserializerBuilder;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.json.JsonMapper;
@@ -36,8 +38,13 @@ record Jackson3Converter(JsonMapper mapper) implements AdjustableConverter {
         return mapper == null ? null : new Jackson3Converter(Jackson2Trees.addTo(mapper));
     }
 
-    static String path(Throwable failure) {
-        return failure instanceof JacksonException three ? three.getPathReference() : "";
+    static Optional<MappingFailure> failure(Throwable thrown) {
+        if (!(thrown instanceof JacksonException failure)) {
+            return Optional.empty();
+        }
+        return Optional.of(new MappingFailure(thrown, failure.getPath().stream()
+            .map(step -> new MappingFailure.Place(step.from(), step.getPropertyName(), step.getDescription())).toList(),
+            thrown instanceof MismatchedInputException mismatch ? mismatch.getTargetType() : null));
     }
 
     @Override

@@ -1,10 +1,10 @@
 package dev.lockstep.spring;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.step.Json;
 import java.lang.reflect.Type;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -33,9 +33,8 @@ final class PayloadConverters {
     /** Why a payload cannot be read. Not the exception's message, which quotes values: some who see errors may not see payloads. */
     static String describe(Exception failure) {
         Throwable cause = failure.getCause() instanceof JsonProcessingException inner ? inner : failure;
-        String path = cause instanceof JsonMappingException two ? two.getPathReference()
-            : HAS_JACKSON_3 ? Jackson3Converter.path(cause) : "";
-        return cause.getClass().getSimpleName() + (path.isEmpty() ? "" : " at " + path);
+        return Jackson2Converter.failure(cause).or(() -> HAS_JACKSON_3 ? Jackson3Converter.failure(cause) : Optional.empty())
+            .map(MappingFailure::describe).orElse(cause.getClass().getSimpleName());
     }
 
     record Standard() implements PayloadConverter {
