@@ -32,6 +32,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.spring.SpringRecipesIT",
     "dev.lockstep.spring.SpringRecordingIT",
     "dev.lockstep.spring.SpringRegularIT",
+    "dev.lockstep.spring.SpringRetriedIT",
     "dev.lockstep.spring.SpringSchedulesIT",
     "dev.lockstep.spring.SpringSharedSchedulesIT",
     "dev.lockstep.spring.SpringSqlErrorsIT",

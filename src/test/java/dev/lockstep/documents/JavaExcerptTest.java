@@ -21,7 +21,8 @@ class JavaExcerptTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"README.md", "docs/java.md", "docs/workers.md", "docs/recipes.md", "docs/retries.md", "docs/client.md",
-        "docs/messages.md", "docs/spring.md", "docs/stopping.md", "docs/testing.md", "docs/tutorial.md", "docs/work-queues.md"})
+        "docs/messages.md", "docs/spring.md", "docs/stopping.md", "docs/testing.md", "docs/tutorial.md", "docs/work-queues.md",
+        "docs/payload-changes.md"})
     void everyExcerptIsTested(String document) throws IOException {
         List<String> excerpts = EXCERPT.matcher(Files.readString(Path.of(document))).results().map(JavaExcerptTest::text).toList();
         String tested = tested();
@@ -40,6 +41,7 @@ class JavaExcerptTest {
                 "docs/spring-shop/pom.xml", "src/test/java/dev/lockstep/documents/recipes", "src/test/java/dev/lockstep/consumer/server",
                 "src/test/java/dev/lockstep/jobs/ClientJobsIT.java", "src/test/java/dev/lockstep/spring/SpringRecipesIT.java",
                 "src/test/java/dev/lockstep/client/OrdersExample.java", "src/test/java/dev/lockstep/spring/SpringExamplesIT.java",
+                "src/test/java/dev/lockstep/spring/SpringChangedPayloadsIT.java", "src/test/resources/spring/RetriedTransfers.java",
                 "src/test/java/dev/lockstep/spring/SpringHibernateIT.java", "src/test/java/dev/lockstep/spring/SpringStoppingIT.java")
             .flatMap(JavaExcerptTest::files).map(JavaExcerptTest::read).collect(Collectors.joining());
     }
