@@ -40,6 +40,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.spring.SpringTestContextsIT",
     "dev.lockstep.spring.SpringTestServerIT",
     "dev.lockstep.spring.SpringTransactionsIT",
+    "dev.lockstep.spring.SpringTyposIT",
     "dev.lockstep.spring.SpringWatchedIT",
 })
 public class SpringStarterIT {

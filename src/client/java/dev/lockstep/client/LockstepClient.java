@@ -15,6 +15,7 @@ import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.step.StepResult;
 import dev.lockstep.step.Timer;
+import dev.lockstep.step.Typos;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.sql.Connection;
@@ -235,6 +236,7 @@ public final class LockstepClient implements RemoteLockstep {
     }
 
     private StepResult submit(Step step, String key) {
+        NameChecks.check(step);
         return StepJson.result(step, new Submission(calls, step, StepJson.body(step), key, calls.traceparent()).commit());
     }
 
@@ -246,16 +248,19 @@ public final class LockstepClient implements RemoteLockstep {
      */
     @Override
     public Consumer consume(Subscription subscription, StepHandler handler) {
+        NameChecks.check(subscription);
         return consumers.ofSteps(calls, subscription, handler);
     }
 
     @Override
     public Consuming consume(Subscription subscription, Transactor transactions, TransactionalHandler handler) {
+        NameChecks.check(subscription);
         return consumers.ofMessages(calls, schema, subscription, transactions, handler);
     }
 
     @Override
     public Consuming consumeLists(Subscription subscription, Transactor transactions, TransactionalListHandler handler) {
+        NameChecks.check(subscription);
         return consumers.ofLists(calls, schema, subscription, transactions, handler);
     }
 
@@ -310,6 +315,7 @@ public final class LockstepClient implements RemoteLockstep {
      * @throws CallFailedException with the code {@code where_mismatch} if the group has another filter than the subscription names
      */
     public boolean registerGroup(Subscription subscription) {
+        NameChecks.check(subscription);
         return repeatable.askFirstToAnswer(server -> {
             boolean isFiltered = server.get(subscription.emptyPopPath()).path("filtered").asBoolean();
             if (!isFiltered && !subscription.fromStart() && subscription.where().isBlank() && !subscription.group().isEmpty()) {
@@ -325,6 +331,7 @@ public final class LockstepClient implements RemoteLockstep {
         if (most < 1 || wait.isNegative() || wait.compareTo(MAX_WAIT) > 0) {
             throw new IllegalArgumentException("a pop takes at least 1 message, and waits 0 to 60 seconds");
         }
+        NameChecks.check(subscription);
         return StepJson.receivedAll(repeatable.send("GET", subscription.popPath(most, most, wait), "", calls.awaitingClaims(wait), wait)
             .path("messages"));
     }
@@ -361,6 +368,7 @@ public final class LockstepClient implements RemoteLockstep {
 
     @Override
     public Json configure(String queue, Map<String, ?> options) {
+        Typos.checkName("queue", queue);
         ObjectNode body = NODES.objectNode().put("queue", queue).putPOJO("options", options);
         return ResponseJson.value(repeatable.post("/api/v1/configure", body).required("options"));
     }
@@ -373,6 +381,7 @@ public final class LockstepClient implements RemoteLockstep {
 
     @Override
     public ScheduleState schedule(String name, Recurrence when, Push message) {
+        NameChecks.checkSchedule(name, message);
         return schedules.save(name, when, message);
     }
 
@@ -397,6 +406,7 @@ public final class LockstepClient implements RemoteLockstep {
      * @return the schedule, which has another name if another application uses this one
      */
     public ScheduleState declareSchedule(String name, Recurrence when, Push message, UUID instance) {
+        NameChecks.checkSchedule(name, message);
         return schedules.declare(name, when, message, instance);
     }
 

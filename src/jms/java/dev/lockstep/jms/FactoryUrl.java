@@ -1,6 +1,7 @@
 package dev.lockstep.jms;
 
 import dev.lockstep.client.LockstepClient;
+import dev.lockstep.jms.broker.Milliseconds;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
@@ -84,10 +85,10 @@ final class FactoryUrl {
     }
 
     private static Duration millis(String value) {
-        if (!value.matches("\\d{1,12}")) {
+        if (!value.matches("\\d{1,12}(ms|s)?")) {
             throw new IllegalArgumentException("the option patience is a number of milliseconds, not " + value);
         }
-        return Duration.ofMillis(Long.parseLong(value));
+        return Duration.ofMillis(Milliseconds.parse("The option patience", value));
     }
 
     private void requireTls(boolean wanted) {

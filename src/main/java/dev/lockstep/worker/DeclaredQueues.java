@@ -6,6 +6,7 @@ import dev.lockstep.platform.security.Caller;
 import dev.lockstep.queue.ConfigureService;
 import dev.lockstep.queue.DeclaredQueue;
 import dev.lockstep.queue.Queue;
+import dev.lockstep.step.Typos;
 import dev.lockstep.worker.spi.QueueDefinition;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -33,6 +34,7 @@ public class DeclaredQueues {
     }
 
     private Queue configure(String name, List<String> options) {
+        Typos.checkName("queue", name);
         try {
             return queues.configure(Caller.ANONYMOUS, DeclaredQueue.request(name, options));
         } catch (Refusal e) {

@@ -1,8 +1,10 @@
 package dev.lockstep.worker;
 
+import dev.lockstep.step.Typos;
 import dev.lockstep.worker.spi.DeployedHandler;
 import dev.lockstep.worker.spi.ListAdapter;
 import dev.lockstep.worker.spi.Mode;
+import dev.lockstep.worker.spi.QueueHandler;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import java.lang.annotation.Annotation;
@@ -32,6 +34,18 @@ final class HandlerWarnings {
                 + " can commit half of its work. Use @Transactional(rollbackOn = Exception.class)");
         }
         return warnings;
+    }
+
+    /** A message-driven bean has no such annotation. The adapter checks its names as Jakarta Messaging spells them. */
+    static void checkNames(DeployedHandler handler) {
+        if (handler.type().isAnnotationPresent(QueueHandler.class)) {
+            Typos.checkName("queue", handler.options().queue());
+            Typos.checkName("group", handler.options().group());
+        }
+        if (handler.schedule() != null) {
+            Typos.checkName("schedule", handler.schedule().name());
+            Typos.checkName("partition", handler.schedule().partition());
+        }
     }
 
     static boolean commitsAtAnInterrupt(Class<?> type) {

@@ -133,6 +133,7 @@ public class WorkerRuntime extends HandlerHost {
         List<Worker> starting = workers.stream().filter(worker -> worker.plan().startsOnDeployment()).toList();
         declared.declare(queuesOf(deployment));
         markStarted(starting, () -> deployed.put(deployment, workers));
+        handlers.forEach(HandlerWarnings::checkNames);
         handlers.forEach(handler -> HandlerWarnings.of(handler).forEach(text -> LOG.log(System.Logger.Level.WARNING, text)));
         workers.stream().map(Worker::plan).forEach(plan -> ignoredBackoff.check(plan.name(), plan.queue(), plan.retry().delayMillis(),
             plan.retry().multiplier(), plan.retry().maxDelayMillis()));

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.client.CallFailedException;
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.step.Json;
+import dev.lockstep.step.Typos;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ final class DeclaredQueues {
 
     /** Options are {@code name=value}. A value is JSON; a text needs no quotes. */
     void add(String queue, List<String> options) {
+        Typos.checkName("queue", queue);
         Map<String, JsonNode> all = queues.computeIfAbsent(queue, name -> new TreeMap<>());
         for (String option : options) {
             String[] parts = option.strip().split("\\s*=\\s*", 2);

@@ -67,6 +67,7 @@ final class DeclaredSchedules {
         if (declared == null) {
             return;
         }
+        SettingChecks.checkSchedule(type, environment);
         try {
             String given = text(type, "name", declared.name());
             String name = given.isEmpty() ? type.getName() : given;

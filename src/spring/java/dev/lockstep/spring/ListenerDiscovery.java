@@ -5,6 +5,7 @@ import dev.lockstep.client.RemoteLockstep.Consuming;
 import dev.lockstep.client.Subscription;
 import dev.lockstep.client.Transactor;
 import dev.lockstep.step.Json;
+import dev.lockstep.step.Typos;
 import dev.lockstep.worker.spi.Mode;
 import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.Method;
@@ -85,7 +86,14 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
         for (Listener one : all) {
             requireAlike(firstOfGroup.computeIfAbsent(List.of(one.subscription().queue(), one.subscription().group()), group -> one), one);
         }
+        if (!all.isEmpty()) {
+            SettingChecks.checkDurations(environment());
+        }
         return all;
+    }
+
+    private Environment environment() {
+        return beans.factory().getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class);
     }
 
     /** Each message of a group goes to any one of its listeners. */
@@ -102,11 +110,11 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
         String name = bean + "." + method.getName();
         try {
             name = setting(annotation.id(), Function.identity(), name);
-            Subscription subscription = subscription(annotation);
+            Subscription subscription = subscription(name, annotation);
+            Typos.checkName("group", subscription.group());
             Mode mode = annotation.mode();
-            Environment environment = beans.factory().getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class);
             boolean hasBatchSize = subscription.messagesPerTransaction() > 1 || !annotation.messagesPerTransaction().isEmpty()
-                || mode != Mode.REGULAR && environment.containsProperty(BATCH_SIZE);
+                || mode != Mode.REGULAR && environment().containsProperty(BATCH_SIZE);
             ListenerMethod handler = new ListenerMethod(beans.factory().getBean(bean), type, method, mode,
                 new ListenerArguments(type, method, mode, hasBatchSize, payloads, new AttributeResolver(beans.factory()),
                     warningsOf(name, warned)));
@@ -150,9 +158,14 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
         return timeout;
     }
 
-    private Subscription subscription(LockstepListener listener) {
-        Duration first = setting(listener.retryDelay(), DurationStyle::detectAndParse, defaults.retryDelay());
-        Duration longest = setting(listener.maxRetryDelay(), DurationStyle::detectAndParse,
+    private static Duration delay(String listener, String attribute, String text) {
+        Typos.checkDuration("The " + attribute + " of the listener " + listener, text);
+        return DurationStyle.detectAndParse(text);
+    }
+
+    private Subscription subscription(String name, LockstepListener listener) {
+        Duration first = setting(listener.retryDelay(), text -> delay(name, "retryDelay", text), defaults.retryDelay());
+        Duration longest = setting(listener.maxRetryDelay(), text -> delay(name, "maxRetryDelay", text),
             first.compareTo(defaults.maxRetryDelay()) > 0 ? first : defaults.maxRetryDelay());
         boolean isRegular = listener.mode() == Mode.REGULAR;
         int batchSize = setting(listener.messagesPerTransaction(), Integer::valueOf, isRegular ? 1 : defaults.messagesPerTransaction());

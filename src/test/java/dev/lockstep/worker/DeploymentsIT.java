@@ -12,6 +12,7 @@ import dev.lockstep.worker.beside.BesideHandlers;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -61,6 +62,16 @@ class DeploymentsIT {
             dev.lockstep.worker.GreedyHandler/QueueHandler/concurrency=2
             dev.lockstep.worker.GreedyHandler/Retry/delayMillis=0
             dev.lockstep.worker.GreedyHandler/Retry/maxDelayMillis=0
+            """), "META-INF/microprofile-config.properties");
+    }
+
+    @Deployment(name = "mistyped", managed = false, testable = false)
+    static WebArchive mistyped() {
+        return BesideArchive.named("mistyped.war").addClasses(BesideHandlers.class, GreedyHandler.class).addAsResource(new StringAsset("""
+            dev.lockstep.worker.GreedyHandler/QueueHandler/concurrency=1
+            dev.lockstep.worker.GreedyHandler/QueueHandler/concurency=4
+            dev.lockstep.worker.GreedyHandler/QueueHandler/queue=greedy,modest
+            dev.lockstep.worker.GreedyHandler/QueueHandler/group=greedy\s
             """), "META-INF/microprofile-config.properties");
     }
 
@@ -122,6 +133,24 @@ class DeploymentsIT {
             assertEquals(List.of(2), concurrency(GreedyHandler.class));
         } finally {
             deployer.undeploy("configured");
+        }
+    }
+
+    @Test
+    void warnsOnceOfMistypedSettingsAndStarts() throws IOException {
+        deployer.deploy("mistyped");
+        deployer.undeploy("mistyped");
+        deployer.deploy("mistyped");
+        try {
+            assertEquals(List.of(1), concurrency(GreedyHandler.class));
+            List<String> warnings = Files.readAllLines(Path.of(System.getProperty("test.server.log"))).stream()
+                .filter(line -> line.contains("dev.lockstep.settings") && line.matches("(?i).*WARN.*greedy.*")).toList();
+            assertEquals(3, warnings.size(), warnings.toString());
+            for (String text : List.of("concurency=4", "/QueueHandler/concurrency?", "queue \"greedy,modest\"", "group \"greedy \"")) {
+                assertTrue(warnings.toString().contains(text), warnings.toString());
+            }
+        } finally {
+            deployer.undeploy("mistyped");
         }
     }
 

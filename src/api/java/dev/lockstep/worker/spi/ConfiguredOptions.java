@@ -1,10 +1,12 @@
 package dev.lockstep.worker.spi;
 
+import dev.lockstep.step.Typos;
 import java.lang.annotation.Annotation;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
@@ -27,6 +29,13 @@ final class ConfiguredOptions implements InvocationHandler {
         @SuppressWarnings("unchecked")
         A configured = (A) Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new ConfiguredOptions(handler, annotation));
         return configured;
+    }
+
+    /** Warns of the properties that are meant for the handler, but name none of its options. */
+    static void warnOfTypos(Class<?> handler) {
+        Config config = ConfigProvider.getConfig();
+        Typos.checkOptions(handler, List.of(QueueHandler.class, Retry.class, Scheduled.class), () -> config.getPropertyNames().iterator(),
+            name -> config.getOptionalValue(name, String.class));
     }
 
     @Override

@@ -140,6 +140,7 @@ public abstract class HandlerDeployment implements Workers {
             QueueHandler options = type.getAnnotation(QueueHandler.class);
             Scheduled schedule = type.getAnnotation(Scheduled.class);
             if (options != null && takes(type)) {
+                ConfiguredOptions.warnOfTypos(type);
                 typeOf(bean, ListHandler.class).or(() -> typeOf(bean, MessageHandler.class)).ifPresent(handler -> handlers.add(
                     new DeployedHandler(type, ConfiguredOptions.of(type, options), schedule == null ? null : ConfiguredOptions.of(type, schedule),
                         adapted(bean, handler), classifier(bean), observers(contexts), context(contexts))));

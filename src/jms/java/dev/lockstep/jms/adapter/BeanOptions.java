@@ -1,5 +1,6 @@
 package dev.lockstep.jms.adapter;
 
+import dev.lockstep.jms.broker.Milliseconds;
 import dev.lockstep.jms.broker.NamedSubscription;
 import dev.lockstep.jms.broker.Provider;
 import dev.lockstep.jms.broker.Source;
@@ -112,11 +113,11 @@ public class BeanOptions implements ActivationSpec {
     }
 
     public void setRedeliveryDelay(String millis) {
-        handler.put("delayMillis", read("redeliveryDelay", millis, Long::valueOf));
+        handler.put("delayMillis", delay("redeliveryDelay", millis));
     }
 
     public void setMaxRedeliveryDelay(String millis) {
-        handler.put("maxDelayMillis", read("maxRedeliveryDelay", millis, Long::valueOf));
+        handler.put("maxDelayMillis", delay("maxRedeliveryDelay", millis));
     }
 
     public void setRedeliveryMultiplier(String value) {
@@ -143,6 +144,10 @@ public class BeanOptions implements ActivationSpec {
     private void refuseOtherBroker(String property) {
         fault = "the activation property " + property + " is wrong: Lockstep connects to no other broker. Remove it, or give the bean"
             + " the resource adapter of that broker";
+    }
+
+    private long delay(String property, String value) {
+        return read(property, value, text -> Milliseconds.parse("The activation property " + property, text));
     }
 
     private String oneOf(String property, String value, String... allowed) {

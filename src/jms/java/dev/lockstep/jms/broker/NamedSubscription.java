@@ -10,6 +10,7 @@ import dev.lockstep.step.Json;
 import dev.lockstep.step.KeyOperation;
 import dev.lockstep.step.KeyResult;
 import dev.lockstep.step.Step;
+import dev.lockstep.step.Typos;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.InvalidDestinationException;
@@ -63,6 +64,8 @@ public final class NamedSubscription {
             throw new InvalidDestinationException("the subscription '" + name + "' needs a name, which with its client id has at most "
                 + MAX_NAME_BYTES + " bytes and no control characters");
         }
+        Typos.checkName("client id", clientId);
+        Typos.checkName("subscription", name);
     }
 
     /** Becomes a consumer. A subscription without consumers that was defined otherwise is replaced, and loses its messages. */

@@ -6,6 +6,7 @@ import dev.lockstep.jms.message.JmsDestination;
 import dev.lockstep.queues.Queues;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepResult;
+import dev.lockstep.step.Typos;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
@@ -144,6 +145,7 @@ public final class Provider {
                 throw new InvalidDestinationException("the temporary destination " + destination + " was deleted");
             }
         } else if (!opened.contains(destination)) {
+            Typos.checkName(destination.isTopic() ? "topic" : "queue", destination.getName());
             if (open(destination, "", 0).ordered()) {
                 LOG.log(System.Logger.Level.WARNING, "The queue {0} exists and is no work queue: its consumers get one message at a time,"
                     + " and priorities have no effect. To change that, configure it with ordered=false", destination.queue());

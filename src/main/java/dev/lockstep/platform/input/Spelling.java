@@ -1,6 +1,6 @@
 package dev.lockstep.platform.input;
 
-import java.util.Arrays;
+import dev.lockstep.step.Typos;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -35,29 +35,12 @@ public final class Spelling {
     public static Optional<String> meant(String typed, Collection<String> known) {
         String plain = plain(typed);
         return known.stream().filter(name -> resembles(plain, plain(name)))
-            .min(Comparator.comparingInt(name -> slips(plain, plain(name))));
+            .min(Comparator.comparingInt(name -> Typos.slips(plain, plain(name))));
     }
 
     /** Whether a plain name is another one, or that with a few slips. */
     static boolean resembles(String typed, String known) {
         int allowed = Math.min(MAX_SLIPS, known.length() / LETTERS_PER_SLIP);
-        return Math.abs(typed.length() - known.length()) <= allowed && slips(typed, known) <= allowed;
-    }
-
-    /** How many letters are missing, added, wrong, or swapped with the next one. */
-    private static int slips(String a, String b) {
-        int[][] slips = new int[a.length() + 1][b.length() + 1];
-        Arrays.setAll(slips[0], j -> j);
-        for (int i = 1; i <= a.length(); i++) {
-            slips[i][0] = i;
-            for (int j = 1; j <= b.length(); j++) {
-                int replaced = slips[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-                slips[i][j] = Math.min(replaced, Math.min(slips[i - 1][j], slips[i][j - 1]) + 1);
-                if (i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1)) {
-                    slips[i][j] = Math.min(slips[i][j], slips[i - 2][j - 2] + 1);
-                }
-            }
-        }
-        return slips[a.length()][b.length()];
+        return Math.abs(typed.length() - known.length()) <= allowed && Typos.slips(typed, known) <= allowed;
     }
 }
