@@ -10,6 +10,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.spring.SpringAdviceIT",
     "dev.lockstep.spring.SpringAheadOfTimeIT",
     "dev.lockstep.spring.SpringCacheIT",
+    "dev.lockstep.spring.SpringChangedPayloadsIT",
     "dev.lockstep.spring.SpringConsumerIT",
     "dev.lockstep.spring.SpringConventionsIT",
     "dev.lockstep.spring.SpringDiscoveryIT",
@@ -31,12 +32,15 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.spring.SpringRecipesIT",
     "dev.lockstep.spring.SpringRecordingIT",
     "dev.lockstep.spring.SpringRegularIT",
+    "dev.lockstep.spring.SpringRetriedIT",
     "dev.lockstep.spring.SpringSchedulesIT",
     "dev.lockstep.spring.SpringSharedSchedulesIT",
+    "dev.lockstep.spring.SpringSqlErrorsIT",
     "dev.lockstep.spring.SpringStoppingIT",
     "dev.lockstep.spring.SpringTestContextsIT",
     "dev.lockstep.spring.SpringTestServerIT",
     "dev.lockstep.spring.SpringTransactionsIT",
+    "dev.lockstep.spring.SpringTyposIT",
     "dev.lockstep.spring.SpringWatchedIT",
 })
 public class SpringStarterIT {
