@@ -172,10 +172,12 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
         Assert.isTrue(!isRegular || batchSize == 1, "in regular mode it has no transaction, so remove messagesPerTransaction");
         boolean batchesAcks = setting(listener.batchAcks(), text -> flag("batchAcks", text), false);
         Assert.isTrue(isRegular || !batchesAcks, "its ack is in its transaction, so remove batchAcks, or set mode = REGULAR");
+        int perAck = setting(listener.messagesPerAck(), Integer::valueOf, 1);
+        Assert.isTrue(isRegular || perAck == 1, "its ack is in its transaction, so remove messagesPerAck, or set mode = REGULAR");
         return new Subscription(text(listener.queue()), text(listener.group()), !listener.fromNow(),
             setting(listener.concurrency(), Integer::valueOf, defaults.concurrency()),
             setting(listener.leaseSeconds(), Integer::valueOf, defaults.leaseSeconds()), text(listener.where()), first, longest)
-            .messagesPerTransaction(batchSize).batchAcks(batchesAcks)
+            .messagesPerTransaction(batchSize).batchAcks(batchesAcks).messagesPerAck(perAck)
             .leaseAhead(setting(listener.leaseAhead(), text -> flag("leaseAhead", text), defaults.leaseAhead()));
     }
 

@@ -71,10 +71,16 @@ public @interface LockstepListener {
     String leaseAhead() default "";
 
     /**
-     * With {@code true}, a listener in regular mode takes the next job of a work queue without waiting for the ack of one that has
-     * succeeded. A crash repeats up to 1,000 such jobs.
+     * With {@code true}, a listener in regular mode takes the next job of a work queue without waiting for the ack of the last one.
+     * A crash, or an outage that outlasts the lease, repeats up to 1,000 finished jobs.
      */
     String batchAcks() default "false";
+
+    /**
+     * How many waiting messages of an ordered partition a listener in regular mode may handle, one by one, before it acks them together:
+     * 1 to 1000. A crash, or an outage that outlasts the lease, repeats up to so many messages for each thread.
+     */
+    String messagesPerAck() default "1";
 
     /** Seconds until the messages of a crashed application are delivered again. */
     String leaseSeconds() default "";

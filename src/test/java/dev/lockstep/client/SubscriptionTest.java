@@ -39,6 +39,15 @@ class SubscriptionTest {
     }
 
     @Test
+    void theExamplesOfTheManualSetOneOptionEach() {
+        Subscription unordered = Subscription.to("thumbnails", "resizer").concurrency(16).batchAcks(true);
+        Subscription ordered = Subscription.to("readings", "dashboard").messagesPerAck(100);
+
+        assertTrue(unordered.batchAcks() && unordered.messagesPerAck() == 1);
+        assertTrue(!ordered.batchAcks() && ordered.messagesPerAck() == 100);
+    }
+
+    @Test
     void theOtherOptionsKeepBatchAcks() {
         ConsumerObserver observer = new ConsumerObserver() { };
         Subscription changed = batching.observer(observer).fromNow().concurrency(2).leaseSeconds(5).where("a = 1")

@@ -39,6 +39,7 @@ class JavaExcerptTest {
     private static String tested() {
         return Stream.of("docs/examples", "docs/quickstart/src", "docs/quickstart/pom.xml", "docs/spring-shop/src",
                 "docs/spring-shop/pom.xml", "src/test/java/dev/lockstep/documents/recipes", "src/test/java/dev/lockstep/consumer/server",
+                "src/test/java/dev/lockstep/client/SubscriptionTest.java", "src/test/java/dev/lockstep/spring/SpringRegularIT.java",
                 "src/test/java/dev/lockstep/jobs/ClientJobsIT.java", "src/test/java/dev/lockstep/spring/SpringRecipesIT.java",
                 "src/test/java/dev/lockstep/client/OrdersExample.java", "src/test/java/dev/lockstep/spring/SpringExamplesIT.java",
                 "src/test/java/dev/lockstep/spring/SpringChangedPayloadsIT.java", "src/test/resources/spring/RetriedTransfers.java",

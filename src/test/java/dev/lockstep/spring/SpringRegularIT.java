@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.lockstep.client.LockstepClient;
 import dev.lockstep.client.StepHandler;
 import dev.lockstep.client.TransactionalHandler.Transaction;
+import dev.lockstep.step.Step;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.testkit.TestedLockstep;
@@ -20,6 +22,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.MDC;
@@ -29,6 +32,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.messaging.handler.annotation.Header;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -104,6 +108,24 @@ class SpringRegularIT extends OnSharedServer {
 
     static class Batching {
         @LockstepListener(queue = "${queue}", group = "g", mode = Mode.REGULAR, batchAcks = "${batch}")
+        void run() {
+        }
+    }
+
+    record Reading(String sensor, double value) {
+    }
+
+    static class Sensors {
+        private final Map<String, Double> latest = new ConcurrentHashMap<>();
+
+        @LockstepListener(queue = "readings", mode = Mode.REGULAR, messagesPerAck = "100")
+        void update(Reading reading) {
+            latest.put(reading.sensor(), reading.value());
+        }
+    }
+
+    static class RunsInTransaction {
+        @LockstepListener(queue = "${queue}", messagesPerAck = "2")
         void run() {
         }
     }
@@ -231,11 +253,24 @@ class SpringRegularIT extends OnSharedServer {
     }
 
     @SpringTest
+    void messagesPerAckReachesTheConsumer() {
+        try (ConfigurableApplicationContext context = application.start(Sensors.class)) {
+            context.getBean(LockstepClient.class)
+                .apply(new Step().push("readings", new Reading("roof", 1)).push("readings", new Reading("roof", 2)));
+
+            await().until(() -> context.getBean(Sensors.class).latest.equals(Map.of("roof", 2.0)));
+            List<?> listeners = (List<?>) ReflectionTestUtils.getField(context.getBean(LockstepListeners.class), "listeners");
+            assertEquals(100, ((ListenerDiscovery.Listener) listeners.get(0)).subscription().messagesPerAck());
+        }
+    }
+
+    @SpringTest
     void whatCannotWorkStopsTheStart() {
         application.with("first", "b").assertRefused("two listeners have the id b", Two.class);
         application.with("most", 2).assertRefused("remove messagesPerTransaction", Slow.class);
         application.assertRefused("a StepHandler.Delivery in regular mode", WantsTransaction.class);
         application.assertRefused("remove batchAcks", BatchingInTransaction.class);
+        application.assertRefused("remove messagesPerAck", RunsInTransaction.class);
         application.with("batch", "often").assertRefused("batchAcks is true or false", Batching.class);
     }
 }
