@@ -15,7 +15,7 @@ export const load = ({ get, path: [, id], query }) => id === undefined ? get(pat
 /** Starts or ends the recording, on all nodes. */
 const record = enabled => ask({
   title: enabled ? 'Record steps?' : 'Stop recording steps?', button: enabled ? 'Record' : 'Stop',
-  text: enabled ? 'From now on, each step is recorded, on all nodes and for all tenants. It costs one more row for each step. Payloads are not recorded.'
+  text: enabled ? 'From now on, each step is recorded, on all nodes and for all tenants. It costs one more row for each step, and consumers stop batching their acks, which slows short jobs down. Payloads are not recorded.'
     : 'Recorded steps are kept until their retention period ends.',
   request: () => ['POST', 'api/v1/system/steps', { enabled }], told: ({ recorded }) => recorded ? 'Steps are recorded from now on.' : 'Steps are not recorded any more.'
 })

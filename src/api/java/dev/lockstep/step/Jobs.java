@@ -55,7 +55,7 @@ public interface Jobs {
      * {@code leaseSeconds} of 15.
      *
      * <p>{@code CANCELLED} does not mean that nothing ran. Mails and the job's own commits stay. A prefetched job may still begin, and with
-     * {@code batchAcks} it may have ended. To know that nobody held the job, call {@code cancel} first. The next job may start while the
+     * batched acks it may have ended. To know that nobody held the job, call {@code cancel} first. The next job may start while the
      * aborted call still runs.
      *
      * <p>The outcome is {@code FINISHED} if any group has settled the job or given it up. It is {@code RUNNING} if a consumer's transaction
