@@ -104,7 +104,15 @@ function many(action, chosen, title) {
     }
   })
 }
-const all = (action, filters, total) => many(action, filters, `${WORDS[action][0]} ${Object.keys(filters).length ? `all ${number(total)} that match` : `all ${number(total)} dead letters`}?`)
+
+/** Somebody may type a text and press a button before the list has followed. That text counts too. */
+const withTypedText = filters => chosen({ ...filters, errorContains: document.getElementById('error-contains').value || filters.errorContains })
+
+function all(action, listed, total) {
+  const filters = withTypedText(listed)
+  const amount = filters.errorContains === listed.errorContains ? `all ${number(total)}` : 'all'
+  many(action, filters, `${WORDS[action][0]} ${amount} ${Object.keys(filters).length ? 'that match' : 'dead letters'}?`)
+}
 
 /** Asks before one dead letter is replayed. @param where the route @param of the response that has its payload */
 export const replay = (where, of, stored = editable(textOf(of))) => ask({
@@ -194,7 +202,7 @@ export function view({ grouped, letters, query }, { me }) {
       : html`<div class=${found.length ? 'split' : ''}>${found.length ? html`<div><div class="bar"><h2>Reasons</h2></div>${omitted(grouped)}${reasons(grouped, query)}</div>` : nothing}<div>
         <div class="bar"><h2>${count(total, 'dead letter')}</h2><span class="actions">
           ${me.mayReadPayloads && total ? html`<button ?disabled=${isExporting} title="All that match, as JSON Lines"
-          @click=${() => save(filters)}>${isExporting ? 'Exporting' : 'Export'}</button>` : nothing}
+          @click=${() => save(withTypedText(filters))}>${isExporting ? 'Exporting' : 'Export'}</button>` : nothing}
         ${me.mayOperate && total > 1 ? html`<button ?disabled=${busy} @click=${() => all('replay', filters, total)}>Replay all ${number(total)}…</button>` : nothing}
           ${me.mayAdminister && total ? html`<button class="danger-text" ?disabled=${busy} @click=${() => all('delete', filters, total)}>${total > 1 ? 'Delete all…' : 'Delete…'}</button>` : nothing}</span></div>
         ${ticked.size ? choice(letters.messages, me, busy) : nothing}

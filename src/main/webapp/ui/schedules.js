@@ -69,7 +69,7 @@ export const create = () => edit(null)
 
 const timing = one => one.cron ? html`${one.description}<small><span class="code">${one.cron}</span> ${one.timeZone}</small>` : `every ${duration(one.everySeconds)}`
 const runs = one => one.paused ? badge('paused') : !one.nextRuns.length ? html`<span class="soft">none</span>`
-  : html`<details><summary>${when(one.nextRuns[0])}</summary>${one.nextRuns.map(run => html`<small>${moment(run)}</small>`)}</details>`
+  : html`<details class="runs"><summary>${when(one.nextRuns[0])}</summary>${one.nextRuns.map(run => html`<small>${moment(run)}</small>`)}</details>`
 
 const table = (schedules, me) => html`<table class="rows"><thead><tr><th scope="col">Schedule</th><th scope="col">Runs</th><th scope="col">Queue</th><th scope="col">Next</th><th scope="col" class="n">Last</th><th scope="col"><span class="hidden">Actions</span></th></tr></thead>
   <tbody>${repeat(schedules, one => one.name, one => html`<tr data-row><th scope="row">${named(one.name)}${one.declaredInCode ? html`<small title=${one.declaredBy ?? nothing}>declared by ${declarer(one)}</small>` : nothing}

@@ -78,6 +78,16 @@ interface AfterAnOutage {
     }
 
     @Test
+    default void obeysATextThatWasTypedWithoutEnter() {
+        TestQueue queue = failedWith("no such customer", "the bank is down");
+        browser().open("#/dead-letters?queue=" + queue.name());
+        browser().await("#error-contains").sendKeys("bank");
+        browser().press("Delete all…");
+        browser().awaitText(".counted", "now.");
+        assertEquals("1 dead letter matches now.", text(".counted"));
+    }
+
+    @Test
     default void saysThatTheReasonsAreASample() {
         TestQueue queue = failedWith("no such customer");
         TestDatabase.ofTestServer().execute("""
