@@ -178,7 +178,8 @@ public class DeadLetterResource {
             : replayResponses.of(body, target -> replays.replay(caller.get(), deadLetter.get(), target));
     }
 
-    private static Filter filter(String queue, String group, String partition, String reason, String errorContains, String from, String to) {
+    private static Filter filter(String queue, String group, String partition, String reason, String errorContains, String from,
+                                 String to) {
         return new Filter(Parameters.name(queue), Parameters.name(group), Parameters.name(partition), Parameters.name(reason),
             "".equals(errorContains) ? null : errorContains, Parameters.instant("from", from), Parameters.instant("to", to));
     }

@@ -11,8 +11,8 @@ import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.worker.beside.BesideHandlers;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -141,9 +141,9 @@ class DeploymentsIT {
         deployer.deploy("mistyped");
         deployer.undeploy("mistyped");
         deployer.deploy("mistyped");
-        try {
+        try (Management management = Management.ofTestServer()) {
             assertEquals(List.of(1), concurrency(GreedyHandler.class));
-            List<String> warnings = Files.readAllLines(Path.of(System.getProperty("test.server.log"))).stream()
+            List<String> warnings = Files.readAllLines(management.log(), StandardCharsets.ISO_8859_1).stream()
                 .filter(line -> line.contains("dev.lockstep.settings") && line.matches("(?i).*WARN.*greedy.*")).toList();
             assertEquals(3, warnings.size(), warnings.toString());
             for (String text : List.of("concurency=4", "/QueueHandler/concurrency?", "queue \"greedy,modest\"", "group \"greedy \"")) {
