@@ -9,6 +9,8 @@ import { cell, empty, heading, html, icon, mark, named, nothing, repeat, when } 
 
 const LIMIT = 50
 const HOUR = 3_600_000
+/** The server counts the timers of an hour up to this number. */
+const MAX_COUNTED_OF_HOUR = 10_000
 
 export async function load({ get, query }, before) {
   const { timers } = await get('api/v1/resources/activity?minutes=1')
@@ -67,6 +69,7 @@ export function view({ timers, page, counts }, { query, me }) {
   const chosen = query.queue || query.from
   return html`${heading('Timers', { beside: html`<span class="soft">${capped(timers.pending)}${timers.overdue ? html` · <span class="bad">${capped(timers.overdue)} late</span>` : nothing}</span>` })}
     ${query.queue ? nothing : hours(timers)}
+    ${query.queue || timers.hours.every(due => due < MAX_COUNTED_OF_HOUR) ? nothing : html`<p class="sample soft">A bar shows at most ${number(MAX_COUNTED_OF_HOUR)} of the ${capped(timers.pending)} timers, so more may fire in that hour.</p>`}
     ${page.rows.length || chosen || query.after ? html`<div class="filters"><label class="search">${icon('search')}<input type="search" aria-label="Queue" placeholder="Name of a queue" autocomplete="off" spellcheck="false" .value=${query.queue ?? ''} @change=${event => filter({ queue: event.target.value, after: null })}></label>
       <label>From <input type="datetime-local" .value=${query.from ?? ''} @change=${event => filter({ from: event.target.value, after: null })}></label></div>` : nothing}
     ${page.rows.length ? html`${table(page.rows, counts, me)}${page.next || query.after ? html`<nav class="pages" aria-label="Pagination">${query.after ? html`<a class="button" href=${to(['timers'], { ...query, after: null })}>First page</a>` : nothing}

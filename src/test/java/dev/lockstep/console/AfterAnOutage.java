@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.platform.security.Caller;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.TestDatabase;
@@ -15,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
@@ -45,6 +47,25 @@ interface AfterAnOutage {
         browser().picture(name + "-phone");
         assertEquals(0, browser().overflow(), name);
         browser().wide("light");
+    }
+
+    @Test
+    default void saysWhenTheTimersOfAnHourAreNotAllCounted() {
+        TestDatabase database = TestDatabase.ofTestServer();
+        database.execute("""
+            insert into lockstep.timer (tenant, queue_name, timer_key, partition_name, deliver_at, due_at, transaction_id, message_id,
+                payload, created_at, updated_at)
+            select ?, 'reminders-of-an-outage', 'k' || i, 'p', at, at, 't' || i, gen_random_uuid(), '1', now(), now()
+            from generate_series(1, 10001) i, (select now() + interval '5 hours' as at) due""", Caller.DEFAULT_TENANT);
+        try {
+            browser().wide("light");
+            browser().open("#/timers");
+            browser().awaitText(".sample", "at most 10,000");
+            inspect("many-timers");
+        } finally {
+            database.execute("delete from lockstep.timer where queue_name = 'reminders-of-an-outage'");
+        }
+        Awaitility.await().until(() -> browser().all(".sample").isEmpty());
     }
 
     @Test
