@@ -8,6 +8,7 @@ import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.CallMemory;
+import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.RequestReader;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.maintenance.Switch;
@@ -113,7 +114,7 @@ public class DeadLetterBatches {
 
     /** @throws Refusal bad_request when the body is not valid; retry while pushes are in maintenance */
     Batch replay(Caller caller, byte[] body) {
-        Request request = requests.readKnown(body, Request.class);
+        Request request = read(body);
         Filter filter = request.filter();
         rights.require(Right.OPERATE, filter);
         if (request.dryRun()) {
@@ -191,7 +192,7 @@ public class DeadLetterBatches {
 
     /** @throws Refusal bad_request when the body is not valid */
     Batch delete(Caller caller, byte[] body) {
-        Request request = requests.readKnown(body, Request.class);
+        Request request = read(body);
         Filter filter = request.filter();
         rights.require(Right.ADMINISTER, filter);
         if (request.dryRun()) {
@@ -202,5 +203,13 @@ public class DeadLetterBatches {
         long deleted = transactions.call(() -> deadLetters.deleteSome(caller.tenant(), Filter.ofIds(ids), ids.size()));
         // the next call must come back to those that another transaction held
         return new Batch(null, turn.matched(), deleted, 0L, List.of(), turn.matched() - deleted, deleted < ids.size() ? null : next(turn));
+    }
+
+    private Request read(byte[] body) {
+        Request request = requests.readKnown(body, Request.class);
+        if (request.errorContains() == null && JsonBody.parse(body, 1, ErrorCode.BAD_REQUEST).field("errorContains") != null) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, "errorContains must not be null; leave out what you do not filter by");
+        }
+        return request;
     }
 }

@@ -69,7 +69,7 @@ class ErrorContainsIT {
 
     @Test
     void changesNothingForBadInput() {
-        for (String json : List.of("\"\"", "\"\\u0000\"", "\"\\ud800\"", "[]")) {
+        for (String json : List.of("\"\"", "\"\\u0000\"", "\"\\ud800\"", "[]", "null")) {
             assertEquals(List.of(400, 400), List.of(post("replay", json).status(), post("delete", json).status()), json);
         }
         for (String path : List.of(path("", ""), path("", "\0"), path("", "key").replace("errorContains", "errorcontain"))) {
