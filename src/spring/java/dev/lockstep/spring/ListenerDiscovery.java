@@ -168,17 +168,26 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
         Duration longest = setting(listener.maxRetryDelay(), text -> delay(name, "maxRetryDelay", text),
             first.compareTo(defaults.maxRetryDelay()) > 0 ? first : defaults.maxRetryDelay());
         boolean isRegular = listener.mode() == Mode.REGULAR;
-        int batchSize = setting(listener.messagesPerTransaction(), Integer::valueOf, isRegular ? 1 : defaults.messagesPerTransaction());
+        int batchSize =
+            number("messagesPerTransaction", listener.messagesPerTransaction(), isRegular ? 1 : defaults.messagesPerTransaction());
         Assert.isTrue(!isRegular || batchSize == 1, "in regular mode it has no transaction, so remove messagesPerTransaction");
         boolean batchesAcks = setting(listener.batchAcks(), text -> flag("batchAcks", text), false);
         Assert.isTrue(isRegular || !batchesAcks, "its ack is in its transaction, so remove batchAcks, or set mode = REGULAR");
-        int perAck = setting(listener.messagesPerAck(), Integer::valueOf, 1);
+        int perAck = number("messagesPerAck", listener.messagesPerAck(), 1);
         Assert.isTrue(isRegular || perAck == 1, "its ack is in its transaction, so remove messagesPerAck, or set mode = REGULAR");
         return new Subscription(text(listener.queue()), text(listener.group()), !listener.fromNow(),
-            setting(listener.concurrency(), Integer::valueOf, defaults.concurrency()),
-            setting(listener.leaseSeconds(), Integer::valueOf, defaults.leaseSeconds()), text(listener.where()), first, longest)
+            number("concurrency", listener.concurrency(), defaults.concurrency()),
+            number("leaseSeconds", listener.leaseSeconds(), defaults.leaseSeconds()), text(listener.where()), first, longest)
             .messagesPerTransaction(batchSize).batchAcks(batchesAcks).messagesPerAck(perAck)
             .leaseAhead(setting(listener.leaseAhead(), text -> flag("leaseAhead", text), defaults.leaseAhead()));
+    }
+
+    private int number(String name, String value, int otherwise) {
+        try {
+            return setting(value, Integer::valueOf, otherwise);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException(name + " is a whole number, not " + text(value), e);
+        }
     }
 
     private static boolean flag(String name, String text) {

@@ -270,6 +270,7 @@ class SpringRegularIT extends OnSharedServer {
         application.with("most", 2).assertRefused("remove messagesPerTransaction", Slow.class);
         application.assertRefused("a StepHandler.Delivery in regular mode", WantsTransaction.class);
         application.assertRefused("remove batchAcks", BatchingInTransaction.class);
+        application.with("most", "many").assertRefused("messagesPerTransaction is a whole number, not many", Slow.class);
         application.assertRefused("remove messagesPerAck", RunsInTransaction.class);
         application.with("batch", "often").assertRefused("batchAcks is true or false", Batching.class);
     }
