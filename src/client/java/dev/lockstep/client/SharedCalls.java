@@ -1,6 +1,5 @@
 package dev.lockstep.client;
 
-import dev.lockstep.progress.app.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
