@@ -21,6 +21,11 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
     private boolean stopped;
     private boolean wanted;
     private boolean running;
+    private boolean paused;
+    /** Counts the calls of {@link #runAndWait}: all, those before the latest run began, and those whose run has ended. */
+    private long requests;
+    private long requestsBegun;
+    private long requestsServed;
     /** Since when the thread of a caller runs the job; null otherwise. */
     private Long lentAt;
     private long nextRunAt = System.nanoTime();
@@ -60,8 +65,8 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
     }
 
     private synchronized boolean beginHere() {
-        wanted = running;
-        if (running || stopped) {
+        wanted = running || paused;
+        if (wanted || stopped) {
             return false;
         }
         running = true;
@@ -85,10 +90,9 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
     }
 
     private synchronized boolean awaitNextRun() {
-        for (long left = nextRunAt - System.nanoTime(); (running || left > 0 && !wanted) && !stopped;
-             left = nextRunAt - System.nanoTime()) {
+        for (long left = nextRunAt - System.nanoTime(); (running || !isDue(left)) && !stopped; left = nextRunAt - System.nanoTime()) {
             try {
-                TimeUnit.NANOSECONDS.timedWait(this, running ? STUCK_AFTER : left);
+                TimeUnit.NANOSECONDS.timedWait(this, running || paused ? STUCK_AFTER : left);
             } catch (InterruptedException e) {
                 LOG.log(System.Logger.Level.DEBUG, "only stop() ends a job", e);
             }
@@ -96,13 +100,19 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
         wanted = false;
         running = true;
         lastSignAt = System.nanoTime();
+        requestsBegun = requests;
         return !stopped;
+    }
+
+    private boolean isDue(long nanosLeft) {
+        return requests > requestsServed || !paused && (nanosLeft <= 0 || wanted);
     }
 
     private synchronized void planNextRun(long at) {
         nextRunAt = at;
         running = false;
         lentAt = null;
+        requestsServed = requestsBegun;
         notifyAll();
     }
 
@@ -144,7 +154,11 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
             markSuccess();
         }
         hasTakenStep = true;
-        return !isStopped() && !handsOver();
+        return !isStopped() && !yieldsToPause() && !handsOver();
+    }
+
+    private synchronized boolean yieldsToPause() {
+        return paused && requestsBegun == requestsServed;
     }
 
     private synchronized boolean handsOver() {
@@ -168,6 +182,32 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
         notifyAll();
     }
 
+    /** For tests. Asks the current run to end, and waits for it. Until {@link #resume}, only {@link #runAndWait} runs the job. */
+    synchronized void pause() throws InterruptedException {
+        paused = true;
+        while (running && !stopped) {
+            wait();
+        }
+    }
+
+    /** For tests. A paused job runs at once, and then by itself again. */
+    synchronized void resume() {
+        if (paused) {
+            paused = false;
+            lastSignAt = System.nanoTime();
+            repeat();
+        }
+    }
+
+    /** For tests. Starts a new run in the job's own thread, and waits for its end. */
+    synchronized void runAndWait() throws InterruptedException {
+        long request = ++requests;
+        notifyAll();
+        while (requestsServed < request && !stopped) {
+            wait();
+        }
+    }
+
     synchronized void stop() {
         stopped = true;
         notifyAll();
@@ -175,7 +215,7 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
 
     /** Whether the job should have run, or should have said that it is running, and has not for five minutes. */
     synchronized boolean isStuck(long now) {
-        return now - lastSignAt > STUCK_AFTER && now - nextRunAt > STUCK_AFTER;
+        return !paused && now - lastSignAt > STUCK_AFTER && now - nextRunAt > STUCK_AFTER;
     }
 
     /** Whether the last run failed, and nothing has succeeded for five minutes. */

@@ -19,6 +19,11 @@ public class JobLoops {
         loops.putAll(byName);
     }
 
+    /** For tests, which pause jobs and run them once. */
+    Map<String, JobLoop> byName() {
+        return Map.copyOf(loops);
+    }
+
     /** The names of jobs whose last run failed, and that have not succeeded for five minutes. */
     public List<String> failing() {
         return names(JobLoop::isFailing);

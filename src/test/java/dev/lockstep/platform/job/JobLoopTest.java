@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -134,6 +135,38 @@ class JobLoopTest {
         }));
 
         await(runs);
+    }
+
+    @Test
+    void aPausedJobRunsOnlyWhenATestAsksForIt() throws InterruptedException {
+        List<Boolean> continued = new CopyOnWriteArrayList<>();
+        start(new Job(Duration.ofMillis(1), run -> continued.add(run.continues())));
+        loop.pause();
+        continued.clear();
+        loop.repeat();
+        loop.repeatHere();
+        loop.runAndWait();
+        loop.runAndWait();
+        assertEquals(List.of(true, true), continued);
+        assertFalse(loop.isStuck(System.nanoTime() + SIX_MINUTES));
+
+        loop.resume();
+        Awaitility.await().until(() -> continued.size() > 3);
+    }
+
+    @Test
+    void aPauseEndsALongRunAndWaitsForIt() throws InterruptedException {
+        CountDownLatch started = new CountDownLatch(1);
+        AtomicInteger ended = new AtomicInteger();
+        start(new Job(Duration.ZERO, run -> {
+            while (run.continues()) {
+                started.countDown();
+            }
+            ended.incrementAndGet();
+        }));
+        await(started);
+        loop.pause();
+        assertEquals(1, ended.get());
     }
 
     @Test
