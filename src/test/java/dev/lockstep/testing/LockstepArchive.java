@@ -11,6 +11,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 /** The application as it was built, for an Arquillian deployment. */
 public final class LockstepArchive {
     private static final String TESTS = ".*IT(\\$.*)?\\.class";
+    private static final String JOB_CONTROL = "dev.lockstep.platform.job.JobControlServlet";
     private static final WebArchive COMMON = common();
 
     private LockstepArchive() {}
@@ -20,7 +21,8 @@ public final class LockstepArchive {
         return application(built()).addPackages(true, path -> path.get().matches(TESTS), "dev.lockstep")
             .addPackage(LockstepArchive.class.getPackage()).addClass("dev.lockstep.model.InsideServer")
             .addClass("dev.lockstep.model.CrowdedSender").addClass("dev.lockstep.model.ListPuppet")
-            .addClass("dev.lockstep.ready.HeldRefills")
+            .addClass("dev.lockstep.ready.HeldRefills").addClass(JOB_CONTROL)
+            .addClass("dev.lockstep.intake.QuietServlet").addClass("dev.lockstep.worker.BusyHandlers")
             .addClass("dev.lockstep.platform.contention.SlowDispatches");
     }
 
@@ -59,9 +61,18 @@ public final class LockstepArchive {
 
     /** The same with the WAR of another build, and maybe further packages. */
     public static Path fileWith(Path war, String packageName, String... more) {
-        Path file = Path.of(System.getProperty("test.build.directory"), "archives", packageName + ".war");
+        return export(application(war).addPackage(packageName).addPackages(false, more), packageName);
+    }
+
+    /** The application with these packages, and with the servlet that {@link BackgroundJobs} calls. */
+    public static Path fileWithJobControl(String... packages) {
+        return export(application(built()).addClass(JOB_CONTROL).addPackages(false, packages), "job-control");
+    }
+
+    private static Path export(WebArchive war, String name) {
+        Path file = Path.of(System.getProperty("test.build.directory"), "archives", name + ".war");
         file.getParent().toFile().mkdirs();
-        application(war).addPackage(packageName).addPackages(false, more).as(ZipExporter.class).exportTo(file.toFile(), true);
+        war.as(ZipExporter.class).exportTo(file.toFile(), true);
         return file;
     }
 

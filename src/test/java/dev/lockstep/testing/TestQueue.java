@@ -119,7 +119,7 @@ public final class TestQueue {
         return broker.http().get("/api/v1/resources/queues/" + name + "/depth?group=" + group).json().get("pending").asLong();
     }
 
-    /** How many messages the queue says that it stores. */
+    /** How many messages the queue says that it stores. That includes the intake, so a pop may find fewer: see {@link Quiet}. */
     public long total() {
         return broker.http().get("/api/v1/resources/queues/" + name).json().at("/totals/total").asLong();
     }
@@ -145,10 +145,11 @@ public final class TestQueue {
             + " where partition_id = " + PARTITION, name));
     }
 
-    /** Waits until retention has left exactly these offsets. */
+    /** Runs retention until it has left exactly these offsets. */
     public void awaitStored(long... offsets) {
         Awaitility.await().untilAsserted(() -> {
             database.execute("update lockstep.retention_due set due_at = now() where partition_id = " + PARTITION, name);
+            BackgroundJobs.ofTestServer().runOnce("retention");
             assertEquals(Arrays.stream(offsets).mapToObj(Long::toString).toList(), database.texts(
                 "select message_offset from lockstep.message where partition_id = " + PARTITION + " order by 1", name));
         });
@@ -157,6 +158,7 @@ public final class TestQueue {
     /** Makes the delayed messages due. */
     public void endDelays() {
         database.execute("update lockstep.delayed_message set due_at = now() where partition_id = " + PARTITION, name);
+        BackgroundJobs.ofTestServer().runOnce("delayed-messages");
         Awaitility.await().until(
             () -> database.number("select count(*) from lockstep.delayed_message where partition_id = " + PARTITION, name) == 0);
     }
