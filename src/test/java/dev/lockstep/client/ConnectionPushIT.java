@@ -12,6 +12,7 @@ import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.Timer;
 import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.Quiet;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.worker.spi.Message;
@@ -117,7 +118,7 @@ class ConnectionPushIT {
         traced.push(connection, Push.to(queue.name(), 3), trace + "3-01");
         client.push(connection, Push.to(queue.name(), 4), "malformed");
         connection.commit();
-        queue.awaitStored(0, 1, 2, 3);
+        Quiet.await(queue.name());
         assertEquals(Arrays.asList(trace + "1-01", trace + "1-01", trace + "3-01", null), client
             .pop(Subscription.to(queue.name(), "g"), 4, Duration.ZERO).stream().map(one -> one.message().traceparent()).toList());
     }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.step.Push;
 import dev.lockstep.testing.LockstepArchive;
-import dev.lockstep.testing.SqlSession;
+import dev.lockstep.testing.Quiet;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.worker.spi.Message;
 import java.sql.Connection;
@@ -163,7 +163,7 @@ class ListPushesIT extends ConsumerFixture {
             return DONE;
         }));
         await().until(() -> calls.get() > 0 && queue.depth("g") == 0);
-        SqlSession.awaitMoved(database, next.name());
+        Quiet.await(next.name());
     }
 
     private void push(Connection connection, Object payload) throws SQLException {

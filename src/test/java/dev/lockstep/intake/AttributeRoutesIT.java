@@ -10,6 +10,7 @@ import dev.lockstep.step.Step;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Json;
 import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.Quiet;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.worker.spi.HandlerRegistration;
@@ -217,7 +218,7 @@ class AttributeRoutesIT extends AbstractDetourIT {
         try {
             ofHttp = push(overHttp);
             ofSql = pushInSql(inSql);
-            SqlSession.awaitMoved(database, inSql.name());
+            Quiet.await(inSql.name());
             assertEquals(List.of(1L, 1L), List.of(count("message", overHttp), count("message", inSql)));
         } finally {
             http.post("/api/v1/system/maintenance", Map.of("enabled", false));

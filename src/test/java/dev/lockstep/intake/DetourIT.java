@@ -15,8 +15,10 @@ import dev.lockstep.step.Expiry;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepRefusedException;
+import dev.lockstep.testing.BackgroundJobs;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.Quiet;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestQueue;
 import jakarta.annotation.Resource;
@@ -49,8 +51,6 @@ class DetourIT extends AbstractDetourIT {
     @Inject
     private OlderNodes olderNodes;
 
-    @Inject
-    private DetourMover mover;
     @Resource(lookup = "java:comp/env/jdbc/lockstep")
     private DataSource pool;
 
@@ -85,7 +85,7 @@ class DetourIT extends AbstractDetourIT {
             sender.get();
         }
         assertEquals(List.of("0", "1", "2", "3", "4", "5"), waiting(queue).stream().sorted().toList());
-        await().until(() -> !mover.isBusy(queue.name()));
+        Quiet.await(queue.name());
         assertFalse(send(Push.to(queue.name(), "alone")));
     }
 
@@ -156,16 +156,17 @@ class DetourIT extends AbstractDetourIT {
     @Test
     void onlyNodesThatDoNotReadTheIntakePreventDetours() throws Exception {
         TestQueue queue = crowded("ordered", false);
-        for (OlderFormat format : OlderFormat.values()) {
-            // the heartbeats may turn the switch off at any time
-            await().until(() -> {
+        // the heartbeats would turn the switch off
+        try (BackgroundJobs.Pause paused = BackgroundJobs.ofTestServer().pause("notification-listener")) {
+            for (OlderFormat format : OlderFormat.values()) {
                 olderNodes.report(format, true);
                 try {
-                    return send(Push.to(queue.name(), 1)) == (format.compareTo(OlderFormat.FOUR) >= 0) && olderNodes.mayBeRunning(format);
+                    assertEquals(format.compareTo(OlderFormat.FOUR) >= 0, send(Push.to(queue.name(), 1)), format.name());
+                    assertTrue(olderNodes.mayBeRunning(format));
                 } finally {
                     olderNodes.report(format, false);
                 }
-            });
+            }
         }
     }
 
@@ -229,7 +230,7 @@ class DetourIT extends AbstractDetourIT {
                 insert into lockstep.intake (queue_id, partition_name, is_detour, payload, headers, priority, producer, expires_at)
                 select q.id, 'Default', true, n::text, '{"kind":"x"}', n, 'shop', now() + (n - 1.5) * interval '1 day'
                 from lockstep.queue q, generate_series(1, 3) n where q.name = ? order by 6""", queue.name());
-            SqlSession.awaitMoved(database, queue.name());
+            Quiet.await(queue.name());
 
             assertEquals(List.of("3 x shop", "2 x shop"), queue.pop("batch", 10).stream()
                 .map(one -> one.get("data") + " " + one.at("/headers/kind").asText() + " " + one.get("producerSub").asText()).toList());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Leases;
+import dev.lockstep.testing.Quiet;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
@@ -23,7 +24,7 @@ abstract class SqlCase {
     }
 
     TestQueue moved(TestQueue queue) {
-        SqlSession.awaitMoved(database, queue.name());
+        Quiet.await(queue.name());
         return queue;
     }
 

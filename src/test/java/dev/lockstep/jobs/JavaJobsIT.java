@@ -1,6 +1,5 @@
 package dev.lockstep.jobs;
 
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,6 +17,7 @@ import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
+import dev.lockstep.testing.BackgroundJobs;
 import dev.lockstep.testing.LockstepArchive;
 import jakarta.annotation.Resource;
 import jakarta.ejb.EJB;
@@ -108,33 +108,17 @@ class JavaJobsIT {
 
     @Test
     void cancelsOnlyDelayedJobsBesideOlderNodes() {
-        // the heartbeats may turn the switch off at any time, and such a round shows nothing
-        await().pollInSameThread().until(() -> {
-            String id = UUID.randomUUID().toString();
-            lockstep.apply(new Step().push(Push.to(queue, 1).transactionId(id))
-                .push(Push.to(queue, 1).transactionId("later-" + id).delay(Duration.ofHours(1))));
-            List<Object> outcomes;
+        lockstep.apply(new Step().push(Push.to(queue, 1).transactionId("a"))
+            .push(Push.to(queue, 1).transactionId("later").delay(Duration.ofHours(1))));
+        // the heartbeats would turn the switch off
+        try (BackgroundJobs.Pause paused = BackgroundJobs.ofTestServer().pause("notification-listener")) {
             olderNodes.report(OlderFormat.SIX, true);
-            try {
-                outcomes = List.of(cancel(id), lockstep.jobs().status(queue, id).state(), cancel("later-" + id));
-                if (!olderNodes.mayBeRunning(OlderFormat.SIX)) {
-                    return false;
-                }
-            } finally {
-                olderNodes.report(OlderFormat.SIX, false);
-            }
-            assertEquals(List.of("retry", State.WAITING, Cancellation.CANCELLED), outcomes);
-            assertEquals(Cancellation.CANCELLED, cancel(id));
-            return true;
-        });
-    }
-
-    /** The outcome, or the code of the failure. */
-    private Object cancel(String id) {
-        try {
-            return lockstep.jobs().cancel(queue, id);
-        } catch (StepFailedException e) {
-            return e.code();
+            assertEquals("retry", assertThrows(StepFailedException.class, () -> lockstep.jobs().cancel(queue, "a")).code());
+            assertEquals(State.WAITING, lockstep.jobs().status(queue, "a").state());
+            assertEquals(Cancellation.CANCELLED, lockstep.jobs().cancel(queue, "later"));
+        } finally {
+            olderNodes.report(OlderFormat.SIX, false);
         }
+        assertEquals(Cancellation.CANCELLED, lockstep.jobs().cancel(queue, "a"));
     }
 }

@@ -5,8 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.testing.SqlSession;
-import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.Quiet;
 import dev.lockstep.testing.TestQueue;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.FlushModeType;
@@ -161,7 +160,7 @@ class SpringAbortedIT extends OnSharedServer {
             assertEquals(List.of("recovered"), orders.announced);
         }
         assertEquals(List.of("recovered"), Row.names());
-        SqlSession.awaitMoved(TestDatabase.ofTestServer(), next.name());
+        Quiet.await(next.name());
         assertEquals(List.of("recovered"), next.drain("g"));
     }
 

@@ -3,7 +3,7 @@ package dev.lockstep.spring;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.lockstep.testing.SqlSession;
+import dev.lockstep.testing.Quiet;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import java.util.List;
@@ -157,7 +157,7 @@ class SpringOneCommitIT extends OnSharedServer {
 
     private void assertCommitted(String... names) {
         assertEquals(List.of(names), Row.names());
-        SqlSession.awaitMoved(TestDatabase.ofTestServer(), next.name());
+        Quiet.await(next.name());
         assertEquals(List.of(names), next.drain("g").stream().sorted().toList());
     }
 }

@@ -7,8 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.step.Bundle;
 import dev.lockstep.step.Timer;
-import dev.lockstep.testing.SqlSession;
-import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.Quiet;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.testkit.TestedLockstep;
 import dev.lockstep.worker.spi.Mode;
@@ -126,7 +125,7 @@ class SpringPushAllIT extends OnSharedServer {
                     (push, row) -> push.transactionId(row.substring(0, 1)).bundle("import"));
                 lockstep.timer(Timer.schedule(next.name(), "report", Duration.ofHours(1), "report", 1).after(bundle));
             });
-            SqlSession.awaitMoved(TestDatabase.ofTestServer(), queue.name());
+            Quiet.await(queue.name());
 
             assertEquals(3, context.getBean(LockstepClient.class).progress(bundle).open());
             assertEquals(0, next.total());

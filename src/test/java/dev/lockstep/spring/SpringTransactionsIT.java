@@ -9,8 +9,7 @@ import static org.springframework.transaction.support.TransactionSynchronization
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.client.TransactionalHandler.Transaction;
-import dev.lockstep.testing.SqlSession;
-import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.Quiet;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Message;
@@ -99,7 +98,6 @@ class SpringTransactionsIT extends OnSharedServer {
         }
     }
 
-    private final TestDatabase database = TestDatabase.ofTestServer();
 
     @SpringTest
     void rowsPushesAndAcksCommitTogetherWithJdbc() {
@@ -150,7 +148,7 @@ class SpringTransactionsIT extends OnSharedServer {
             lockstep.push(late.name(), "in time");
             registerSynchronization(pushesLate);
         });
-        SqlSession.awaitMoved(database, late.name());
+        Quiet.await(late.name());
         assertEquals(3, late.total());
         for (String name : List.of("undone", "kept")) {
             transactions.executeWithoutResult(status -> {
@@ -164,7 +162,7 @@ class SpringTransactionsIT extends OnSharedServer {
         }
         assertInstanceOf(IllegalTransactionStateException.class, jobs.afterCommit());
         assertEquals(List.of("kept"), Row.names());
-        SqlSession.awaitMoved(database, next.name());
+        Quiet.await(next.name());
         List<JsonNode> pushed = next.pop("batch", 10, "autoAck", true);
         assertEquals("[{\"job_name\":\"kept\"}]", pushed.stream().map(message -> message.get("data")).toList().toString());
     }
@@ -177,7 +175,7 @@ class SpringTransactionsIT extends OnSharedServer {
             .push(queue.name(), List.of(new Job("works")), push -> push.header("a", "b")));
 
         await().until(() -> next.total() >= 3 && queue.depth("g") == 0);
-        SqlSession.awaitMoved(database, next.name());
+        Quiet.await(next.name());
         assertEquals(List.of("fails after the commit", "kept", "works"), Row.names());
         assertEquals(List.of("fails after the commit {} 1 repeatable read", "works {a=b} 1 repeatable read"), next.drain("g"));
         List<JsonNode> dead = queue.deadLetters();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.step.Push;
 import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.Quiet;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.worker.spi.HandlerRegistration;
 import dev.lockstep.worker.spi.HandlerResult;
@@ -57,6 +58,7 @@ class HandlersMeetIT {
             Awaitility.await().atMost(1, TimeUnit.MINUTES).until(() -> queue.depth("g") == 0);
         }
         assertEquals(List.of("bad"), payloads(queue.deadLetters()));
+        Quiet.await(done.name());
         assertEquals(List.of("first", "good"), done.drain("g").stream().sorted().toList());
     }
 
@@ -77,6 +79,7 @@ class HandlersMeetIT {
             mayFinish.countDown();
             Awaitility.await().atMost(1, TimeUnit.MINUTES).until(() -> done.total() > 0 && queue.depth("g") == 0);
         }
+        Quiet.await(done.name());
         assertEquals(List.of("mine"), done.drain("g"));
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.FailingCommit;
 import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.Quiet;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.worker.bank.Debit;
 import java.sql.Connection;
@@ -51,19 +52,13 @@ class UndoneWorkIT {
         broker.push("debits", account, null, new Debit(account, account, 10, List.of(endings), true));
     }
 
-    /** Observers run after the commit, so the position can move before the last call is observed. */
-    private void awaitSettled(int calls) {
-        ScriptedMessages.await().until(() -> Long.valueOf(1).equals(broker.position("bank", "debits", account))
-            && observedCalls() >= calls);
-    }
-
-    private int observedCalls() {
-        String observed = bank.ask("observed", account);
-        return observed.isEmpty() ? 0 : observed.split(",").length;
+    private void awaitSettled() {
+        ScriptedMessages.await().until(() -> Long.valueOf(1).equals(broker.position("bank", "debits", account)));
+        Quiet.await("debits");
     }
 
     private void assertTaken(int times, String observed) {
-        awaitSettled(observed.split(",").length);
+        awaitSettled();
         assertAll(
             () -> bank.assertBalance(100 - 10L * times, account),
             () -> assertEquals(10 * times, broker.key("debited", account).path("value").asInt()),
@@ -100,8 +95,8 @@ class UndoneWorkIT {
 
         broker.push("debits", account, null, new Debit(account, account, 10, List.of(endings.split(" ")), false));
 
-        awaitSettled(2);
-        assertEquals(2, observedCalls(), "calls");
+        awaitSettled();
+        assertEquals(2, bank.ask("observed", account).split(",").length, "calls");
         bank.assertBalance(90, account);
         assertEquals(seen, bank.ask("balance", other).split(" ")[0]);
     }

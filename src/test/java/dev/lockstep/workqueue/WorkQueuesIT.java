@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.testing.BackgroundJobs;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Leases;
@@ -276,8 +277,10 @@ class WorkQueuesIT {
         ack(all.get(1), "failed", 600_000);
         ack(all.get(2), "completed");
         ack(all.get(0), "completed");
-        assertEquals(1, Awaitility.await().until(() -> database.number("select log_start from lockstep.partition where id = ?",
-            all.get(0).get("partitionId").asLong()), start -> start > 0));
+        assertEquals(1, Awaitility.await().until(() -> {
+            BackgroundJobs.ofTestServer().runOnce("retention");
+            return database.number("select log_start from lockstep.partition where id = ?", all.get(0).get("partitionId").asLong());
+        }, start -> start > 0));
     }
 
     @Test
