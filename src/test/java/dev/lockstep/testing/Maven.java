@@ -17,6 +17,18 @@ public final class Maven {
     private Maven() {
     }
 
+    /** Returns a file of the local repository. If it is missing, a run in the folder downloads it. */
+    public static Path fetch(Path folder, String group, String artifact, String version, String type)
+            throws IOException, InterruptedException {
+        Path file = Path.of(System.getProperty("test.maven.repository"), group.replace('.', '/'), artifact, version,
+            artifact + "-" + version + "." + type);
+        if (!Files.exists(file)) {
+            run(folder, List.of("-N", "-f", System.getProperty("test.project.directory"), "dependency:get", "-Dtransitive=false",
+                "-Dartifact=" + String.join(":", group, artifact, version, type)));
+        }
+        return file;
+    }
+
     /** Runs it in a folder. It must succeed. Returns its output, which is also in {@code maven.log} there. */
     public static String run(Path folder, List<String> arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(System.getProperty("test.maven.home") + "/bin/mvn", "-B",

@@ -73,7 +73,7 @@ public final class ServerProcess implements AutoCloseable {
      * @param applicationsPort the port of its other applications
      */
     public static ServerProcess distributed(String name, int applicationsPort) {
-        return distributed(Path.of(System.getProperty("test.wildfly.home")), name, applicationsPort);
+        return distributed(WildFlyDownload.NEWEST.home(), name, applicationsPort);
     }
 
     /** The same with the WildFly that is unpacked in this folder. */

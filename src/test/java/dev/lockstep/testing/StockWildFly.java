@@ -23,7 +23,7 @@ public final class StockWildFly implements AutoCloseable {
 
     /** The newest supported one. */
     public StockWildFly() {
-        this(Path.of(System.getProperty("test.wildfly.home")), "stock-wildfly");
+        this(WildFlyDownload.NEWEST.home(), "stock-wildfly");
     }
 
     /** The one that is unpacked in this folder. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.lockstep.testing.WildFlyDownload;
 import io.opentelemetry.sdk.metrics.SdkMeterProvider;
 import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
@@ -62,7 +63,7 @@ class OldestLibrariesIT {
 
     private static URLClassLoader librariesOfTheOldestWildFly() throws IOException {
         List<URL> jars = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(Path.of(System.getProperty("test.wildfly.oldest"), "modules"))) {
+        try (Stream<Path> files = Files.walk(WildFlyDownload.OLDEST.home().resolve("modules"))) {
             for (Path jar : files.filter(file -> file.getFileName().toString().matches("(jackson|opentelemetry)-.*\\.jar")).toList()) {
                 jars.add(jar.toUri().toURL());
             }

@@ -17,6 +17,7 @@ import dev.lockstep.testing.FreePorts;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Management;
 import dev.lockstep.testing.ServerProcess;
+import dev.lockstep.testing.WildFlyDownload;
 import dev.lockstep.worker.BesideArchive;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,7 +51,7 @@ class OwnWildFlyIT {
     private final int applicationsPort = FreePorts.next();
     private final Http applications = Http.to(applicationsPort);
     private final ServerProcess server =
-        ServerProcess.distributed(Path.of(System.getProperty("test.wildfly.oldest")), "own-wildfly", applicationsPort);
+        ServerProcess.distributed(WildFlyDownload.OLDEST.home(), "own-wildfly", applicationsPort);
 
     @AfterEach
     void stop() {

@@ -9,6 +9,7 @@ import dev.lockstep.jms.MessageDrivenShop;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.StockWildFly;
+import dev.lockstep.testing.WildFlyDownload;
 import dev.lockstep.worker.setup.Injections;
 import dev.lockstep.worker.spi.LockstepInjection;
 import java.io.File;
@@ -35,7 +36,7 @@ class WildFlyPreviewBeforeRelease {
 
     @BeforeAll
     static void start() {
-        wildFly = new StockWildFly(Path.of(System.getProperty("test.wildfly.preview")), "wildfly-preview");
+        wildFly = new StockWildFly(WildFlyDownload.PREVIEW.home(), "wildfly-preview");
         wildFly.start();
     }
 
