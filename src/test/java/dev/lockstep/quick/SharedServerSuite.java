@@ -15,6 +15,9 @@ import org.junit.platform.suite.api.Suite;
     "class:dev.lockstep.transaction.ExampleStepIT",
     "class:dev.lockstep.worker.UndoneWorkIT",
     "method:dev.lockstep.model.ModelIT#pops",
+    // shared acks, and batched acks
+    "method:dev.lockstep.client.SharedAcksIT#aSharedStepPopsForItsSlotsAndNoMore",
+    "method:dev.lockstep.client.SharedAcksIT#slotsGoOnUntilAThousandAcksAreOutstanding",
     "class:dev.lockstep.jms.MessagingIT",
     "class:dev.lockstep.spring.SpringTransactionsIT",
     "method:dev.lockstep.console.ConsoleIT#findsWhatBlocksAPartitionAndSkipsIt",
