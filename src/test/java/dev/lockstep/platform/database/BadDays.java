@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.message.DelayedMessageRepository;
+import dev.lockstep.testing.BackgroundJobs;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,7 +84,7 @@ interface BadDays {
             + "where partition_id = ? and message_offset = 0", idOf(queue));
         long before = rowsOf("{open_message}");
         configure(queue, Map.of("retentionEnabled", true, "completedRetentionSeconds", 3600, "retentionSeconds", 86_400));
-        WhatLiesAround.SOON.until(() -> database().number("select log_start from lockstep.partition where id = ?", idOf(queue)) == 1);
+        runUntil("retention", () -> database().number("select log_start from lockstep.partition where id = ?", idOf(queue)) == 1);
         configure(queue, Map.of("retentionEnabled", false));
 
         long read = rowsOf("{open_message}") - before;
@@ -131,7 +133,7 @@ interface BadDays {
     }
 
     private static void assertSame(long amongFew, long amongMore) {
-        // the periodic jobs read a few rows meanwhile
+        // the refills of pops read a few rows meanwhile
         assertTrue(amongFew >= 30 && amongMore <= amongFew + 2000, amongFew + " rows among few, and " + amongMore);
     }
 
@@ -173,8 +175,16 @@ interface BadDays {
     /** A job judges the whole backlog of a filtered group once, for its lag. That must not count as the work of calls. */
     private void awaitVerdicts(String queue, int jobs) {
         assertEquals(201, broker().push(queue, null, null, 1).status());
-        WhatLiesAround.SOON.until(() -> database().number(
+        runUntil("filter-matches", () -> database().number(
             "select coalesce(max(end_offset), 0) from lockstep.filter_verdict where partition_id = ?", idOf(queue)) > jobs);
+    }
+
+    /** One run of a job may leave work for the next. */
+    private void runUntil(String job, BooleanSupplier isDone) {
+        WhatLiesAround.SOON.until(() -> {
+            new BackgroundJobs(broker().http()).runOnce(job);
+            return isDone.getAsBoolean();
+        });
     }
 
     private List<JsonNode> pop(String queue, int batch, String filter) {
@@ -218,7 +228,7 @@ interface BadDays {
         database().execute(messages + (day.open.isEmpty() ? "" : open));
     }
 
-    /** At once, so that the cleanup reads nothing while the next test counts. */
+    /** Deletes the rows too, because the cleanup is paused. */
     private void remove(String queue) {
         database().execute("truncate lockstep.open_message, lockstep.message, lockstep.delayed_message, lockstep.dead_letter");
         assertEquals(200, broker().http().delete("/api/v1/resources/queues/" + queue).status());

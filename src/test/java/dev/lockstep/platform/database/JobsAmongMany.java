@@ -32,7 +32,7 @@ interface JobsAmongMany {
         long amongFew = rowsOfCalls(backlog(100, ordered));
         long amongMany = rowsOfCalls(backlog(100_000, ordered));
 
-        // the periodic jobs read a few rows meanwhile
+        // the refills of pops read a few rows meanwhile
         assertTrue(amongFew >= 2 * ROUNDS && amongMany <= amongFew + ROUNDS, amongFew + " rows among few, and " + amongMany);
     }
 

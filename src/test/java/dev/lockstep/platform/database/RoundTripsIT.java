@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.testing.BackgroundJobs;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.CountingProxy;
 import dev.lockstep.testing.Http.Response;
@@ -49,7 +50,7 @@ class RoundTripsIT {
         database = TestDatabase.create("round-trips");
         new SchemaMigration(database.dataSource(), new Schema(Schema.IN_CODE), "a test's database").run(Duration.ofSeconds(60));
         proxy = CountingProxy.to(database.port());
-        server = ServerProcess.named("round-trips").running(LockstepArchive.fileWith(PassingHandler.class.getPackageName()))
+        server = ServerProcess.named("round-trips").running(LockstepArchive.fileWithJobControl(PassingHandler.class.getPackageName()))
                 .on(database).with("LOCKSTEP_PG_PORT", Integer.toString(proxy.port()))
                 .with("LOCKSTEP_SCHEMA", SCHEMA.name()).start();
         broker = new Broker(server.http());
@@ -64,13 +65,15 @@ class RoundTripsIT {
 
     @Test
     void needsFewRoundTripsForEachCall() {
-        pushes();
-        popsAndAcks();
-        keys();
-        steps();
-        timers();
-        keyed();
-        handlers();
+        try (BackgroundJobs.Pause paused = new BackgroundJobs(server.http()).pauseAll()) {
+            pushes();
+            popsAndAcks();
+            keys();
+            steps();
+            timers();
+            keyed();
+            handlers();
+        }
         System.out.printf("round trips to the database per call%n%s%n", String.join(System.lineSeparator(), table));
         assertEquals(List.of(), tooMany, "calls that take more round trips than they may");
         assertEquals(0, database.number("select count(*) from lockstep.queue"));

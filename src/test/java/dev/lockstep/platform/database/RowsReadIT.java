@@ -5,14 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.testing.BackgroundJobs;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
+import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Management;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -41,6 +42,8 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany, BadDays {
     private static TestDatabase database;
     private static ServerProcess server;
     private static Broker broker;
+    private static BackgroundJobs jobs;
+    private static Management management;
 
     @BeforeAll
     static void start() {
@@ -53,21 +56,30 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany, BadDays {
                     commit;
                 end loop;
             end $$""");
-        // the job that samples all queues once a minute would count too; if it waited for a lock, its snapshot would keep dead rows
-        database.execute("""
-            create function refuse_samples() returns trigger language plpgsql as $$ begin raise lock_not_available; end $$;
-            create trigger refuse_samples before insert on lockstep.queue_sample execute function refuse_samples()""");
+        // a pause must not interrupt the building of the indexes
+        jobs.runOnce("bundle-indexes");
     }
 
     private static void startServer() {
-        // what the statistics read would count too
-        server = ServerProcess.named("rows-read").on(database).with("LOCKSTEP_METRICS_INTERVAL_S", "3600").start();
+        // the last test counts one reading of the statistics
+        server = ServerProcess.named("rows-read").running(LockstepArchive.fileWithJobControl()).on(database)
+            .with("LOCKSTEP_METRICS_INTERVAL_S", "3600").start();
         broker = new Broker(server.http());
+        jobs = new BackgroundJobs(server.http());
+        management = Management.of(server.managementPort());
     }
 
     @AfterAll
-    static void stop() {
-        server.close();
+    static void stop() throws IOException {
+        try (ServerProcess process = server; Management client = management) {
+            // resources close from right to left
+        }
+    }
+
+    /** What the jobs read would count too. A test runs or resumes the job that it measures. */
+    @BeforeEach
+    void pauseJobs() {
+        jobs.pauseAll();
     }
 
     /** The statistics that a vacuum leaves in an idle moment. PostgreSQL then expects one row, however large a table has become. */
@@ -132,7 +144,7 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany, BadDays {
     @Order(2)
     void readsOnlyTheQueuesAndMessagesOfEachCall() {
         int rounds = 40;
-        // periodic jobs sometimes read all queues; a call that did so would read 200,000 rows in this test
+        // a call that read all queues would read 200,000 rows in this test
         long most = 100_000;
         passOn(10);
         List.of("insert into lockstep.queue (tenant, name, namespace, task) select tenant, 'many' || i, '', '' "
@@ -186,6 +198,7 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany, BadDays {
     void aFilterReadsEachMessageOnce(boolean ordered, int readings) {
         int backlog = 20_000;
         String queue = backlog(backlog, ordered);
+        jobs.resume("filter-matches");
         long before = read("message");
         for (int offset = 700; offset < backlog; offset += 2000) {
             CompletableFuture<Http.Response> depth = broker.http()
@@ -208,8 +221,11 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany, BadDays {
         assertEquals(200,
             broker.http().post("/api/v1/configure", Map.of("queue", "brief", "options", Map.of("maxWaitTimeSeconds", 1))).status());
         // with these statistics, a join would read all queues for each partition
-        SOON.until(() -> database.number(
-            "select sum(log_start) from lockstep.partition where queue_id = (select id from lockstep.queue where name = 'brief')") == 2);
+        SOON.until(() -> {
+            jobs.runOnce("retention");
+            return database.number(
+                "select sum(log_start) from lockstep.partition where queue_id = (select id from lockstep.queue where name = 'brief')") == 2;
+        });
         endSessions();
         assertFew(2, 500, "message", before);
     }
@@ -217,7 +233,7 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany, BadDays {
     /** A node reads the lag, the counters and the sizes of all queues when it starts. A bad join would read a table for each queue. */
     @Test
     @Order(Integer.MAX_VALUE)
-    void theStatisticsReadEachQueueAFewTimes() {
+    void theStatisticsReadEachQueueAFewTimes() throws IOException {
         List.of("insert into lockstep.queue (tenant, name, namespace, task) "
                 + "select '00000000-0000-0000-0000-000000000001', 'counted' || i, '', '' from generate_series(1, 1000) i",
             "insert into lockstep.partition (queue_id, name) select id, 'p' from lockstep.queue where name like 'counted%'",
@@ -227,8 +243,7 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany, BadDays {
                 + "from lockstep.queue where name like 'counted%'").forEach(RowsReadIT::prepare);
         List<String> tables = List.of("queue", "partition", "consumer_group", "cursor");
         Function<String, Long> rows = table -> database.number("select " + ROWS + " from pg_stat_user_tables t where relname = ?", table);
-        server.close();
-        database.execute("drop function refuse_samples cascade");
+        stop();
         database.execute("truncate lockstep.queue_sample");
         List<Long> before = tables.stream().map(rows).toList();
 
@@ -323,11 +338,7 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany, BadDays {
             select pid, pg_terminate_backend(pid) from pg_stat_activity
             where datname = current_database() and application_name = 'lockstep'""");
         SOON.pollDelay(Duration.ZERO).until(() -> Collections.disjoint(ending, database.texts("select pid from pg_stat_activity")));
-        try (Management management = Management.of(server.managementPort())) {
-            management.execute("flush-gracefully-connection-in-pool", request -> { }, "subsystem", "datasources", "data-source", "LockstepDS");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        management.execute("flush-gracefully-connection-in-pool", request -> { }, "subsystem", "datasources", "data-source", "LockstepDS");
         SOON.pollDelay(Duration.ZERO).until(() -> broker.http().get("/api/v1/pauses").status() == 200);
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.testing.BackgroundJobs;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.StepRequest;
@@ -149,6 +150,7 @@ interface WhatLiesAround {
 
     @Test
     default void aFilteredGroupVisitsOnlyThePartitionsThatGetMessages() {
+        new BackgroundJobs(broker().http()).resume("filter-matches");
         int partitions = 1000;
         String queue = Broker.unique("idle");
         broker().push(IntStream.range(0, partitions).mapToObj(i -> Broker.item(queue, "p" + i, null, i)).toList());
