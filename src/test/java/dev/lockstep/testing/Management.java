@@ -39,11 +39,20 @@ public final class Management implements AutoCloseable {
 
     /** The names of the live threads in the server's JVM. */
     public List<String> threadNames() {
+        return dumpThreads().stream().map(thread -> thread.get("thread-name").asString()).toList();
+    }
+
+    /** The number of threads that are inside a method with this name. */
+    public long threadsIn(String method) {
+        return dumpThreads().stream().filter(thread -> thread.get("stack-trace").asListOrEmpty().stream()
+            .anyMatch(frame -> frame.get("method-name").asString().equals(method))).count();
+    }
+
+    private List<ModelNode> dumpThreads() {
         return execute("dump-all-threads", node -> {
             node.get("locked-monitors").set(false);
             node.get("locked-synchronizers").set(false);
-        }, "core-service", "platform-mbean", "type", "threading").asList().stream().map(thread -> thread.get("thread-name").asString())
-                .toList();
+        }, "core-service", "platform-mbean", "type", "threading").asList();
     }
 
     /** Suspends the server, so that it accepts no new work. */

@@ -9,12 +9,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
-import dev.lockstep.testing.Race;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,7 +29,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.postgresql.PGConnection;
 
 /** Whose turn it is in a work queue with many retries, many expired leases or a deep backlog. */
 @ArquillianTest
@@ -144,59 +140,62 @@ class BadDayIT {
 
     @ParameterizedTest
     @CsvSource({"failed, /api/v1/ack", "retry, /api/v1/ack", "dlq, /api/v1/ack", "failed, /api/v1/transaction"})
-    void failuresShareACommitAndKeepTheirOwnErrors(String status, String route) {
-        String table = status.equals("dlq") ? "lockstep.dead_letter" : "lockstep.open_message";
-        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> {
-            queue.pushAll(nCopies(16, "r"));
-            List<JsonNode> jobs = queue.pop("batch", 16);
-
-            List<Http.Response> answers = Race.of(16, caller -> fail(route, jobs.get(caller), status));
-
-            answers.forEach(answer -> assertEquals("true", answer.json().findValue("success").asText(), answer.text()));
-            assertEquals(0, database.number("select count(*) from " + table + OF_QUEUE
-                + " and error is distinct from 'error of ' || message_offset", queue.name()));
-            return database.number("select count(*) - count(distinct xmin::text) from " + table + OF_QUEUE, queue.name()) > 0;
-        });
+    void failuresShareACommitAndKeepTheirOwnErrors(String status, String route) throws Exception {
+        queue.pushAll(nCopies(16, "r"));
+        try (HeldBatch held = new HeldBatch()) {
+            held.send(queue.pop("batch", 16), job -> fail(route, job, status));
+            assertAllButTheFirstShareACommit(held.release(), status.equals("dlq") ? "dead_letter" : "open_message");
+        }
     }
 
     /** If each then took the cursor alone, they would keep it from all later batches. */
     @ParameterizedTest
     @ValueSource(strings = {"/api/v1/ack", "/api/v1/transaction"})
-    void failuresStayTogetherWhileASlowPopHasTheCursor(String route) {
-        String waiting = "select count(*) from pg_stat_activity where ?::int = any (pg_blocking_pids(pid)) "
-            + "and query_start < clock_timestamp() - interval '200 ms'";
-        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> {
-            queue.pushAll(nCopies(16, "r"));
-            List<JsonNode> jobs = queue.pop("batch", 16);
-            CompletableFuture<List<Http.Response>> answers;
-            try (Connection pop = database.open();
-                 PreparedStatement lock = pop.prepareStatement("select from lockstep.cursor" + OF_QUEUE + " for no key update")) {
-                pop.setAutoCommit(false);
-                lock.setString(1, queue.name());
-                lock.execute();
-                int holder = pop.unwrap(PGConnection.class).getBackendPID();
-                answers = CompletableFuture.supplyAsync(() -> Race.of(16, caller -> fail(route, jobs.get(caller), "failed")));
-                Awaitility.await().pollInterval(Duration.ofMillis(10)).until(() -> database.number(waiting, holder) > 0);
-                pop.rollback();
-            }
-
-            answers.join().forEach(answer -> assertEquals("true", answer.json().findValue("success").asText(), answer.text()));
-            return database.number("select count(distinct xmin::text) from lockstep.open_message" + OF_QUEUE + " and message_offset >= ?",
-                queue.name(), jobs.get(0).get("offset").asLong()) <= 4;
-        });
+    void failuresStayTogetherWhileASlowPopHasTheCursor(String route) throws Exception {
+        queue.pushAll(nCopies(16, "r"));
+        List<JsonNode> jobs = queue.pop("batch", 16);
+        try (HeldBatch held = new HeldBatch()) {
+            held.send(jobs, job -> fail(route, job, "failed"));
+            CompletableFuture<Void> pop = CompletableFuture.runAsync(() -> popSlowly(jobs.get(0).get("partitionId").asLong()));
+            Awaitility.await().until(() -> database.number(
+                "select count(*) from pg_stat_activity where wait_event_type = 'Lock' and starts_with(query, 'do $pop$')") == 1);
+            assertAllButTheFirstShareACommit(held.release(), "open_message");
+            pop.join();
+        }
     }
 
-    private Http.Response fail(String route, JsonNode job, String status) {
+    /** Keeps the cursor until a batch has waited 200 ms for it. The database takes that time, so a slow JVM cannot stretch it. */
+    private void popSlowly(long partition) {
+        database.execute("""
+            do $pop$ begin
+                perform from lockstep.cursor where partition_id = %1$d for no key update;
+                while exists (select from lockstep.open_message where partition_id = %1$d and lease_id is not null)
+                    and not exists (select from pg_locks where waitstart < clock_timestamp() - interval '200 ms'
+                        and pg_backend_pid() = any (pg_blocking_pids(pid))) loop
+                    assert clock_timestamp() < now() + interval '1 minute', 'no batch has waited for the cursor';
+                    perform pg_sleep(0.01);
+                end loop;
+            end $pop$""".formatted(partition));
+    }
+
+    private void assertAllButTheFirstShareACommit(List<Http.Response> answers, String table) {
+        answers.forEach(answer -> assertEquals("true", answer.json().findValue("success").asText(), answer.text()));
+        String count = "select count(*) from lockstep." + table + OF_QUEUE;
+        assertEquals(0, database.number(count + " and error is distinct from 'error of ' || message_offset", queue.name()));
+        assertEquals(List.of("1", "15"), database.texts(count + " group by xmin::text order by 1", queue.name()));
+    }
+
+    private CompletableFuture<Http.Response> fail(String route, JsonNode job, String status) {
         Map<String, Object> ack = new HashMap<>(Map.of("status", status, "error", "error of " + job.get("offset")));
         List.of("transactionId", "partitionId", "leaseId", "consumerGroup").forEach(field -> ack.put(field, job.get(field)));
         if (!status.equals("dlq")) {
             ack.put("delayMs", 600_000);
         }
         if (route.endsWith("ack")) {
-            return broker.http().post(route, ack);
+            return broker.http().sendAsync("POST", route, ack);
         }
         ack.put("type", "ack");
-        return broker.http().post(route, Map.of("operations", List.of(ack)));
+        return broker.http().sendAsync("POST", route, Map.of("operations", List.of(ack)));
     }
 
     @Test
