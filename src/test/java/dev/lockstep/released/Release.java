@@ -6,6 +6,7 @@ import dev.lockstep.testing.Folders;
 import dev.lockstep.testing.LibrarySources;
 import dev.lockstep.testing.Maven;
 import dev.lockstep.testing.Programs;
+import dev.lockstep.testing.SharedFolder;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +38,6 @@ enum Release {
 
     private final String version;
     private final String commit;
-    private boolean isBuilt;
 
     Release(String version, String commit) {
         this.version = version;
@@ -78,7 +78,7 @@ enum Release {
 
     /** An application with a servlet and a handler. It bundles the client, and leaves the API to the server. */
     Path war() throws IOException, InterruptedException {
-        Path file = built().resolve("released.war");
+        Path file = Files.createDirectories(Path.of(System.getProperty("test.build.directory"), "war-" + commit)).resolve("released.war");
         WebArchive war = ShrinkWrap.create(WebArchive.class)
             .addAsWebInfResource(built().resolve("lockstep/docs/quickstart/src/main/webapp/WEB-INF/jboss-all.xml").toFile())
             .addAsLibrary(ShrinkWrap.create(ExplodedImporter.class, "lockstep-client.jar")
@@ -93,15 +93,16 @@ enum Release {
 
     /** Returns the folder with its WildFly and its WAR. */
     Path buildServer() throws IOException, InterruptedException {
-        Path source = checkedOut().resolve("lockstep");
-        Maven.run(source, List.of("package", "-pl", "src/build", "-am", "-Dchecks.skip=true", "-Dmaven.source.skip=true",
-            "-Ddistribution.phase=none", "-Dlockstep.commit=" + commit));
-        return source.resolve("target");
+        return SharedFolder.filled("server-" + commit, folder -> {
+            checkOut(folder);
+            Maven.run(folder.resolve("lockstep"), List.of("package", "-pl", "src/build", "-am", "-Dchecks.skip=true",
+                "-Dmaven.source.skip=true", "-Ddistribution.phase=none", "-Dlockstep.commit=" + commit));
+        }).resolve("lockstep/target");
     }
 
     private Path built() throws IOException, InterruptedException {
-        Path folder = checkedOut();
-        if (!isBuilt) {
+        return SharedFolder.filled("release-" + commit, folder -> {
+            checkOut(folder);
             List<String> applications = switch (this) {
                 case V1_3_0 -> List.of(PROGRAMS, LISTENERS);
                 case V1_4_0 -> List.of(PROGRAMS, TRIAL);
@@ -113,13 +114,10 @@ enum Release {
             }
             LibrarySources.writeBuild(folder, applications);
             Maven.run(folder, List.of("compile", "-Dchecks.skip=true", "-Dversion.lockstep=" + version));
-            isBuilt = true;
-        }
-        return folder;
+        });
     }
 
-    private Path checkedOut() throws IOException, InterruptedException {
-        Path folder = Path.of(System.getProperty("test.build.directory"), "release-" + commit).toAbsolutePath();
+    private void checkOut(Path folder) throws IOException, InterruptedException {
         if (!Files.exists(folder.resolve("lockstep"))) {
             assumeTrue(isInHistory(), "Lockstep " + version + " is built from the commit " + commit + ", which git cannot find."
                 + " Use a clone with its whole history, or run git fetch --unshallow");
@@ -128,7 +126,6 @@ enum Release {
             Programs.assertSucceeds("tar", "-xf", folder.resolve("source.tar"), "-C", unpacked);
             Files.move(unpacked, folder.resolve("lockstep"));
         }
-        return folder;
     }
 
     private boolean isInHistory() throws IOException, InterruptedException {

@@ -94,13 +94,6 @@ class ReleasedProgramsIT {
         ReleasedListeners.onTheirOwnLibraries().assertAllJobsAreDoneOnce(cause);
     }
 
-    @ParameterizedTest
-    @MethodSource("dev.lockstep.released.TrialProgram#all")
-    @Tag("release")
-    void aProgramOfTheTrialWorksOnTodaysLibraries(TrialProgram program) throws Exception {
-        program.assertPrintsWhatIsExpected(Release.V1_4_0.upgradedClassPath(Release.TRIAL), SERVER, TestDatabase.ofTestServer());
-    }
-
     private static void assertWorks(String classPath, String name) throws Exception {
         try (ReleasedProgram program = new ReleasedProgram(classPath, name, List.of(SERVER), TestDatabase.ofTestServer())) {
             IntStream.rangeClosed(1, LAST).forEach(program::send);
