@@ -13,8 +13,7 @@
     <test.tier>default</test.tier>
     <version.wildfly.oldest>35.0.1.Final</version.wildfly.oldest>
     <version.wildfly.refused>31.0.1.Final</version.wildfly.refused>
-    <test.wildfly.phase>none</test.wildfly.phase>
-    <test.release.phase>none</test.release.phase>
+    <test.deadlines.phase>none</test.deadlines.phase>
     <test.unit.phase>test</test.unit.phase>
     <test.includes>dev/lockstep/quick/*Suite.java</test.includes>
     <!-- the tag of the tests that are left out, and a further pattern of classes -->
@@ -167,37 +166,23 @@
         <executions><execution><id>default-jar</id><phase>none</phase></execution></executions>
       </plugin>
       <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
+        <artifactId>maven-failsafe-plugin</artifactId>
         <executions>
+          <execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution>
           <execution>
-            <!-- WildFly as users have it: the newest and the oldest that are supported -->
-            <id>wildfly</id><phase>${test.wildfly.phase}</phase><goals><goal>unpack</goal></goals>
+            <!-- It runs after the other forks. The goal verify above checks its results too, and .ci/run watches its folder. -->
+            <id>deadlines</id><phase>${test.deadlines.phase}</phase><goals><goal>integration-test</goal></goals>
             <configuration>
-              <artifactItems>
-                <artifactItem><groupId>org.wildfly</groupId><artifactId>wildfly-dist</artifactId><version>${version.wildfly}</version><type>zip</type></artifactItem>
-                <artifactItem><groupId>org.wildfly</groupId><artifactId>wildfly-dist</artifactId><version>${version.wildfly.oldest}</version><type>zip</type></artifactItem>
-              </artifactItems>
-              <outputDirectory>${output.directory}</outputDirectory>
-              <markersDirectory>${output.directory}/unpacked</markersDirectory>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- one that the installer refuses, and one for Jakarta EE 11 -->
-            <id>wildfly-before-release</id><phase>${test.release.phase}</phase><goals><goal>unpack</goal></goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem><groupId>org.wildfly</groupId><artifactId>wildfly-dist</artifactId><version>${version.wildfly.refused}</version><type>zip</type></artifactItem>
-                <artifactItem><groupId>org.wildfly</groupId><artifactId>wildfly-preview-dist</artifactId><version>${version.wildfly}</version><type>zip</type></artifactItem>
-              </artifactItems>
-              <outputDirectory>${output.directory}</outputDirectory>
-              <markersDirectory>${output.directory}/unpacked</markersDirectory>
+              <includes combine.self="override"><include>dev/lockstep/DeadlinesSuite.java</include></includes>
+              <forkCount>1</forkCount>
+              <systemPropertyVariables>
+                <test.build.directory>${output.directory}/it-0</test.build.directory>
+                <test.server.base>${output.directory}/it-0/server</test.server.base>
+                <test.server.log>${output.directory}/it-0/server/log/server.log</test.server.log>
+              </systemPropertyVariables>
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         <configuration>
           <includes><include>${test.includes}</include><include>${test.includes.more}</include></includes>
           <excludedGroups>${test.excluded}</excludedGroups>
@@ -276,21 +261,31 @@
       <properties>
         <test.tier>full</test.tier>
         <test.includes>**/*IT.java</test.includes>
-        <test.wildfly.phase>pre-integration-test</test.wildfly.phase>
+        <test.deadlines.phase>integration-test</test.deadlines.phase>
         <failsafe.printSummary>true</failsafe.printSummary>
       </properties>
     </profile>
     <!-- `mvn verify -Prelease`: those, the tests with @Tag("release"), and the classes named *BeforeRelease -->
     <profile>
       <id>release</id>
-      <activation><property><name>it.test</name></property></activation>
       <properties>
         <test.tier>full</test.tier>
         <test.includes>**/*IT.java</test.includes>
         <test.includes.more>**/*BeforeRelease.java</test.includes.more>
         <test.excluded/>
-        <test.release.phase>pre-integration-test</test.release.phase>
-        <test.wildfly.phase>pre-integration-test</test.wildfly.phase>
+        <test.deadlines.phase>integration-test</test.deadlines.phase>
+        <failsafe.printSummary>true</failsafe.printSummary>
+      </properties>
+    </profile>
+    <!-- `-Dit.test=...`: only the chosen tests, whatever their tags -->
+    <profile>
+      <id>chosen</id>
+      <activation><property><name>it.test</name></property></activation>
+      <properties>
+        <test.tier>full</test.tier>
+        <test.includes>${it.test}</test.includes>
+        <test.excluded/>
+        <test.deadlines.phase>none</test.deadlines.phase>
         <failsafe.printSummary>true</failsafe.printSummary>
       </properties>
     </profile>
@@ -302,7 +297,6 @@
       <properties>
         <test.jvm/>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
-        <test.wildfly.phase>pre-integration-test</test.wildfly.phase>
         <test.unit.phase>none</test.unit.phase>
         <test.includes>dev/lockstep/bench/Benchmark.java</test.includes>
         <test.directory>${output.directory}</test.directory>
@@ -340,8 +334,7 @@
       <properties>
         <test.forks>1</test.forks>
         <test.tier>full</test.tier>
-        <test.wildfly.phase>none</test.wildfly.phase>
-        <test.release.phase>none</test.release.phase>
+        <test.deadlines.phase>none</test.deadlines.phase>
         <!-- the classes are the ones that the build without this profile tests -->
         <test.unit.phase>none</test.unit.phase>
         <test.includes>

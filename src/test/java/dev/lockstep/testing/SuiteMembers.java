@@ -1,8 +1,11 @@
 package dev.lockstep.testing;
 
+import dev.lockstep.DeadlinesSuite;
+import dev.lockstep.DedicatedServersIT;
 import dev.lockstep.FaultyCommitsIT;
 import dev.lockstep.KillableServerIT;
 import dev.lockstep.OtherInstallationsIT;
+import dev.lockstep.SpecialArchivesIT;
 import dev.lockstep.SpringStarterIT;
 import dev.lockstep.platform.TokensAndCellsIT;
 import dev.lockstep.worker.AllScriptedIT;
@@ -22,7 +25,8 @@ import org.junit.platform.suite.api.SelectClasses;
  */
 public final class SuiteMembers implements PostDiscoveryFilter {
     static final List<Class<?>> SUITES = List.of(KillableServerIT.class, TokensAndCellsIT.class, AllScriptedIT.class,
-        SpringStarterIT.class, OtherInstallationsIT.class, FaultyCommitsIT.class);
+        SpringStarterIT.class, OtherInstallationsIT.class, FaultyCommitsIT.class, DedicatedServersIT.class, SpecialArchivesIT.class,
+        DeadlinesSuite.class);
 
     private final Set<String> members;
 
