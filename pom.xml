@@ -376,6 +376,48 @@
         </plugins>
       </build>
     </profile>
+    <!-- `-Ppayara,compiled`: copies the classes that a build for WildFly has just compiled, and changes no file of that build -->
+    <profile>
+      <id>compiled</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration><skipMain>true</skipMain><skip>true</skip></configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>stale-classes</id><phase>initialize</phase><goals><goal>clean</goal></goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset><directory>${project.basedir}/target/payara/classes</directory></fileset>
+                    <fileset><directory>${project.basedir}/target/payara/test-classes</directory></fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>compiled</id><phase>generate-sources</phase><goals><goal>copy-resources</goal></goals>
+                <configuration>
+                  <outputDirectory>${project.basedir}/target/payara</outputDirectory>
+                  <resources>
+                    <resource><directory>target/classes</directory><targetPath>classes</targetPath></resource>
+                    <resource><directory>target/test-classes</directory><targetPath>test-classes</targetPath></resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- `-Ppayara,payara7`: Payara 7 instead of 6 -->
     <profile><id>payara7</id><properties><version.payara>7.2026.11</version.payara><payara.major>7</payara.major></properties></profile>
     <!-- `-Ppayara,only-server` and `-Ppayara,only-micro`: the tests on one of them -->

@@ -16,8 +16,6 @@ public final class PayaraServer {
     private static final String DOMAIN = "lockstep";
     private static final List<String> OTHER_PORTS = List.of("http.ssl.port", "orb.listener.port", "orb.ssl.port", "orb.mutualauth.port",
         "domain.jmxPort", "jms.port", "osgi.shell.telnet.port", "java.debugger.port");
-    /** For the commands and the server: without the compiler that pays only for a server that runs for long. */
-    private static final String SHORT_RUN = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
     private static boolean started;
 
     private final Path home = Path.of(System.getProperty("test.payara.home"));
@@ -80,7 +78,7 @@ public final class PayaraServer {
 
     /** Makes Lockstep the default provider of Jakarta Messaging. */
     public void installJms() {
-        Programs.assertSucceeds("env", "JAVA_TOOL_OPTIONS=" + SHORT_RUN, scripts.resolve("install-jms"), home, "--default", "--port",
+        Programs.assertSucceeds("env", "JAVA_TOOL_OPTIONS=" + ShortRun.LINE, scripts.resolve("install-jms"), home, "--default", "--port",
             System.getProperty("test.management.port"));
     }
 
@@ -120,7 +118,7 @@ public final class PayaraServer {
         Path log = domains.resolveSibling("asadmin.log");
         try {
             ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
-            builder.environment().put("JAVA_TOOL_OPTIONS", SHORT_RUN);
+            builder.environment().put("JAVA_TOOL_OPTIONS", ShortRun.LINE);
             if (builder.start().waitFor() != 0) {
                 throw new AssertionError(String.join(" ", words) + " failed:\n" + Files.readString(log));
             }
