@@ -7,10 +7,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Recognizes what a properties file or an environment variable can leave in a name. */
+/** Finds stray characters that a properties file or an environment variable can leave in a name, such as quotes or spaces. */
 @NullMarked
 final class MistypedName {
-    /** People try to list several of these in one setting. Other names may be prose with commas. */
+    /** A comma in these kinds of names suggests an attempt to list several. Other names may be prose with commas. */
     private static final Set<String> LISTED = Set.of("queue", "topic", "group");
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Z}\\p{Cc}\\p{Cf}&&[^ ]]");
     private static final Pattern EDGES = Pattern.compile("\\A[\\p{Z}\\p{Cc}\\p{Cf}]++|[\\p{Z}\\p{Cc}\\p{Cf}]++\\z");

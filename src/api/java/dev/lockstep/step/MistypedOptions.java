@@ -65,7 +65,7 @@ final class MistypedOptions {
             : Optional.of("The options are " + String.join(", ", siblings));
     }
 
-    /** Compares with the option both with and without its annotation. */
+    /** Counts the typos in an option. A correct name that lacks only its annotation has none. */
     private static int slips(String typed, String option) {
         return typed.equals(asVariable(option.substring(option.indexOf('/') + 1))) ? 0 : Typos.slips(typed, asVariable(option));
     }

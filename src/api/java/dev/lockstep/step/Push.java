@@ -60,8 +60,8 @@ public record Push(String queue, String partition, String transactionId, UUID tr
     /**
      * The same message with one more header.
      *
-     * <p>Half of a surrogate pair in the value, as of a truncated emoji, is replaced with U+FFFD. The same holds for the headers of a
-     * timer.
+     * <p>Half of a surrogate pair in the value, for example from a truncated emoji, is replaced with U+FFFD. The same holds for the headers
+     * of a timer.
      */
     public Push header(String name, String value) {
         Map<String, String> more = new HashMap<>(headers);

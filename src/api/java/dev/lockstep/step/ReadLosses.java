@@ -25,9 +25,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ReadLosses extends SimpleModule {
     private static final long serialVersionUID = 1;
-    /** Jackson reads longer text in pieces, and then copies each long string three times. From an array it copies it once. */
+    /** Jackson reads longer text in pieces, and then copies each long string three times. With an array as input, it makes one copy. */
     private static final int MOST_COPIED_BY_JACKSON = 1 << 15;
-    /** Limits the memory of that array. */
+    /** Longer text is not copied into an array, to limit the use of memory. */
     private static final int MOST_COPIED = 1 << 22;
 
     private final transient Map<Class<?>, List<Field>> hidden = new ConcurrentHashMap<>();

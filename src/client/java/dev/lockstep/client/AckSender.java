@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Makes the HTTP calls of the {@link Completer}. Each waits for the end of a pause, an overload or an outage, until the consumer stops. */
 @NullMarked
 final class AckSender {
-    /** What has become of a call with the acks of several jobs. */
+    /** The outcome of a call that carries the acks of several jobs. */
     sealed interface Outcome {
     }
 
@@ -34,11 +34,11 @@ final class AckSender {
     record Answered(Set<Completion> deadLetters, Map<Completion, String> rejected) implements Outcome {
     }
 
-    /** A failure that each member would have had alone, such as an outage during a stop. The call may be committed. */
+    /** Separate calls would have failed too, as in an outage during a stop. The call may have committed. */
     record Failed(RuntimeException failure) implements Outcome {
     }
 
-    /** One member may be to blame, so each sends its own step. Their leases fence those, if the call was committed after all. */
+    /** One member may have caused the failure, so each sends its own step. If the call did commit, the leases fence these steps. */
     record EachAlone() implements Outcome {
     }
 
@@ -55,7 +55,7 @@ final class AckSender {
         this.calls = context.calls().markingMissingTokens();
     }
 
-    /** Commits a step of its own, whose pushes continue the trace of the message, and which pops for so many slots. */
+    /** Commits one completion in its own step, which also pops for {@code slots} slots. Its pushes continue the message's trace. */
     void alone(Completion one, int slots) {
         Submission submission = submission(calls, one.step, one.body(), slots, one.message.received().message().traceparent());
         committed(one, persist(submission::commit, List.of(one)));
@@ -80,12 +80,12 @@ final class AckSender {
             && response.path("results").path(index).path("dlq").asBoolean();
     }
 
-    /** Commits acks in one step. Its pop is stored before any of the slots is free, or the fetcher would pop for it too. */
+    /** Commits acks in one step. Buffers the popped messages before any slot is free, so that the fetcher does not pop for it too. */
     Outcome inStep(List<Completion> members, int slots) {
         Step step = new Step();
         List<Completion> owners = new ArrayList<>();
         for (Completion member : members) {
-            // the last ack of a run implies the others, but not for the metrics, nor if the queue has become a work queue
+            // send every ack of a run: the metrics count them, and the queue may have become a work queue, where no ack implies others
             member.earlier.forEach(message -> step.ack(message.received().ack()));
             step.ack(member.ack());
             owners.addAll(Collections.nCopies(member.earlier.size() + 1, member));
@@ -99,7 +99,7 @@ final class AckSender {
         });
     }
 
-    /** Sends the acks of successful jobs. The server judges each alone, and accepts a repetition. */
+    /** Sends the acks of successful jobs. The server checks each ack separately, and accepts repeated acks. */
     Outcome inBatch(List<Completion> members) {
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("consumerGroup", members.get(0).ack().consumerGroup());
         ArrayNode items = body.putArray("acknowledgments");

@@ -4,8 +4,8 @@ import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The options that {@link Subscription} has got since its release. A released record cannot get another component, so its field
- * {@code observer} holds them around the real observer.
+ * The options that were added to {@link Subscription} after its release. A released record cannot gain a component, so this record wraps
+ * the real observer and is stored in the field {@code observer}.
  */
 @NullMarked
 record AddedOptions(ConsumerObserver observer, boolean batchAcks, int messagesPerAck) implements ConsumerObserver {
@@ -17,7 +17,7 @@ record AddedOptions(ConsumerObserver observer, boolean batchAcks, int messagesPe
         return field instanceof AddedOptions options ? options : new AddedOptions(field, false, 1);
     }
 
-    /** The defaults leave no trace, so such a subscription equals one from a constructor. */
+    /** Returns the bare observer if all options have their defaults, so that the subscription equals one from a constructor. */
     ConsumerObserver toField() {
         return batchAcks || messagesPerAck > 1 ? this : observer;
     }

@@ -84,7 +84,7 @@ final class Assignment {
         return lease.acksRuns() && !notBegun.isEmpty();
     }
 
-    /** Such a run is measured without its last ack. Otherwise a slow server would shorten the runs, and get more calls. */
+    /** Measures a run before its ack is sent. Otherwise a slow server would shorten the runs, and so get even more calls. */
     void noteEndOfCall() {
         if (lease.acksRuns() && (notBegun.isEmpty() || isOutOfTime())) {
             buffer.noteDuration((context.prefetch().now() - begunAt) / (run.size() - notBegun.size()));
@@ -97,8 +97,9 @@ final class Assignment {
     }
 
     /**
-     * For the watching thread: frees the neighbours of a call that has outlasted its run. If its job is then aborted or skipped, those
-     * before it are not repeated, and those behind it do not wait for its thread. Returns false if the run still has time.
+     * The watching thread calls this when a job outlasts the time slice of its run. It acks the finished jobs, so that an abort or a skip
+     * does not repeat them. It also drops the later jobs, so that they need not wait for this slot. Returns false if the run still has
+     * time.
      */
     boolean endRunAt(Leased running) {
         if (run.size() == 1 || !isOutOfTime()) {

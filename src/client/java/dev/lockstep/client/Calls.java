@@ -57,7 +57,7 @@ final class Calls {
         return new Calls(http, servers, current, otherToken, traceparent, timeout, patience);
     }
 
-    /** Calls that throw a {@link FailedCalls.NoTokenException} in place of whatever the supplier of tokens throws. */
+    /** Returns a copy that wraps exceptions of the token supplier in a {@link FailedCalls.NoTokenException}. */
     Calls markingMissingTokens() {
         return with(() -> {
             try {
@@ -72,7 +72,7 @@ final class Calls {
         return new Calls(http, servers, current, token, traceparent, limit.compareTo(timeout) < 0 ? limit : timeout, patience);
     }
 
-    /** For a call that the application has not asked for. It goes to the current server, and its failure moves no other call away. */
+    /** Returns a copy for background calls. It uses the current server, and its failures do not make other calls fail over. */
     Calls aside() {
         return new Calls(http, servers, new AtomicInteger(current.get()), token, traceparent, timeout, patience);
     }
@@ -88,7 +88,7 @@ final class Calls {
         return traceparent.get();
     }
 
-    /** Whether a call of this client, or of one that was made from it, has had a response of success. */
+    /** Whether this client, or one that was derived from it, has received a successful response. */
     boolean hasSucceeded() {
         return http.hasSucceeded();
     }

@@ -13,8 +13,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Settles the outcomes of a consumer's slots over HTTP. Slots that wait for their acks share a step, which the first of them sends, and
- * which pops for all of them. Acks that no slot waits for go in batches, each on a thread of its own.
+ * Settles the outcomes of a consumer's slots over HTTP. Slots that wait for their acks share a step. The first slot sends that step, which
+ * also pops for all of them. Other acks are sent in batches, each on its own thread.
  */
 @NullMarked
 final class Completer {
@@ -55,7 +55,7 @@ final class Completer {
         }
     }
 
-    /** Commits a completion at once or never. */
+    /** Makes a single attempt to commit a completion. */
     void commitOnce(Completion one) {
         sender.once(one);
     }
@@ -70,7 +70,7 @@ final class Completer {
         });
     }
 
-    /** If the acks of a run fail together, its last one goes alone. That is a small call, and settles the earlier messages too. */
+    /** If the step with all acks of a run fails, sends only the last ack. That small call settles the earlier messages too. */
     private void alone(Completion one, int slots) {
         Outcome outcome = one.earlier.isEmpty() ? AckSender.EACH_ALONE : sender.inStep(List.of(one), slots);
         if (outcome instanceof AckSender.EachAlone) {
@@ -116,7 +116,7 @@ final class Completer {
         return outcome;
     }
 
-    /** Returns or throws as a step of this member alone would have. */
+    /** Returns or throws as if this member had sent its own step. */
     private void conclude(Completion member, Outcome outcome, int slots) {
         if (outcome instanceof AckSender.Failed failed) {
             throw failed.failure();
@@ -130,7 +130,7 @@ final class Completer {
         }
     }
 
-    /** Failures go in a step, because its key tells a repetition exactly which of them have counted, or have made dead letters. */
+    /** Sends failures in a step, whose idempotency key lets a retry learn which of them were counted or became dead letters. */
     private void sendBatch(Call call) {
         try {
             batches.awaitStart(call);
@@ -164,12 +164,12 @@ final class Completer {
         return batches.leases();
     }
 
-    /** Returns whether no such ack is outstanding, after waiting so long for that. */
+    /** Waits up to {@code nanos} for the batched acks, and returns whether none is outstanding. */
     boolean awaitNone(long nanos) throws InterruptedException {
         return batches.awaitNone(nanos);
     }
 
-    /** For a stop, after the slots have ended: sends the last batch at once, and returns the threads to wait for. */
+    /** Sends the last batch at once, and returns the threads to wait for. A stop calls this after the slots have ended. */
     ExecutorService flush() {
         batches.flush();
         return threads;

@@ -11,12 +11,12 @@ import org.jspecify.annotations.NullMarked;
 /** The step that settles a message, as a slot hands it to the {@link Completer}. */
 @NullMarked
 final class Completion {
-    /** Acts on what becomes of a completion. */
+    /** Handles the outcome of a completion. */
     interface Owner {
         void onDeadLetter(Ack ack);
 
         /**
-         * Called on the thread of a batch, for which the slot has not waited. Returns whether the message is settled.
+         * The batch's thread calls this, because the slot has not waited. Returns whether the message is settled.
          *
          * @param commit returns or throws as {@link Completer#commit} would have
          */
@@ -56,7 +56,7 @@ final class Completion {
         return body.orElseGet(() -> StepJson.body(step));
     }
 
-    /** Only for a completion that shares a call. */
+    /** Call this only for a completion that shares a call. */
     Ack ack() {
         return onlyAck.orElseThrow();
     }

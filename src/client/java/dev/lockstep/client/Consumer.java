@@ -25,7 +25,7 @@ public final class Consumer implements RemoteLockstep.Consuming {
     private static final long TICK_MILLIS = 100;
     /** For so long a stop waits for the answer to a pop. */
     private static final long MAX_POP_NANOS = TimeUnit.SECONDS.toNanos(5);
-    /** For so long an interrupted stop waits for the outstanding acks. */
+    /** An interrupted stop waits this long for the outstanding acks. */
     private static final long LAST_ACKS_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** Settles the messages of an assignment. An exception makes its thread wait before it takes more. */
@@ -110,7 +110,7 @@ public final class Consumer implements RemoteLockstep.Consuming {
         }
     }
 
-    /** Looks in the order in which a message moves, so that it misses none. */
+    /** Checks the stages in the order in which a message passes through them, so that it misses no message. */
     private boolean hasNothingToWatch() throws InterruptedException {
         return !context.isClosing() && buffer.engagedSlots() == 0 && completer.awaitNone(0) && !context.releases().hasPending()
             && !context.timedOutCalls().hasAny();

@@ -59,7 +59,7 @@ final class ConsumerContext {
         return subscription;
     }
 
-    /** Whether its acks are in the transactions of its handler. */
+    /** Whether the consumer acks in the transactions of its handler. */
     boolean isTransactional() {
         return isTransactional;
     }
@@ -85,7 +85,7 @@ final class ConsumerContext {
         return timedOutCalls;
     }
 
-    /** Holds what keeps the consumer from working, if anything does. */
+    /** Holds the failure that keeps the consumer from working, or null. */
     AtomicReference<@Nullable Exception> failure() {
         return failure;
     }

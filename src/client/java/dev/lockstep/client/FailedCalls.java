@@ -5,7 +5,7 @@ import dev.lockstep.step.StepRefusedException;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
-/** Classifies the failures of HTTP calls: which will pass, and which the call itself may have caused. Status 0 means no response. */
+/** Classifies the failures of HTTP calls: which are transient, and which the call itself may have caused. Status 0 means no response. */
 @NullMarked
 final class FailedCalls {
     /** The application's supplier has given no usable token, so the call was not sent. */
@@ -20,7 +20,7 @@ final class FailedCalls {
         }
     }
 
-    /** The code with which Lockstep refuses a token that lacks a right. */
+    /** The code with which Lockstep rejects a token that lacks a permission. */
     static final String FORBIDDEN = "forbidden";
 
     private FailedCalls() {
@@ -31,7 +31,7 @@ final class FailedCalls {
         return status >= 502 && status <= 504;
     }
 
-    /** Whether the server is away or overloaded. */
+    /** Whether the server is unavailable or overloaded. */
     static boolean isOutage(int status) {
         return isUnavailable(status) || status == 0 || status == 408 || status == 429;
     }
@@ -46,7 +46,7 @@ final class FailedCalls {
         return status == 400 || status == 403 || status == 404;
     }
 
-    /** Whether Lockstep was too busy to judge a step. */
+    /** Whether Lockstep was too busy to process a step. */
     static boolean isBusy(String code) {
         return Set.of("reserved", "unavailable", "overloaded").contains(code);
     }
@@ -56,14 +56,17 @@ final class FailedCalls {
         return Set.of("http_400", "http_403", "http_413").contains(code);
     }
 
-    /** A role without a pattern is refused without a code. A gateway's 403 does not count, because it may be about the content. */
+    /**
+     * Lockstep sends no error code when it rejects a role without a pattern. A gateway's 403 does not count, because the gateway may have
+     * rejected the content.
+     */
     static boolean lacksRight(Throwable failure) {
         return failure instanceof StepRefusedException refused && Set.of(FORBIDDEN, "http_403").contains(refused.code())
             || failure instanceof StepFailedException failed && failed.code().equals(FORBIDDEN)
             || failure instanceof CallFailedException call && call.code().equals(FORBIDDEN);
     }
 
-    /** Whether acks should wait and be sent again. If their call may be to blame, waiting could block a partition for ever. */
+    /** Whether the failure is transient, so that acks should be retried. Retrying a faulty call could block a partition forever. */
     static boolean willPass(RuntimeException failure) {
         if (failure instanceof StepRefusedException refused) {
             return Set.of("kv_disabled", "timers_disabled", "queue_full", "http_401", "body_too_slow").contains(refused.code());

@@ -81,7 +81,7 @@ final class Fetcher {
         return isInIdleWait;
     }
 
-    /** The pop of a step that frees so many slots. Empty if the consumer needs no messages. */
+    /** Returns the pop for a step that frees the given number of slots. Empty if the consumer needs no messages. */
     Optional<ObjectNode> popOfStep(int slots) {
         return slots == 0 || context.isClosing() || context.timedOutCalls().areTooMany() ? Optional.empty()
             : buffer.demandOf(slots).map(context.subscription()::popOfStep);

@@ -15,7 +15,7 @@ final class FinishedJobs {
     private final Completer completer;
     private final Assignment assignment;
     private final List<Leased> unacked = new ArrayList<>();
-    /** The assignment does not know of these yet, because only its own thread may tell it. */
+    /** These jobs are acked, but the assignment does not know that yet. Only the slot's thread may tell it. */
     private final List<Leased> acked = new ArrayList<>();
 
     FinishedJobs(ConsumerContext context, Completer completer, Assignment assignment) {
@@ -33,7 +33,7 @@ final class FinishedJobs {
         }
     }
 
-    /** Acks them on the slot's thread. Returns false if a stop has left them unsettled. */
+    /** Acks the finished jobs on the slot's thread. Returns false if a stop has left them unsettled. */
     boolean ack(boolean freesSlot) {
         lock.lock();
         try {
@@ -48,7 +48,7 @@ final class FinishedJobs {
         }
     }
 
-    /** Acks them on another thread, while the slot is busy with the next job. */
+    /** Acks the finished jobs on another thread, while the slot is busy with the next job. */
     void ackInBackground() {
         completer.runInBackground(() -> {
             if (lock.tryLock()) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** The threads that call a consumer's handler. This class starts and stops them, and replaces one whose call is given up. */
 @NullMarked
 final class HandlerThreads {
-    /** After an interrupted stop, the time that finished calls get for their commit or ack. */
+    /** After an interrupted stop, finished calls get this long for their commit or ack. */
     private static final Duration SETTLING_TIME = Duration.ofMillis(500);
     /** After this time, an interrupted stop no longer waits for a thread. */
     private static final Duration RETURN_TIME = Duration.ofSeconds(3);

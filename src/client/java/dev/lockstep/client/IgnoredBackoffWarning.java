@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 
-/** Warns once if a consumer has the default back-off, while its queue has a {@code retryBackoff} that would wait otherwise. */
+/** Warns once if a consumer has the default back-off, although its queue has a different {@code retryBackoff}. */
 @NullMarked
 final class IgnoredBackoffWarning {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -24,7 +24,7 @@ final class IgnoredBackoffWarning {
             && usual.maxDelay().equals(subscription.maxDelay()));
     }
 
-    /** A pop has been answered, so the server is up and has the queue. The first call starts the check, which nobody waits for. */
+    /** Starts the check in the background after the first pop, which shows that the server is up and has the queue. */
     void notePop() {
         if (isDue.getAndSet(false)) {
             Thread thread = new Thread(this::check, "lockstep-advice-of-" + queue);

@@ -64,7 +64,7 @@ final class Lease {
         return sharesAcks;
     }
 
-    /** Whether slots need not wait for those acks. An ordered partition gives its next message only after the ack. */
+    /** Whether slots continue without waiting for their acks. An ordered partition delivers its next message only after the ack. */
     boolean batchesAcks() {
         return sharesAcks && !isOrdered && context.subscription().batchAcks();
     }

@@ -27,7 +27,7 @@ record Leased(ReceivedMessage received, @Nullable String receipt, int failures, 
         return new Leased(received, popped.path("receipt").textValue(), failures, failures < retryLimit, ttlMillis, lease);
     }
 
-    /** An ack that will probably be rejected must not take others with it. */
+    /** An ack that will probably be rejected gets its own call, so that it does not make other acks fail. */
     boolean mayShareCall() {
         return lease.sharesAcks() && !lease.hasLost(received.message());
     }
@@ -37,7 +37,7 @@ record Leased(ReceivedMessage received, @Nullable String receipt, int failures, 
         return trace != null && !UNSAMPLED.matcher(trace).matches();
     }
 
-    /** Whether the ack is of this delivery, with any status. */
+    /** Whether the ack refers to this delivery, with any status. */
     boolean isNamedBy(Ack ack) {
         Ack own = received.ack();
         return new Conflicts(own).isOwnAck(ack) && Objects.equals(ack.leaseId(), own.leaseId()) && ack.offset().equals(own.offset());

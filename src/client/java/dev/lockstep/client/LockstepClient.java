@@ -401,7 +401,7 @@ public final class LockstepClient implements RemoteLockstep {
     }
 
     /**
-     * Saves and leases a schedule for an instance of an application that starts. It needs a server of 1.5.0 or later.
+     * Saves and leases a schedule when an instance of an application starts. It needs a server of 1.5.0 or later.
      *
      * @return the schedule, which has another name if another application uses this one
      */
@@ -410,7 +410,9 @@ public final class LockstepClient implements RemoteLockstep {
         return schedules.declare(name, when, message, instance);
     }
 
-    /** Repeat {@link #declareSchedule} with this method every 15 seconds. The servers are asked as in {@link #checkHealth}. */
+    /**
+     * Renews a {@linkplain #declareSchedule declared} schedule; call it every 15 seconds. The servers are asked as in {@link #checkHealth}.
+     */
     public ScheduleState renewSchedule(String name, Recurrence when, Push message, UUID instance) {
         return schedules.renew(name, when, message, instance);
     }

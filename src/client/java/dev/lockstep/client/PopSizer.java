@@ -34,7 +34,7 @@ final class PopSizer {
         queue = prefetch;
     }
 
-    /** @param messages of the last pop; 0 if slots wait for their acks */
+    /** @param messages the size of the last pop; 0 if slots wait for their acks */
     void noteBatchedAcks(int messages) {
         lastWithBatchedAcks = messages;
     }
@@ -44,7 +44,10 @@ final class PopSizer {
         longestRun = areAllowed ? Math.min(subscription.messagesPerAck(), MAX_CHARACTERS_OF_RUN / Math.max(1, largestPayload)) : 1;
     }
 
-    /** A message or a run for each slot. A run fills three quarters of a time slice, because releasing a rest costs two more calls. */
+    /**
+     * Sizes a pop to give each slot a message or a run. A run fills only three quarters of a time slice, because releasing leftover
+     * messages costs two more calls.
+     */
     Optional<Sizes> forSlots(int slots) {
         int run = Math.max(1, Math.min(longestRun, 3 * policy.messagesPerTimeSlice() / 4));
         return slots <= 0 ? Optional.empty() : Optional.of(new Sizes(Math.min(slots * run, PrefetchPolicy.MAX_MESSAGES), slots, run));
@@ -75,8 +78,9 @@ final class PopSizer {
     }
 
     /**
-     * Such slots finish a pop long before the next has arrived, so their recent rate only shows the size of the last one. A pop therefore
-     * doubles while the queue fills it, up to what the slots can do in half a time slice.
+     * Sizes the prefetch for slots with batched acks. They finish one pop long before the next arrives, so their recent rate reflects only
+     * the size of that pop. The size therefore doubles as long as pops come back full, up to what the slots can handle in half a time
+     * slice.
      */
     private int aheadOfBatches(int waiting) {
         if (!subscription.leaseAhead() || lastWithBatchedAcks == 0) {

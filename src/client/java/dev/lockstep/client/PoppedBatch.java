@@ -52,7 +52,7 @@ record PoppedBatch(Lease lease, List<Leased> messages, @Nullable Prefetch prefet
 
     /**
      * Splits the messages into runs, each of which one thread handles in order. A run has the messages of an ordered partition. On a work
-     * queue it has those with the same transactionId, because servers of earlier releases apply an ack to the oldest of them. Those
+     * queue it has those with the same transactionId, because servers of earlier releases apply an ack to the oldest of them. Those servers
      * do not offer shared acks.
      */
     List<List<Leased>> runs() {

@@ -40,7 +40,7 @@ final class PrefetchBuffer {
     /** A message whose lease has expired may be popped again while a thread still has it. The new delivery then waits in the buffer. */
     private final Set<UUID> inWork = new HashSet<>();
     private int waiting;
-    /** Whether a slot has passed over such a delivery. */
+    /** Whether a slot has skipped a run because its first message is still in {@link #inWork}. */
     private boolean hasBlockedRun;
     private boolean isClosed;
 
@@ -139,7 +139,7 @@ final class PrefetchBuffer {
         });
     }
 
-    /** The jobs of a run have taken so many nanoseconds each. */
+    /** Records the average duration of a run's jobs, in nanoseconds. */
     void noteDuration(long took) {
         change(() -> context.prefetch().recordDuration(took));
     }
@@ -191,12 +191,12 @@ final class PrefetchBuffer {
         return locked(busy::isEmpty);
     }
 
-    /** What to pop for so many slots that are about to be free. */
+    /** Sizes a pop for the given number of slots, which are about to be free. */
     Optional<Sizes> demandOf(int slots) {
         return locked(() -> sizer.forSlots(context.subscription().leaseAhead() ? slots - runs.size() : slots));
     }
 
-    /** How many slots are busy, or find a run. */
+    /** Counts the slots that are busy, or for which a run is waiting. */
     int engagedSlots() {
         return locked(() -> Math.min(context.subscription().concurrency(), busy.size() + runs.size()));
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * For frameworks: tells a node of a push in SQL that follows a quiet period, so that the message need not wait for the node's next poll.
- * Polling finds every push all the same, so a hint is never repeated, and its failure is ignored.
+ * Polling finds every push anyway, so a hint is never repeated, and its failure is ignored.
  */
 @NullMarked
 public final class PushHints {
@@ -36,7 +36,7 @@ public final class PushHints {
     }
 
     /**
-     * Hints that go to the servers of a client. Empty for a test's substitute, whose methods are not called.
+     * Creates hints for the servers of a client. Returns empty for a test double, and calls none of its methods.
      *
      * @param isAddressKnown false if the client's address may be a mere default. Then hints begin once another call has succeeded
      */
@@ -45,7 +45,7 @@ public final class PushHints {
             .map(calls -> new PushHints(calls, isAddressKnown, System::nanoTime, PushHints::newThread));
     }
 
-    /** A thread for each hint, because they are rare and a client has no method to close it. */
+    /** Each hint gets a new thread, because hints are rare and a client has no {@code close} that could end a pool. */
     static Thread newThread(Runnable hint) {
         Thread thread = new Thread(null, hint, "lockstep-hint", 0, false);
         thread.setDaemon(true);

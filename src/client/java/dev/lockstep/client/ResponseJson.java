@@ -114,7 +114,7 @@ final class ResponseJson {
         }
     }
 
-    /** The next value as it is written. */
+    /** Returns the next value as raw text. */
     private String text() throws IOException {
         char first = next();
         int start = at;
@@ -170,7 +170,7 @@ final class ResponseJson {
         return isThere;
     }
 
-    /** Moves to the next character that is no white space, and returns it. */
+    /** Moves to the next character that is not white space, and returns it. */
     private char next() throws IOException {
         for (; at < body.length(); at++) {
             char c = body.charAt(at);

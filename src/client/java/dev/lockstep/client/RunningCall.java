@@ -82,7 +82,7 @@ final class RunningCall {
         }
     }
 
-    /** A transaction of the ack has begun, and any earlier one has ended. */
+    /** Starts watching the ack's new transaction, and stops watching any earlier one. */
     void attach(Connection opened) throws InterruptedException {
         transactionOfAck.ifPresent(WatchedTransaction::end);
         transactionOfAck = ownTransactions.watch();
@@ -150,7 +150,7 @@ final class RunningCall {
         state.askToStop();
     }
 
-    /** Abandons the call for a stop. If its thread returns in time, that releases the messages. */
+    /** Abandons the call for a stop. If its thread returns in time, that thread releases the messages. */
     boolean interrupt() {
         if (!abandon(() -> { })) {
             return false;

@@ -10,7 +10,7 @@ import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the outcome of one delivery into a step for the {@link Completer}, and decides what follows if the server refuses that. */
+/** Turns the outcome of one delivery into a step for the {@link Completer}, and decides what follows if the server rejects the step. */
 @NullMarked
 final class Settlement implements Completion.Owner {
     /** What has become of a message. */
@@ -35,7 +35,7 @@ final class Settlement implements Completion.Owner {
     private final long begunAt = System.nanoTime();
     private boolean freesSlot;
     private @Nullable Throwable cause;
-    /** For a failure and for a lost lease. */
+    /** The log level of a failure and of a lost lease. */
     private Level level = Level.WARNING;
 
     /** @param freesSlot as in {@link Completer#commit} */
@@ -103,7 +103,7 @@ final class Settlement implements Completion.Owner {
         }
     }
 
-    /** The log has reported the lost lease while the handler ran. What follows from that needs no further warning. */
+    /** Notes that the lost lease was logged while the handler ran, so that its consequences cause no further warning. */
     void noteLossIsLogged() {
         level = Level.DEBUG;
     }

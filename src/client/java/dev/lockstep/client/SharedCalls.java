@@ -17,14 +17,14 @@ final class SharedCalls {
     interface Pace {
         boolean isFull(Call call);
 
-        /** How much longer the call waits; 0 or less for not at all. */
+        /** Returns how much longer the call must wait. With 0 or less, it starts now. */
         long waitOf(Call call, int callsUnderWay, int membersUnderWay, long sinceLastStart);
 
         default void noteCall(long took) {
         }
     }
 
-    /** Until it starts, it changes under the lock. Afterwards only its outcome changes. */
+    /** The lock guards a call until it starts. Afterwards only its outcome changes. */
     static final class Call {
         final List<Completion> members = new ArrayList<>();
         final long firstJoinedAt = System.nanoTime();
@@ -55,7 +55,7 @@ final class SharedCalls {
     private int members;
     private long lastStart = System.nanoTime() - TimeUnit.MINUTES.toNanos(1);
 
-    /** @param capacity the most members of all calls together */
+    /** @param capacity the maximum number of members in all calls together */
     SharedCalls(Pace pace, int capacity) {
         this.pace = pace;
         this.capacity = capacity;
@@ -64,7 +64,7 @@ final class SharedCalls {
     /**
      * Waits for room, and adds a member to the next call.
      *
-     * @param onNewCall must see to it that a thread calls {@link #awaitStart} and {@link #end}. If it throws, nothing is added
+     * @param onNewCall must ensure that a thread calls {@link #awaitStart} and {@link #end}. If it throws, nothing is added
      */
     Call join(Completion member, java.util.function.Consumer<Call> onNewCall) throws InterruptedException {
         long characters = member.characters();
@@ -152,7 +152,7 @@ final class SharedCalls {
         }
     }
 
-    /** Returns whether all calls have ended, after waiting so long for that. */
+    /** Waits up to {@code nanos} for all calls to end, and returns whether they have. */
     boolean awaitNone(long nanos) throws InterruptedException {
         lock.lock();
         try {

@@ -88,7 +88,7 @@ final class StepHandling {
         return afterFinished(() -> settlement.commit(completion));
     }
 
-    /** The finished jobs of the run get a call of their own, because a refused step would take their acks with it. */
+    /** Acks the run's finished jobs in a separate call first, because a rejected step would roll their acks back too. */
     private Result afterFinished(Supplier<Result> settle) {
         Result result = finished.ack(false) ? settle.get() : Result.UNSETTLED;
         if (result != Result.UNSETTLED) {
@@ -109,8 +109,8 @@ final class StepHandling {
     }
 
     /**
-     * The lease may be alive after all, if only the responses to its renewals were lost. Other jobs would then go on renewing it, so the
-     * message is given back. As at the end of a lease, its delivery counts, and no failure does.
+     * Releases the message, because its lease may still be valid if only the responses to its renewals were lost. Other jobs would then
+     * keep renewing it. As with an expired lease, this counts as a delivery but not as a failure.
      */
     private Result drop() {
         Result lost = settlement.leaseLost("its handler was asked to stop");

@@ -133,7 +133,7 @@ final class StepJson {
         if (text == null) {
             return null;
         }
-        // each message has a time in this form, and the general parser takes as long for it as reading the rest of the message
+        // each message has such a timestamp, and the general parser would double the time that it takes to read a message
         return !MICROS.matcher(text).matches() ? OffsetDateTime.parse(text).toInstant()
             : LocalDateTime.of(number(text, 0, 4), number(text, 5, 7), number(text, 8, 10), number(text, 11, 13), number(text, 14, 16),
                 number(text, 17, 19), 1000 * number(text, 20, 26)).toInstant(ZoneOffset.UTC);

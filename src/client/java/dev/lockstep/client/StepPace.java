@@ -5,8 +5,8 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Decides when a shared step is sent beside those under way. A server that is only distant must cost no slot a second round trip, and a
- * busy one must get few calls. Times are in nanoseconds. It is not thread-safe.
+ * Decides when a shared step is sent beside those under way. If the server is merely far away, no slot should wait for a second round trip.
+ * If it is busy, it should get few calls. Times are in nanoseconds. It is not thread-safe.
  */
 @NullMarked
 final class StepPace implements SharedCalls.Pace {
@@ -23,17 +23,17 @@ final class StepPace implements SharedCalls.Pace {
      * What the other slots do.
      *
      * @param calls how many steps are under way
-     * @param inCalls how many slots wait for those
-     * @param working how many have a job
+     * @param inCalls how many slots wait for those steps
+     * @param working how many slots have a job
      */
     record Others(int calls, int inCalls, int working) {
     }
 
     private final int concurrency;
     private final IntSupplier engagedSlots;
-    /** Of recent steps; 0 before the first. */
+    /** The duration of the fastest recent step; 0 before the first step. */
     private long fastest;
-    /** The moving average of how much longer they took. */
+    /** The moving average of the time by which steps exceeded {@link #fastest}. */
     private long congestion;
 
     StepPace(int concurrency, IntSupplier engagedSlots) {
@@ -54,7 +54,7 @@ final class StepPace implements SharedCalls.Pace {
     @Override
     public void noteCall(long took) {
         long beyond = Math.min(took - fastest, MAX_CONGESTION);
-        // it creeps up, in case the way to the server has become longer
+        // the minimum rises slowly, in case the network's latency has grown
         fastest = fastest == 0 || beyond < 0 ? took : fastest + beyond / 1024;
         congestion = (7 * congestion + Math.min(took - fastest, MAX_CONGESTION)) / 8;
     }
@@ -67,8 +67,8 @@ final class StepPace implements SharedCalls.Pace {
     }
 
     /**
-     * How much longer a step waits; 0 or less for not at all. It waits while slots keep joining it. If calls hold the slots up more than
-     * their jobs do, it also waits as long as it would probably wait in the server.
+     * Returns how much longer a step must wait, or 0 or less to send it now. It waits while slots keep joining it. If calls hold the slots
+     * up more than their jobs do, it also waits as long as it would probably wait in the server.
      *
      * @param job how long the job of its first slot took. Slots with long jobs drift apart, and would wait again at each ack
      */

@@ -56,7 +56,7 @@ final class Submission {
         return step;
     }
 
-    /** A failure with one of these codes is not repeated, unless an earlier call may have committed the step. */
+    /** Stops retrying at these error codes, unless an earlier call may have committed the step. */
     Submission givingUpAt(Predicate<String> codes) {
         finalCodes = codes;
         return this;

@@ -22,7 +22,7 @@ import java.util.UUID;
  * @param maxDelay the longest wait
  * @param observer surrounds the calls of the handler, and learns of dead letters
  * @param messagesPerTransaction the most messages that a {@link TransactionalListHandler} gets in one call, 1 to 1000
- * @param leaseAhead whether a busy consumer with such transactions, or with {@link #batchAcks(boolean)}, leases what it will get done soon
+ * @param leaseAhead whether a busy consumer with its own transactions, or with {@link #batchAcks(boolean)}, prefetches messages
  */
 public record Subscription(String queue, String group, boolean fromStart, int concurrency, int leaseSeconds, String where,
                            Duration firstDelay, Duration maxDelay, ConsumerObserver observer, int messagesPerTransaction,
@@ -112,16 +112,17 @@ public record Subscription(String queue, String group, boolean fromStart, int co
         return with(new AddedOptions(other, batchAcks(), messagesPerAck()));
     }
 
-    /** Surrounds the calls of the handler, and learns of dead letters. */
+    /** Returns the observer, which wraps the calls of the handler and is notified of dead letters. */
     @Override
     public ConsumerObserver observer() {
         return AddedOptions.of(observer).observer();
     }
 
     /**
-     * The same, but with true a thread takes the next job of a work queue without waiting for the ack of the last one. It still waits for
-     * a returned step, and for a failure that makes a dead letter. A crash, or an outage that outlasts the lease, repeats up to 1,000
-     * finished jobs, and does not count their failures. Only for a {@link StepHandler}. The constructors do not copy this option.
+     * Returns a copy with batched acks on or off. If they are on, a thread takes the next job of a work queue without waiting for the ack
+     * of the last one. It still waits for a returned step, and for a failure that makes a dead letter. A crash, or an outage that outlasts
+     * the lease, repeats up to 1,000 finished jobs, and does not count their failures. Only for a {@link StepHandler}. The constructors do
+     * not copy this option.
      *
      * <p>A stop sends all acks. The option has no effect on named partitions, payloads over 64 KB or a queue with limits or
      * {@code maxDeliveries}, nor while steps are recorded or with a server before 1.5.0. Failures are batched with servers from 1.6.0.
@@ -136,9 +137,9 @@ public record Subscription(String queue, String group, boolean fromStart, int co
     }
 
     /**
-     * The same, but a thread leases up to so many waiting messages of an ordered partition, calls the handler for each in order, and acks
-     * them together. A crash, or an outage that outlasts the lease, repeats up to so many messages for each thread, and they may show
-     * attempt 1 again. Only for a {@link StepHandler}. The constructors do not copy this option.
+     * Returns a copy in which a thread leases up to this many waiting messages of an ordered partition, calls the handler for each in
+     * order, and acks them together. A crash, or an outage that outlasts the lease, repeats up to this many messages for each thread, and
+     * they may show attempt 1 again. Only for a {@link StepHandler}. The constructors do not copy this option.
      *
      * <p>A thread takes only what it can handle in about 100 ms, and never waits for more messages. The option has no effect on a work
      * queue's unordered jobs or a queue with limits or {@code maxDeliveries}, nor while steps are recorded or with a server before 1.5.0.

@@ -93,7 +93,7 @@ final class TransactionProgress {
             : new Attempt.Failed(failure, isLate());
     }
 
-    /** Called by another thread. It ignores the stage, because the interrupt makes the handler's thread change that. */
+    /** Called by another thread. It ignores the stage, because the interrupt makes the handler's thread change the stage. */
     Attempt outcomeOfTimeout(List<Leased> messages, Throwable timeout) {
         return messages.size() > 1 ? new Attempt.ListFailed(messages, timeout, false) : new Attempt.Failed(timeout, isLate());
     }

@@ -13,12 +13,12 @@ final class Wakeup {
     private final Condition hasRung = lock.newCondition();
     private final AtomicLong rings = new AtomicLong();
 
-    /** Read this before you look for work, so that no ring is missed. */
+    /** Read this before you look for work, so that you miss no wake-up. */
     long rings() {
         return rings.get();
     }
 
-    /** Call this after the change that is to be noticed. */
+    /** Wakes the watching threads. Call this after the change that they should see. */
     void ring() {
         lock.lock();
         try {

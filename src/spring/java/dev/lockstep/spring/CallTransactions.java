@@ -67,7 +67,7 @@ final class CallTransactions implements TransactionExecutionListener {
         find(transaction).ifPresent(failure == null ? Open::close : Open::closeAfterFailedRollback);
     }
 
-    /** For transactions that end without their manager. */
+    /** Closes this thread's records of transactions that have ended without their manager. */
     static void closeAll() {
         Optional.ofNullable(OPEN.get()).ifPresent(all -> List.copyOf(all.values()).forEach(Open::close));
     }
@@ -92,11 +92,11 @@ final class CallTransactions implements TransactionExecutionListener {
         return Optional.ofNullable(OPEN.get()).map(all -> all.get(transaction));
     }
 
-    /** It runs before the application's synchronizations. The execution listener closes it after them. */
+    /** This synchronization runs before those of the application. The execution listener closes it after they have run. */
     private static final class Open implements TransactionSynchronization {
         private final OwnTransactions call;
         private final DefaultTransactionStatus status;
-        /** Empty if it has begun after the interrupt. */
+        /** Empty if the transaction began after the interrupt. */
         private final Optional<WatchedTransaction> watched;
         private Supplier<Optional<Connection>> connection = Optional::empty;
         private boolean isRollingBack;
@@ -121,7 +121,7 @@ final class CallTransactions implements TransactionExecutionListener {
             }
         }
 
-        /** The refusal replaces the listener's {@code InterruptedException}, so the flag has to tell of the interrupt. */
+        /** This exception replaces the listener's {@code InterruptedException}, so the interrupt flag must be set again. */
         void refuseIfGivenUp() {
             if (isGivenUp()) {
                 noteRollback();
@@ -171,7 +171,7 @@ final class CallTransactions implements TransactionExecutionListener {
             }
         }
 
-        /** Spring throws that failure instead of the listener's exception. */
+        /** Spring throws the rollback's failure instead of the listener's exception, so the interrupt flag must be set again. */
         void closeAfterFailedRollback() {
             owesInterrupt |= isGivenUp();
             close();

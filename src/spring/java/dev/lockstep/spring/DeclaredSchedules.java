@@ -37,7 +37,7 @@ final class DeclaredSchedules {
     private static final String APPLICATION = "lockstep.application";
     private static final String DECLARATION = "lockstep.declaration";
     private static final Duration LEASE = Duration.ofMinutes(5);
-    /** How a server before 1.5.0, or a gateway in front of a newer one, answers a route that it does not know. */
+    /** A server before 1.5.0, or a gateway in front of a newer one, answers an unknown route with one of these statuses. */
     private static final Set<Integer> UNKNOWN_ROUTE = Set.of(400, 401, 403, 404, 405, 501);
 
     private final LockstepClient client;
@@ -46,7 +46,7 @@ final class DeclaredSchedules {
     private final Environment environment;
     private final Map<String, Schedule> schedules = new LinkedHashMap<>();
     private final Map<String, Class<?>> disabled = new HashMap<>();
-    /** For each declared name, the name on the server. */
+    /** Maps each declared name to the name on the server. */
     private final Map<String, String> leased = new HashMap<>();
     private final UUID instance = UUID.randomUUID();
     private boolean mayHaveFormer = true;
@@ -224,7 +224,7 @@ final class DeclaredSchedules {
             && !leased.containsValue(stored.name()) && (isDisabled(stored) || !isInTheCode(headers.getOrDefault(DECLARATION, "")));
     }
 
-    /** If another application had its name, the server has added an {@code @} and the name of this one. */
+    /** If another application had taken the schedule's name, the server has appended {@code @} and this application's name. */
     private boolean isDisabled(ScheduleState stored) {
         String declaration = stored.message().headers().getOrDefault(DECLARATION, "");
         return disabled.containsKey(stored.name()) || disabled.entrySet().stream()

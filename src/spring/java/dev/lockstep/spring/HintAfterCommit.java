@@ -13,7 +13,7 @@ record HintAfterCommit(PushHints hints) implements TransactionSynchronization {
         TransactionSynchronizationManager.registerSynchronization(this);
     }
 
-    /** Not {@code afterCommit}, which would miss {@link LatePushes}. */
+    /** Uses this callback because {@code afterCommit} would miss {@link LatePushes}. */
     @Override
     public void afterCompletion(int status) {
         if (status == STATUS_COMMITTED) {

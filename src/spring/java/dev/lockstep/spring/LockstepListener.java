@@ -78,7 +78,7 @@ public @interface LockstepListener {
 
     /**
      * How many waiting messages of an ordered partition a listener in regular mode may handle, one by one, before it acks them together:
-     * 1 to 1000. A crash, or an outage that outlasts the lease, repeats up to so many messages for each thread.
+     * 1 to 1000. A crash, or an outage that outlasts the lease, repeats up to this many messages for each thread.
      */
     String messagesPerAck() default "1";
 

@@ -27,7 +27,9 @@ public record LockstepProperties(@DefaultValue("http://localhost:6632") List<URI
     public LockstepProperties {
     }
 
-    /** The constructor that Spring Boot binds. Its last parameter only makes those properties known: a released record cannot grow. */
+    /**
+     * The constructor that Spring Boot binds. Its last parameter only declares {@code lockstep.recording.*}: a released record cannot grow.
+     */
     @ConstructorBinding
     @SuppressWarnings("UnusedVariable")
     LockstepProperties(@DefaultValue("http://localhost:6632") List<URI> url, @Nullable String token,

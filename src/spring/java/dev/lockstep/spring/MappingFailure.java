@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failure of Jackson 2 or 3 to read a payload. Its description quotes no value, because some who see errors may not see payloads.
+ * A failure of Jackson 2 or 3 to read a payload. Its description quotes no value, because some roles may read errors but not payloads.
  *
  * @param target the type that Jackson wanted to read, if it says so
  */

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataIntegrityViolationException;
 
 /**
- * What the SQL functions {@code push} and {@code set_timer} refuse with the server's default settings. Each check throws the exception that
- * the {@link LockstepTemplate} would throw on a database. {@code SpringRecordingIT} compares the two.
+ * Checks for the input that the SQL functions {@code push} and {@code set_timer} refuse with the server's default settings. Each check
+ * throws the exception that the {@link LockstepTemplate} would throw on a database. {@code SpringRecordingIT} compares the two.
  */
 @NullMarked
 final class PushLimits {

@@ -21,7 +21,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * Records the pushes and timers of the {@link LockstepTemplate} in tests with {@code lockstep.enabled=false} or {@link LockstepRecording}.
  * An entry appears immediately, and is removed if its transaction rolls back. The last {@value #MOST} entries are kept.
  *
- * <p>What the database would refuse with the server's default limits is recorded with a warning. With
+ * <p>An entry that the database would reject with the server's default limits is recorded with a warning. With
  * {@code lockstep.recording.strict=true}, it throws as in production instead.
  */
 @NullMarked

@@ -72,7 +72,7 @@ final class SpringTransactor implements Transactor {
         }
     }
 
-    /** It runs before the application's synchronizations, which may write on the connection. */
+    /** This synchronization runs before those of the application, which may write on the connection. */
     private record Unlocking(Connection connection) implements TransactionSynchronization {
         @Override
         public int getOrder() {

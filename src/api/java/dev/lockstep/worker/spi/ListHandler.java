@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
  * Handles several messages in one transaction. Like a {@link MessageHandler}, an implementation is a CDI bean with a scope, annotated with
  * {@link QueueHandler}. Its mode must be transactional. A class that implements both interfaces gets lists only.
  *
- * <p>A list has only one message if that is redelivered, or comes from an ordered partition with limits or {@code maxDeliveries}.
+ * <p>A list has only one message if that message is redelivered, or comes from an ordered partition with limits or {@code maxDeliveries}.
  *
  * @param <T> what the handler gets: a type as which Jackson reads the payload, or {@link Message}
  */

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * Makes {@code @Inject Lockstep} work in an application that has no default bean of that type. The server finds this class as it finds
  * {@link HandlerDiscovery}. The library {@code lockstep-api} does not register it, so it does nothing in a program that brings that jar.
  *
- * <p>An application with qualified beans of the type, or with an {@code Instance<Lockstep>}, may act on which beans there are. It gets
- * this one only if it also has a plain {@code @Inject Lockstep}, and so could not be deployed without.
+ * <p>An application with qualified beans of the type, or with an {@code Instance<Lockstep>}, may depend on which beans exist. It gets the
+ * server's bean only if it also has a plain {@code @Inject Lockstep}, which would otherwise fail its deployment.
  */
 @NullMarked
 public class LockstepInjection implements Extension {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  * <li>{@link #endAll} forbids their commits and cancels their statements. Then the thread is interrupted.
- * <li>The thread rolls each back and runs its callbacks, after it has {@linkplain #takeInterrupt put the interrupt aside}.
+ * <li>The thread rolls each back and runs its callbacks, after it has {@linkplain #takeInterrupt cleared the interrupt flag}.
  * <li>{@link #awaitRollbacks} waits for that, and closes the connections of a thread that does not react.
  * <li>The failure is reported, or the message is released.
  * </ol>
@@ -33,7 +33,7 @@ public final class OwnTransactions {
     private final Thread thread = Thread.currentThread();
     /** The innermost comes first. */
     private final Deque<WatchedTransaction> open = new ConcurrentLinkedDeque<>();
-    /** Those of {@link #add}. The lock of the call guards it. */
+    /** The actions that {@link #add} has registered. The call's lock guards them. */
     private final Deque<Runnable> endings = new ArrayDeque<>(0);
     private volatile boolean isGivenUp;
 
@@ -116,7 +116,7 @@ public final class OwnTransactions {
         return VirtualThreads.isVirtual(thread) ? VIRTUAL_REACTION_TIME : REACTION_TIME;
     }
 
-    /** The call has returned, so it ends what it has left open. */
+    /** Stops watching all transactions. The call has returned, so its own thread ends those that are still open. */
     public void forgetAll() {
         open.forEach(WatchedTransaction::end);
     }

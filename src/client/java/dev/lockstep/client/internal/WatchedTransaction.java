@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * One transaction of a call, as the thread that gives the call up sees it. The call's own thread reports its progress. Those methods wait
- * while the other thread uses the connection.
+ * Lets the thread that abandons a call end one of its transactions. The call's own thread reports the transaction's progress here, and
+ * blocks while the other thread uses the connection.
  */
 @NullMarked
 public final class WatchedTransaction {
@@ -29,7 +29,7 @@ public final class WatchedTransaction {
         this.whenEnded = whenEnded;
     }
 
-    /** @param ifTaken is empty while the transaction has put off taking its connection */
+    /** @param ifTaken returns empty until the transaction has taken its connection */
     public synchronized void useConnection(Supplier<Optional<Connection>> ifTaken) {
         connection = ifTaken;
         if (isOverdue) {
@@ -37,13 +37,13 @@ public final class WatchedTransaction {
         }
     }
 
-    /** From here on no statement is cancelled, because that could be the rollback. */
+    /** Stops the cancelling of statements, which could otherwise cancel the rollback. */
     public synchronized void noteRollback() {
         isRollingBack = true;
         completing.complete(true);
     }
 
-    /** It has committed, and its callbacks follow. */
+    /** Notes that the transaction has committed. Its callbacks run next. */
     public void noteCommit() {
         completing.complete(true);
     }
@@ -54,7 +54,7 @@ public final class WatchedTransaction {
         completing.complete(true);
     }
 
-    /** Its callbacks have run. This also releases the connection. */
+    /** Notes that the transaction's callbacks have run, and releases the connection. */
     public void end() {
         releaseConnection();
         ended.complete(true);
@@ -94,7 +94,7 @@ public final class WatchedTransaction {
         require(completing, deadline);
     }
 
-    /** Closes the connection if the callbacks have not ended by then. */
+    /** Closes the connection if the callbacks have not ended by the deadline. */
     void requireEndBy(long deadline) {
         require(ended, deadline);
     }

@@ -30,7 +30,7 @@ public final class BackgroundTask {
     private volatile List<BackgroundTask> before;
     private volatile long overdueAt = System.nanoTime() + GRACE.toNanos();
     private volatile boolean isLeftBehind;
-    /** When its last call began, if nobody waited for the task any more. */
+    /** The start of the task's last call, if that call began after {@link #leaveBehind}. */
     private OptionalLong lateCallAt = OptionalLong.empty();
     private volatile long nanosOfLateCall;
 
@@ -79,7 +79,7 @@ public final class BackgroundTask {
         });
     }
 
-    /** Says that a close has stopped waiting for it. */
+    /** Notes that a {@code close} has stopped waiting for this task. */
     void leaveBehind() {
         isLeftBehind = true;
     }

@@ -18,7 +18,7 @@ public final class LateMessages {
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final Map<BackgroundTask, Collection<?>> running = new ConcurrentHashMap<>();
-    /** Until which {@link System#nanoTime} each delays pops. The limit is not per pop, because a short receive would never reach it. */
+    /** Each task delays pops until this {@link System#nanoTime}. A short receive would never reach a limit that applied per pop. */
     private final Map<BackgroundTask, Long> overdue = new ConcurrentHashMap<>();
 
     /** Notes that a task may give messages back to these {@linkplain Source#name sources}. */
@@ -49,7 +49,7 @@ public final class LateMessages {
     }
 
     /**
-     * Waits for those tasks while the pop is wanted, but not for long. A task that outlasts this delays no further pop.
+     * Waits for the tasks while the pop is wanted. A task that exceeds its time limit delays no further pop.
      *
      * @return how long it took to release the message of an overdue pop; zero if there was none
      */

@@ -15,7 +15,7 @@ public final class Milliseconds {
     private Milliseconds() {
     }
 
-    /** Throws a {@link NumberFormatException} if the text is no duration. */
+    /** Throws a {@link NumberFormatException} if the text is not a duration. */
     public static long parse(String setting, String text) {
         Matcher withUnit = WITH_UNIT.matcher(text);
         if (withUnit.matches()) {

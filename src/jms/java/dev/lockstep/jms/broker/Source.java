@@ -72,7 +72,7 @@ public record Source(JmsDestination destination, String group, MessageSelector s
         }
     }
 
-    /** Equal for all consumers that compete for its messages. */
+    /** Returns a key that is equal for all consumers that compete for the same messages. */
     public Object name() {
         return List.of(destination.queue(), group);
     }

@@ -58,7 +58,7 @@ final class MessagePoller {
     /**
      * The next message. Waits for it so long, and for the server's answer at most {@link BackgroundTask#GRACE} longer.
      *
-     * @param millisLeft of the whole receive, of which this wait may be a part
+     * @param millisLeft the remaining time of the whole receive, of which this wait may be a part
      * @param needsAnswer whether it waits until the server has answered or the call has failed, so that nothing means an empty queue
      */
     synchronized Optional<Receipt> next(Duration wait, LongSupplier millisLeft, boolean needsAnswer) throws JMSException {
@@ -136,8 +136,9 @@ final class MessagePoller {
     }
 
     /**
-     * Waits for the messages that other consumers have yet to give back, and returns whether to pop. A receive whose time is too short for
-     * another commit as slow as theirs ends without a pop. That would be overdue as well, and so would the pop of each later receive.
+     * Waits until other consumers have released their messages, and returns whether to pop. If their commit took longer than this receive
+     * has left, the receive ends without a pop. Its pop would outlast it and delay the next receive, which would then have the same
+     * problem.
      */
     private boolean awaitTurn(List<BackgroundTask> overdue, LongSupplier millisLeft) {
         Duration commit = tasks.lateMessages().await(overdue, mayDeliver);
