@@ -40,7 +40,7 @@ export async function load({ get, query }, before) {
   return { grouped, letters, query, stays }
 }
 
-/** Forgets the ticks of another list, and of rows that have gone, in the moment in which this list is shown. */
+/** Unticks the rows that are gone, or all rows if another list is shown. */
 export function show({ letters, stays }) {
   for (const id of ticked) {
     if (!stays || !letters.messages.some(one => one.id === id)) ticked.delete(id)
@@ -105,7 +105,7 @@ function many(action, chosen, title) {
   })
 }
 
-/** Somebody may type a text and press a button before the list has followed. That text counts too. */
+/** Adds the typed text to the filters, because a user may press a button before the list has reloaded. */
 const withTypedText = filters => chosen({ ...filters, errorContains: document.getElementById('error-contains').value || filters.errorContains })
 
 function all(action, listed, total) {
@@ -188,7 +188,7 @@ const letter = (one, me) => html`<li data-row>
     ${one.payloadAvailable === false ? hidden(me) : payload(textOf(one))}${one.headers ? html`<p class="soft">Headers</p>${payload(JSON.stringify(one.headers))}` : nothing}<p><a href=${to(['messages', one.partitionId, one.transactionId], { offset: one.offset })}>Message</a> · <a href=${to(['partitions', one.partitionId])}>Partition ${named(one.partition)}</a> · ${count(one.retryCount, 'retry', 'retries')}</p></details>
   ${me.mayOperate ? html`<button class="plain" @click=${() => replay(`api/v1/dlq/${encode(one.id)}/replay`, one)}>Replay…</button>` : nothing}</li>`
 
-/** The filters are those of the rows, also while the address already names others. */
+/** Shows the filters with which the rows were loaded, even if the URL already has others. */
 export function view({ grouped, letters, query }, { me }) {
   const found = grouped.reasons
   const filters = chosen(query)

@@ -1,8 +1,8 @@
-// Payloads and values as the text that is stored. JavaScript would change numbers, escapes and the order of members, so it never writes them.
+// Keeps payloads and values as their stored text. Serializing them in JavaScript would change numbers, escapes and the order of members.
 
 /** The members of responses that hold what a client has sent. */
 const OPAQUE = new Set(['"data"', '"payload"', '"value"'])
-/** Begins the name of the member that carries such a text through JSON.parse. No name in the database has this character. */
+/** This prefix marks a member that carries raw text through JSON.parse. No name in the database has this character. */
 const CARRIER = '\0'
 const TEXTS = Symbol('texts')
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]|[^\s"{}[\],:]+/g
@@ -51,10 +51,10 @@ export const stringify = value => value instanceof Verbatim ? value.text
       : JSON.stringify(value)
 
 const tokens = text => text.match(TOKEN) ?? []
-/** Without white space between the tokens. */
+/** Removes the white space between the tokens. */
 export const compacted = text => tokens(text).join('')
 
-/** For people. Only white space changes. */
+/** Indents JSON for display. Only white space changes. */
 export function indented(text) {
   let depth = 0
   return tokens(text).map((token, i, all) => {
@@ -66,8 +66,8 @@ export function indented(text) {
 }
 
 /**
- * What a dialog offers for a stored text, and how to send what comes back. A text without white space is indented only for the dialog.
- * Any other one is shown and sent as it is.
+ * Returns the text that a dialog shows for editing, and a function that reads the edited text. A text without white space is indented only
+ * for the dialog. Any other one is shown and sent as it is.
  *
  * @param what begins the error for input that is not JSON
  */

@@ -13,7 +13,7 @@ export const load = ({ get, query }) => get(path('api/v1/schedules', { after: qu
 const address = (name, action) => `api/v1/schedules/${encode(name)}${action ? `/${action}` : ''}`
 const next = answer => answer.nextRuns.length ? `The next run is ${relative(answer.nextRuns[0])}.` : answer.paused ? 'It is paused.' : 'It does not run any more.'
 
-/** A handler is known by its deployment, and a Spring application only by its leases. */
+/** The server knows the name of a handler's deployment, but only the leases of a Spring application. */
 const declarer = one => one.declaredBy?.split('.').at(-1) ?? 'an application'
 
 const runNow = one => ask({

@@ -51,7 +51,7 @@ public class AckNotifier {
         notifyAfterCommit(decisions, changes, partitions, Set.of());
     }
 
-    /** The same, but without events for the cursors that this transaction has leased again. */
+    /** Notifies after the commit, but fires no events for the cursors that this transaction has leased again. */
     public void notifyAfterCommit(List<AckDecision> decisions, List<CursorChanges> changes, Map<Long, AckedPartition> partitions,
                                   Set<CursorKey> leasedAgain) {
         afterCommit.run(() -> decisions.forEach(this::count));

@@ -37,7 +37,8 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
      * The partition of an acked message, with its queue's options for failed messages.
      *
      * @param isOrdered false for the partition {@code Default} of a work queue
-     * @param holdsOthersBack whether its open messages do: by {@code maxLeased}, or because the queue is ordered again
+     * @param holdsOthersBack whether its open messages can block other messages, because of {@code maxLeased}, or because the queue is
+     *     ordered again
      */
     public record AckedPartition(long id, long queueId, UUID tenant, String queue, long logStart, long nextOffset,
                                  RetryPolicy retryPolicy, boolean isOrdered, boolean holdsOthersBack) {
@@ -157,7 +158,7 @@ public record AckState(Instant now, Map<CursorKey, CursorState> cursors, Map<Lon
         return new AckState(now, cursors, partitions, found, new Found(locked, open.settled()));
     }
 
-    /** The same state, which also knows these messages. */
+    /** Returns a copy of this state with these messages added. */
     AckState with(Map<MessageKey, List<FoundMessage>> messages, Map<MessageKey, Set<Long>> settled) {
         Map<MessageKey, List<FoundMessage>> all = new HashMap<>(messages);
         all.putAll(found);

@@ -49,7 +49,7 @@ import java.util.stream.Collectors;
 /** Loads what acks are decided on, and writes what acks and positions make of cursors. */
 @ApplicationScoped
 public class CursorRepository extends PipelineRepository {
-    /** Longer than a pop has a shared cursor on a busy machine. */
+    /** This is longer than a pop holds a shared cursor on a busy machine. */
     private static final Duration SHARED_CURSOR_WAIT = Duration.ofMillis(800);
 
     /** Decides which leases are live, so it comes after the statements that wait for locks. */
@@ -113,10 +113,11 @@ public class CursorRepository extends PipelineRepository {
     }
 
     /**
-     * The same for a batch: it skips cursors that are missing or locked by another transaction. For a shared cursor it waits, because
-     * pops have that most of the time.
+     * The same for a batch: it skips cursors that are missing or locked by another transaction. It does wait for a shared cursor, because
+     * pops hold that lock most of the time.
      *
-     * @param isPatient whether the batch has only calls that need those cursors, and no other locks yet. Otherwise it waits a moment
+     * @param isPatient true if all calls of the batch need the shared cursors, and it holds no other locks yet. Otherwise the batch waits
+     *     only briefly
      */
     public Supplier<AckState> lockFreeAndLoad(Pipeline pipeline, List<Ack> acks, boolean isPatient) {
         if (!ofOpenMessages(acks).isEmpty()) {
@@ -167,7 +168,7 @@ public class CursorRepository extends PipelineRepository {
         };
     }
 
-    /** An ack that finds no open message may repeat an earlier one. That is rare, so only then more is read. */
+    /** An ack that finds no open message may repeat an earlier ack. That is rare, so settled messages are read only then. */
     private AckState withSettled(AckState state, List<Ack> ofOpen) {
         Map<MessageKey, Long> named = ofOpen.stream().collect(Collectors.groupingBy(MessageKey::of, Collectors.counting()));
         List<Ack> doubtful = ofOpen.stream().filter(ack -> named.get(MessageKey.of(ack)) > 1 || !OpenAcks.hasLiveLease(ack, state)).toList();

@@ -45,26 +45,28 @@ public final class OpenAcks {
         this.dropped = dropped;
     }
 
-    /** What no other call of the same batch may change. An ack of an open message changes no cursor, even if it locks one. */
+    /** The rows that no other call of the same batch may change. An ack of an open message changes no cursor, even if it locks one. */
     public static Stream<Object> conflicts(Ack ack) {
         return LeaseId.isOfOpenMessages(ack.leaseId()) ? Stream.of(MessageKey.of(ack)) : locks(ack);
     }
 
-    /** What it locks. */
+    /** The rows that the ack locks. */
     public static Stream<Object> locks(Ack ack) {
         return AckState.needsCursor(ack) ? Stream.of(CursorKey.of(ack), MessageKey.of(ack)) : Stream.of(MessageKey.of(ack));
     }
 
     /**
-     * The shared cursors that failed acks among these lock. Such calls get batches of their own, which may wait for the cursor without
-     * delaying other calls. If they gave up and went alone, they would keep the cursor from every later batch.
+     * Returns the shared cursors that the failed acks lock. Calls with such acks get separate batches, which can wait for the cursor
+     * without delaying other calls. If each fell back to its own transaction, they would block every later batch.
      */
     public static List<CursorKey> sharedCursors(List<Ack> acks) {
         return acks.stream().filter(ack -> LeaseId.isOfOpenMessages(ack.leaseId()) && AckState.needsCursor(ack)).map(CursorKey::of)
             .distinct().toList();
     }
 
-    /** Whether the ack finds its open message if no other ack names that. It then needs to know nothing of settled messages. */
+    /**
+     * Whether the ack's lease still covers its open message. Unless another ack names that message too, settled messages need not be read.
+     */
     static boolean hasLiveLease(Ack ack, AckState state) {
         return state.open(ack).stream().anyMatch(open -> String.valueOf(open.lease()).equals(ack.leaseId())
             && open.dueAt().isAfter(state.now()));

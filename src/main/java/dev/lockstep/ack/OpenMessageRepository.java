@@ -67,7 +67,7 @@ public final class OpenMessageRepository {
         return open;
     }
 
-    /** The same for the offsets of their messages that are settled. */
+    /** Adds the statement that reads the offsets of the acked messages that are already settled. */
     static Map<MessageKey, Set<Long>> settled(Pipeline pipeline, List<Ack> acks) {
         Map<MessageKey, Set<Long>> settled = new HashMap<>();
         pipeline.query(SETTLED, row -> settled.computeIfAbsent(key(row), any -> new HashSet<>()).add(row.getLong("message_offset")),

@@ -40,16 +40,17 @@ public record DeliveryStatus(String consumerGroup, DeliveryStatus.State state, S
         /** The group's filter does not match it, it was replayed for another group, or it was cancelled. */
         @JsonProperty("excluded") EXCLUDED;
 
-        /** A dead letter keeps a message or a job dead as a whole, even if its group has gone back to it or was deleted. */
+        /** A message or job with a dead letter counts as dead overall, even after a backward seek or the deletion of its group. */
         public State overall(boolean hasDeadLetter) {
             return hasDeadLetter ? DEAD : this;
         }
     }
 
     /**
-     * The same for a group that has a dead letter or a mark of the message. That makes it dead, unless the group will get it again.
+     * Returns the status for a group that has a dead letter or a dead mark of the message. The message is dead, unless the group will get
+     * it again.
      *
-     * @param error of the dead letter
+     * @param error the error of the dead letter
      */
     DeliveryStatus givenUp(@Nullable LastError error) {
         if (state == State.RUNNING || state == State.RETRYING || state == State.WAITING) {

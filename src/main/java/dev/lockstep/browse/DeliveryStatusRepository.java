@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 @ApplicationScoped
 public class DeliveryStatusRepository extends PipelineRepository {
-    /** How far from the slowest position {@link #excluded} and {@link #dead} look, to both sides. */
+    /** {@link #excluded} and {@link #dead} look this many offsets before and after the slowest position. */
     private static final int AROUND = 60;
     /** The most pairs of a message and a group that {@link #states} looks at. */
     private static final int MAX_PAIRS = 5000;
@@ -110,7 +110,7 @@ public class DeliveryStatusRepository extends PipelineRepository {
     record Pair(long partitionId, String group, long offset) {
     }
 
-    /** A standing by the cursor alone, the filter that has still to judge it, and the error of its dead letter. */
+    /** A status that is derived from the cursor alone, with the filter that must still be applied and the dead letter's error. */
     private record Row(DeliveryStatus standing, @Nullable FilteredPartition filtered, boolean isGivenUp, @Nullable LastError deadOf) {
         DeliveryStatus judged(boolean isExcluded) {
             DeliveryStatus judged = isExcluded ? standing.excluded() : standing;
@@ -173,7 +173,7 @@ public class DeliveryStatusRepository extends PipelineRepository {
             .toList());
     }
 
-    /** By group, the offsets near the slowest position that it has given up, with or without a dead letter. */
+    /** Returns the offsets near the slowest position that each group has given up, with or without a dead letter. */
     Map<String, List<Long>> dead(PartitionView partition) {
         long id = Long.parseLong(partition.partitionId());
         long slowest = slowest(partition);

@@ -63,7 +63,7 @@ public class MessageSearchResource {
      * @param encrypted how many of them it could not search, because they are stored encrypted
      * @param until when the last of them was created; null if there was none
      * @param next what the next call sends as {@code after}; null if all are searched
-     * @param states of each message over all groups; absent unless they were asked for
+     * @param states the state of each message over all groups; absent unless requested
      */
     public record Found(List<MessageView> messages, long searched, long encrypted, String until, String next,
                         @JsonInclude(JsonInclude.Include.NON_NULL) List<DeliveryStatus.State> states) {

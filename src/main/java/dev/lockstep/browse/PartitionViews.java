@@ -133,7 +133,7 @@ public final class PartitionViews {
             return at == null ? null : new LastError(error == null ? "no reason given" : error, offset, attempt, at, detail);
         }
 
-        /** The one that a dead letter has stored. */
+        /** Returns the last error that a dead letter has stored. */
         public static LastError ofDeadLetter(String error, long offset, long retries, String at) {
             return new LastError(error, offset, retries + 1, at, null);
         }

@@ -40,7 +40,7 @@ public record Delivery(List<PoppedMessage> messages, List<Claim> claims, ClaimDe
     }
 
     /**
-     * The ordered partitions on which this lease follows one that the same transaction has ended, and does not end earlier. Other pops
+     * Returns the ordered partitions on which this transaction has replaced a lease with one that lasts at least as long. Other pops
      * need no event for them: they would find nothing, and they look again when the former lease would have expired. Limits and the counts
      * of filters depend on every ack, so their partitions are left out.
      *

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param leaseTime the option of that name, in seconds
  * @param maxDeliveries 0 for any number
- * @param retryLimit pops only tell it to their consumers; acks apply it
+ * @param retryLimit the queue's option, which pops only report to their consumers; acks enforce it
  * @param keepsDeadLetters otherwise a message that is given up is dropped
  * @param limits null if the queue has none
  */

@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Finds out what became of a lease whose commit was not answered. Until its transaction ends, that has locked all the cursors of the
+ * Finds out what became of a lease whose commit was not answered. Until it ends, the claim's transaction holds all the cursors of the
  * claim, or is creating them. A method that would have to wait for a lock fails as {@code LOCKED} after a moment.
  */
 @NullMarked
@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 public class LostLeaseRepository extends PipelineRepository {
     private static final Duration NO_WAIT = Duration.ofMillis(1);
 
-    /** A row for each cursor that exists. An expired lease counts too, because its attempt does. */
+    /** Returns a row for each existing cursor. It also finds an expired lease, whose delivery attempt must still be undone. */
     private static final String HAS_LEASE = """
         select c.lease_id is not distinct from a.token or exists (
             select from lockstep.open_message o
@@ -29,7 +29,7 @@ public class LostLeaseRepository extends PipelineRepository {
         from (select ?::text as consumer_group, ?::uuid as token, unnest(?::bigint[]) as partition_id offset 0) a
         cross join lateral %s c""".formatted(Cursors.narrow("lease_id"));
 
-    /** What the database says of a lease. */
+    /** The state of a lease in the database. */
     public enum Standing {
         /** It exists, and this transaction has locked its cursors. */
         LEASED,

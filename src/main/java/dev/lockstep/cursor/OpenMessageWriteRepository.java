@@ -35,7 +35,7 @@ public final class OpenMessageWriteRepository {
     private static final String JOINED = Planner.lookUp("o.partition_id", "a.partition_id")
         + " and o.consumer_group = a.consumer_group and o.message_offset = a.message_offset";
     private static final long CENTURY_MILLIS = LeaseId.MAX_SECONDS * 1000;
-    /** So many expired leases a pop ends at least, whatever their priority. */
+    /** A pop ends up to this many of the oldest expired leases, whatever their priority, or one page if that is larger. */
     private static final long EXPIRED_AT_ONCE = 1000;
 
     private static final String OPEN = """
@@ -135,7 +135,10 @@ public final class OpenMessageWriteRepository {
         update lockstep.open_message o set lease_id = null, after_delay = false, expiries = coalesce(o.expiries, 0) + o.alone::int
         from expired a where\s""" + JOINED;
 
-    /** The oldest of all, and of each priority but the usual one. Skips messages that are being settled. */
+    /**
+     * Ends the oldest expired leases. If those reach the limit, it also ends a page of each priority except the default. Skips messages
+     * that are being settled.
+     */
     private static final String END_EXPIRED = """
         with wanted as materialized (
             select a.*, c.next_due from %1$s cross join lateral %2$s c),
@@ -164,7 +167,7 @@ public final class OpenMessageWriteRepository {
                                 for update skip locked) o)
         %s""".formatted(SAME, END);
 
-    /** No open message is due before {@code next_due}, so without a delay these come first again. With one, they wait as retries. */
+    /** Without a delay, released messages become due at {@code next_due}, so they come first again. With one, they wait as retries. */
     private static final String RELEASE = """
         update lockstep.open_message o
         set lease_id = null, attempts = o.attempts - 1, after_delay = w.due_at is not null, due_at = coalesce(w.due_at, c.next_due)
@@ -204,7 +207,7 @@ public final class OpenMessageWriteRepository {
     /**
      * A message that is delivered again.
      *
-     * @param detail what is known beyond the error
+     * @param detail further information about the error
      */
     public record GivenBack(CursorKey cursor, long offset, boolean failed, Duration delay, @Nullable String error,
                             @Nullable String detail) {
@@ -301,8 +304,8 @@ public final class OpenMessageWriteRepository {
     /**
      * Adds the statement that ends and counts expired leases of a locked cursor. Their messages wait by their priority again.
      *
-     * @param page how many to end at least of each priority but the usual one
-     * @return whether there may be more, once the statement has run
+     * @param page how many leases to end for each priority except the default, even if they are not among the oldest
+     * @return whether expired leases may remain; ask after the statement has run
      */
     public static BooleanSupplier endExpiredLeases(Pipeline pipeline, CursorKey cursor, long page) {
         long most = Math.max(page, EXPIRED_AT_ONCE);
@@ -311,7 +314,7 @@ public final class OpenMessageWriteRepository {
         return () -> ended.list().get(0) == most;
     }
 
-    /** The same for these messages only. */
+    /** Adds the statement that ends the expired leases of these messages only. */
     public static void endExpiredLeases(Pipeline pipeline, CursorKey cursor, List<Long> offsets) {
         pipeline.update(END_CHOSEN_EXPIRED, cursor.partitionId(), cursor.group(), SqlArray.bigints(Set.copyOf(offsets)));
     }

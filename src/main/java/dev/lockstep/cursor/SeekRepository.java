@@ -68,7 +68,10 @@ public class SeekRepository extends PipelineRepository implements GroupCursors {
     private record Pass(SeekCursors cursors, boolean isComplete) {
     }
 
-    /** Busy consumers would win that race in each new transaction. So a second pass moves their cursors, while the seek keeps its own. */
+    /**
+     * Consumers may create missing cursors before the seek does, and busy ones would do so again if it started over. So the seek keeps its
+     * locks, and moves those cursors in a second pass.
+     */
     @Override
     public SeekCursors seek(UUID tenant, String group, String queue, @Nullable String partition, @Nullable Instant from) {
         Pipeline locking = new Pipeline();

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  */
 public record DeadLetterReasons(long total, int sample, List<Reason> reasons, int distinctReasons, List<CoveredError> errors,
                                 long distinctErrors) {
-    /** Dead letters whose errors are alike also beyond the end of their reason. */
+    /** A group of dead letters whose errors also match after the point where their reason is cut off. */
     public record CoveredError(String example, long count) {
     }
 

@@ -122,7 +122,7 @@ public class DeadLetterRepository extends PipelineRepository {
      * Which dead letters are asked for; null = all. {@code from} is inclusive and {@code to} exclusive, both by the time of failure.
      *
      * @param reason as {@link DeadLetterReasons} has it
-     * @param errorContains plain text that the error has anywhere
+     * @param errorContains plain text that the error must contain
      * @param after only those that come later in the order of their failures
      */
     record Filter(String queue, String group, String partition, String reason, String errorContains, Instant from, Instant to,

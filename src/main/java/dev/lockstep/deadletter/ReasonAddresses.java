@@ -28,7 +28,7 @@ final class ReasonAddresses {
     private ReasonAddresses() {
     }
 
-    /** Returns SQL that makes a reason of a text, but does not cut it. */
+    /** Returns SQL that normalizes a text like a reason, but does not truncate it. */
     static String uncut(String text) {
         return "regexp_replace(%s, '%s', '%s', 'g')".formatted(UNCUT.formatted(text), ADDRESS, MARK);
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
-/** Warns if a new group starts behind the messages of its queue, and nobody has asked for that. */
+/** Warns if a new group skips the existing messages of its queue only because that is the default. */
 @NullMarked
 @ApplicationScoped
 public class LateStartWarning {

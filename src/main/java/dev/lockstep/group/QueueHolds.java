@@ -6,8 +6,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class QueueHolds {
     /**
-     * Follows {@link Backlog} with {@code released}, a row for each backlog on a queue with such an option. In microseconds, it has when
-     * the first message could be delivered, and the sum of both options as {@code delay}.
+     * Extends {@link Backlog} with {@code released}, which has a row for each backlog on a queue with such an option. The row says when the
+     * first message became deliverable, and has the sum of both options as {@code delay}. Both are in microseconds.
      *
      * <p>A window ends with each pause between pushes that is longer than the window. If only the last push counted, a producer that pushes
      * now and then would hide that nobody consumes. So a few instants, ever farther from the first message, are probed for such a pause.

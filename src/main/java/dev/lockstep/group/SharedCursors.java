@@ -21,7 +21,10 @@ public final class SharedCursors {
                 and case when o.lease_id is null then o.priority else 10 end = %2$s""".formatted(cursor, lane);
     }
 
-    /** The condition on open messages {@code o} of a cursor by which {@code open_message_returned} and its sibling find a span of time. */
+    /**
+     * Returns a condition that selects a cursor's open messages {@code o} by their due time. It matches the expressions of partial indexes
+     * such as {@code open_message_returned}.
+     */
     public static String dueInPartialIndex(String cursor, String from, String until) {
         return """
             -o.partition_id = -%1$s.partition_id and '' || o.consumer_group = %1$s.consumer_group collate "C"

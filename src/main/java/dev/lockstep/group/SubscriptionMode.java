@@ -11,7 +11,7 @@ public enum SubscriptionMode {
     ALL,
     /** At the first message created at or after the group's registration. */
     NEW,
-    /** The same, but neither the consumer nor the operator has asked for it. It is stored as {@link #NEW}. */
+    /** Like {@link #NEW}, and stored as that, but neither the consumer nor the operator has chosen it. */
     NEW_UNASKED,
     /** At the first message created at or after an instant that the group names. */
     TIMESTAMP;

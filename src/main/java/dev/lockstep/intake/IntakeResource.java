@@ -14,8 +14,8 @@ import jakarta.ws.rs.core.MediaType;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Takes the hint that a push in SQL has committed. Any role may give it: the database decides who may push, and a hint shows nothing
- * and changes nothing but the time of a poll.
+ * Receives the hint that a push in SQL has committed. Any role may send it: the database decides who may push, and a hint reveals nothing
+ * and only makes the node poll sooner.
  */
 @NullMarked
 @Path("api/v1/intake/hint")

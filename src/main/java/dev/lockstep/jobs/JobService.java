@@ -88,7 +88,7 @@ public class JobService {
         }
         jobs.run(writing);
         List<Long> partition = List.of(job.partitionId());
-        // only the event of a group frees a place under its limits
+        // a place under a group's limits is freed only by an event that names the group
         afterCommit.fire(Stream.concat(Stream.of(new PartitionsReady(name.tenant(), name.queue(), job.queueId(), null, partition)),
             decision.running().stream()
                 .map(one -> new PartitionsReady(name.tenant(), name.queue(), job.queueId(), one.consumerGroup(), partition))).toList());

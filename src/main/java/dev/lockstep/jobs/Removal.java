@@ -26,7 +26,10 @@ public sealed interface Removal {
             return System.nanoTime() - deadline >= 0;
         }
 
-        /** Rounded up, because each value makes another statement to prepare. A call without a permit waits between transactions. */
+        /**
+         * Rounds the timeout up, because each distinct value needs its own prepared statement. A call without a permit waits between
+         * transactions instead.
+         */
         Duration lockTimeout() {
             long left = Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
             return Duration.ofMillis(LockWait.isShort() ? 10 : (left / STEP_MILLIS + 1) * STEP_MILLIS);

@@ -130,7 +130,7 @@ public class LimitRepository extends PipelineRepository {
         return lock(limits, together, Abandoned.NONE);
     }
 
-    /** The same without reading leases that are known not to count. */
+    /** Locks the limits, but does not read the abandoned leases, which do not count toward them. */
     public Map<Limits.Key, Allowance> lock(Map<Limits.Key, Limits> limits, boolean together, Abandoned abandoned) {
         List<Limits.Key> keys = List.copyOf(limits.keySet());
         SqlArray queues = SqlArray.bigints(keys, Limits.Key::queueId);

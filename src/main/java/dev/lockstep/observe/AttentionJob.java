@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/** Counts for the metrics what needs a person, over all tenants. It goes on while the database hangs. */
+/** Counts the problems of all tenants that need an operator's attention, for the metrics. It keeps running while the database hangs. */
 @NullMarked
 @ApplicationScoped
 public class AttentionJob implements PeriodicJob {

@@ -73,7 +73,7 @@ public class LatestFigures implements ContainerRequestFilter, ContainerResponseF
         return latest().figures();
     }
 
-    /** Of all tenants. */
+    /** Returns the stalled schedules of all tenants. */
     List<StalledSchedule> stalledSchedules() {
         return latest().stalled();
     }

@@ -75,7 +75,7 @@ public class LockHolderRepository {
         return latest;
     }
 
-    /** The same for a job, to which an answer of ten seconds ago is good enough. */
+    /** Like {@link #holders}, but may return a result that is ten seconds old, which is enough for a periodic job. */
     List<Holder> recentHolders() {
         return System.nanoTime() - readAt < RECENT_NANOS ? latest : holders();
     }

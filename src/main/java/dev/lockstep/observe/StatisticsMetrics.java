@@ -84,7 +84,7 @@ class StatisticsMetrics {
      *
      * @param queue null, like the group, for the sum of several backlogs
      * @param oldestSeconds the age of the first message; 0 without one
-     * @param overdueSeconds how long the queue's options have let the group have a message; negative while they hold all back
+     * @param overdueSeconds how long a message has been deliverable; negative while the queue's options delay all messages
      */
     record GroupBacklog(String queue, String group, long messages, double oldestSeconds, double overdueSeconds) {
         /** A queue that nobody has read counts as read in queue mode. */
@@ -178,7 +178,7 @@ class StatisticsMetrics {
             ages.add(Row.of(labels.tags(), read, now -> backlog.messages() == 0 ? 0 : backlog.oldestSeconds() + secondsSince(now)));
         });
         if (waits.isEmpty()) {
-            // so that an operator can tell a node without backlogs from one that lacks the metric of an alert
+            // always export a row, so that an operator can tell a node without backlogs from one that lacks the metric
             waits.add(Row.of(new Labels(OTHER, OTHER).tags(), 0));
         }
         overdue.replace(waits);

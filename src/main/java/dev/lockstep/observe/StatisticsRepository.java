@@ -59,8 +59,8 @@ public class StatisticsRepository extends PipelineRepository {
      *
      * <p>In a work queue no message holds another back. {@code due} is like {@code first}, but there a message that was delivered counts
      * from the end of its back-off, or from the last pop while it is leased.
-     * On other partitions it counts from the end of the back-off too. It is late enough that the queue's delay, once added,
-     * covers the {@link QueueHolds}.
+     * On other partitions it counts from the end of the back-off too. {@code due} plus the queue's delay is never before the end of the
+     * {@link QueueHolds}.
      */
     private static final String GROUPS = Backlog.of("true") + QueueHolds.RELEASED + """
         , paused as materialized (
@@ -243,7 +243,7 @@ public class StatisticsRepository extends PipelineRepository {
      * @param pausedAt since when nothing is delivered to the group because an operator has paused it; null if it is not paused
      * @param due the message that has waited longest for a consumer, and since when; null if that is {@code first}
      * @param retrying unsettled messages that wait for another attempt
-     * @param releasedAt since when the queue's options have let the group have one of its messages; null without any, or without a group
+     * @param releasedAt when the queue's options first made a waiting message deliverable; null without one, or without a group
      */
     record GroupRow(long queueId, String group, long unsettled, long leased, long settled, Instant settledAt, Place first, Place held,
                     Place failing, long attempts, long behind, Instant pausedAt, Place due, String filter, long retrying,

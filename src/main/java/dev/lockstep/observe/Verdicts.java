@@ -103,7 +103,7 @@ public class Verdicts {
             Attention.inOrder(items).stream().limit(page.limit()).map(AttentionItem::of).toList());
     }
 
-    /** Each item that some tenant sees, once. */
+    /** Returns the items of all tenants, without duplicates. */
     List<Item> ofAllTenants(List<Holder> lockHolders) {
         Figures figures = latest.get();
         Set<UUID> others = new HashSet<>(figures.tenants().keySet());

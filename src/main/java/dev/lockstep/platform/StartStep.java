@@ -14,7 +14,7 @@ public final class StartStep {
         try {
             step.run();
         } catch (RuntimeException e) {
-            // a dedicated server hides the container's stack traces, so an unforeseen failure brings its own
+            // a dedicated server hides the container's stack traces, so log the stack trace of an unexpected failure here
             LOG.log(Level.ERROR, "Lockstep does not start: " + e.getMessage(), e instanceof IllegalStateException ? null : e);
             throw e;
         }

@@ -79,7 +79,7 @@ public final class PopCall implements BatchedCall {
         return Optional.ofNullable(claimed).filter(delivery -> !delivery.isEmpty() && delivery.leaseToken() != null);
     }
 
-    /** Whether the latest transaction has settled messages at once, whether or not it has committed. */
+    /** Whether the latest transaction has settled messages without a lease, whether or not it has committed. */
     boolean hasSettled() {
         return Optional.ofNullable(claimed).filter(delivery -> !delivery.isEmpty() && delivery.leaseToken() == null).isPresent();
     }

@@ -29,8 +29,9 @@ public record PopResponse(boolean success, String queue, @Nullable String partit
      * @param allowed whether messages may wait in the consumer
      * @param backlog of the first ordered partition, with the popped messages
      * @param ttlMs how long each message may wait before it expires, or 0 for no limit; absent if all have 0
-     * @param sharedAcks true if nobody can see that the acks of several jobs share a call; otherwise absent
-     * @param retryLimit of a work queue, so that the consumer knows which failure makes a dead letter; absent for ordered partitions
+     * @param sharedAcks true if the acks of several jobs can share a call without a visible effect; otherwise absent
+     * @param retryLimit the limit of a work queue, so that the consumer knows which failure makes a dead letter; absent for ordered
+     *     partitions
      */
     public record Prefetch(boolean ordered, boolean allowed, long backlog,
                            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Long> ttlMs,

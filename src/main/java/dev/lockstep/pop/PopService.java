@@ -204,7 +204,7 @@ public class PopService {
         return pops.claim(decisions, together).stream().map(delivery -> handedOut.getOrDefault(delivery.decision(), delivery)).toList();
     }
 
-    /** Releases a lease if it exists, and may be repeated. Returns false if its commit may still land. */
+    /** Releases a lease if it exists. This is idempotent. Returns false if the lease's transaction may still commit. */
     public boolean releaseIfLeased(PopRequest request, Delivery delivery) {
         Standing standing = lostLeases.lock(request.group(), delivery);
         if (standing == Standing.LEASED) {

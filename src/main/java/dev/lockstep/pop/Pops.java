@@ -250,7 +250,7 @@ public class Pops {
     /**
      * Tells the readiness index what became of the partitions.
      *
-     * @param delivery null if the step has failed. It may have committed all the same, so what it has leased is released
+     * @param delivery null if the step has failed. It may have committed anyway, so its lease is released
      */
     public void learn(StepPop pop, Delivery delivery) {
         if (delivery == null) {
@@ -276,7 +276,9 @@ public class Pops {
         return delivery;
     }
 
-    /** Releases what a client did not receive. Without a lease there is one attempt: a second could move the group back once more. */
+    /**
+     * Releases messages that a client did not receive. Without a lease it tries only once, because a retry could rewind the group twice.
+     */
     public void release(PopRequest request, Delivery delivery) {
         try {
             transactions.retry(() -> {

@@ -29,7 +29,7 @@ public class ReleaseRetries {
         new FailureLog(System.getLogger(ReleaseRetries.class.getName()), "a lease was not released");
     private static final Duration PAUSE = Duration.ofMillis(250);
 
-    /** How long after the end of its lease a commit is still expected. The database ends an idle transaction after two minutes. */
+    /** A claim may still commit this long after its lease has ended. The database ends an idle transaction after two minutes. */
     private static final Duration LATEST_COMMIT = Duration.ofMinutes(10);
 
     private enum Result { DONE, TOO_EARLY, FAILED }
@@ -88,7 +88,7 @@ public class ReleaseRetries {
     /**
      * Releases a lease in the background.
      *
-     * @param action returns false, or gives up a lock, as long as it has to wait for another transaction
+     * @param action returns false, or fails with a lock timeout, while it has to wait for another transaction
      */
     void runLater(BooleanSupplier action, long leaseSeconds) {
         add(new Release(() -> falseIfLocked(action), expiry(leaseSeconds), () -> { }));
@@ -119,7 +119,7 @@ public class ReleaseRetries {
         }
     }
 
-    /** Pauses after each failure, and once in each round of those that are too early. */
+    /** Pauses after each failure, and after each pass over the releases that must still wait. */
     private void drain() {
         int tooEarly = 0;
         for (Release release = next(); release != null; release = next()) {

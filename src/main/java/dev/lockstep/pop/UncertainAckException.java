@@ -2,7 +2,7 @@ package dev.lockstep.pop;
 
 import org.jspecify.annotations.NullMarked;
 
-/** The commit of a pop with {@code autoAck} was not answered, so messages may be settled that its client does not get. */
+/** The commit of a pop with {@code autoAck} was not answered, so it may have settled messages that its client never gets. */
 @NullMarked
 final class UncertainAckException extends RuntimeException {
     private static final long serialVersionUID = 1L;

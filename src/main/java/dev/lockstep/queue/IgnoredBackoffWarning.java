@@ -6,7 +6,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import org.jspecify.annotations.NullMarked;
 
-/** Warns if a handler has the default back-off, while its queue has a {@code retryBackoff} that would wait otherwise. */
+/** Warns if a handler has the default back-off, although its queue has a different {@code retryBackoff}. */
 @NullMarked
 @ApplicationScoped
 public class IgnoredBackoffWarning {
@@ -19,7 +19,7 @@ public class IgnoredBackoffWarning {
     @Inject
     private QueueRepository queues;
 
-    /** Checks a handler with these waits, in the background. */
+    /** Checks a handler with this back-off, in the background. */
     public void check(String handler, String queue, long firstMs, double factor, long maxMs) {
         if (isDefault(firstMs, factor, maxMs)) {
             advice.check(() -> queues.find(Caller.DEFAULT_TENANT, queue).flatMap(found -> found.options().backoff())

@@ -42,7 +42,7 @@ final class LimitGates {
         private long opensAt;
         /** How many partitions have yielded nothing since the database last reported on the limit. */
         private long misses;
-        /** Whether the gate has asked for another look, and the database has not reported on the limit since. */
+        /** Whether the gate has asked for the limit to be read again, and the database has not reported on the limit since. */
         private boolean isInDoubt;
 
         Gate(GateKey key, boolean shared) {
@@ -117,8 +117,8 @@ final class LimitGates {
     }
 
     /**
-     * A pop has looked at the partition. Unless the pop has read the limit of the partition's gate, the place goes to the next partitions,
-     * which this method returns.
+     * Frees the place of a partition that a pop has checked, and returns the partitions that may pass instead. Does nothing if the pop has
+     * read the gate's limit.
      */
     List<Partition> giveBack(Partition partition, Collection<Allowance> read) {
         Gate gate = before(partition);

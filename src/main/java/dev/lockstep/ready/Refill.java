@@ -23,14 +23,14 @@ import java.util.function.LongSupplier;
  * one begins within a second, so that partitions are found of which no event has arrived.
  *
  * <p>Passes take at most a twentieth of the time. So the larger the queue, the longer it takes to find such partitions. The faster
- * of the last two passes counts: one slow statement must not postpone the next pass of a small queue. Nor must a slow database,
- * which may recover at any moment: a pause is longer than a second only as far as the reading itself explains it.
+ * of the last two passes counts: one slow statement must not postpone the next pass of a small queue. A slow database must not postpone it
+ * either, because it may recover at any moment. So a pause exceeds a second only if the work of reading the partitions justifies that.
  */
 public final class Refill {
     private static final int PAUSE_FACTOR = 20;
     private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long UNEXPLAINED_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** A database that needs longer for a partition is slow for other reasons. A healthy one needs a small part of this. */
+    /** Caps the reading time that counts for one partition. A healthy database needs far less, so any excess has another cause. */
     private static final long MAX_NANOS_PER_PARTITION = TimeUnit.MICROSECONDS.toNanos(200);
     private static final long PASS_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
@@ -151,7 +151,7 @@ public final class Refill {
     }
 
     private long pauseForPass() {
-        // to receive and index the partitions may take as long again
+        // receiving and indexing the partitions may take as long as reading them
         long reading = Math.min(2 * effort.nanos(), effort.partitions() * MAX_NANOS_PER_PARTITION);
         return Math.min(PAUSE_FACTOR * tookNanos, Math.max(UNEXPLAINED_PAUSE_NANOS, PAUSE_FACTOR * reading));
     }

@@ -37,7 +37,7 @@ final class RoundRobin {
         Limits.@Nullable Key limitKey;
         /** Whether its next messages may count for something else. */
         boolean limitKeyIsOld;
-        /** The next message when {@link #limitKey} was learnt. See {@link ReadinessRepository.Found#head}. */
+        /** The offset that was next when {@link #limitKey} was learnt. See {@link ReadinessRepository.Found#head}. */
         long head;
         /** The set that {@link LimitGates} keeps it in, if it is limited. */
         @Nullable TreeSet<Partition> heldBy;

@@ -33,7 +33,7 @@ public final class WaitingPop {
         this.kind = kind;
     }
 
-    /** Either {@code answer} gets the delivery, or {@code failure} the reason why the pop cannot go on waiting. */
+    /** Creates a pop that passes its delivery to {@code answer}. If it cannot keep waiting, it passes the reason to {@code failure}. */
     public static WaitingPop ofClient(Caller caller, PopTarget target, PopRequest request, Consumer<Delivery> answer,
                                       Consumer<RuntimeException> failure) {
         return new WaitingPop(caller, target, request, answer, failure, Kind.POP);

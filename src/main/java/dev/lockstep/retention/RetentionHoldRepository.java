@@ -13,8 +13,9 @@ import org.jspecify.annotations.NullMarked;
 @ApplicationScoped
 public class RetentionHoldRepository extends PipelineRepository {
     /**
-     * Retention waits for the groups that have a cursor on a partition or are registered on its queue, whatever their filters are. It would
-     * delete up to {@code passed}: as far as any group has read, or all if the queue keeps nothing without readers.
+     * Retention waits for the groups that have a cursor on a partition or are registered on its queue, whatever their filters are. Without
+     * those that lag, it would delete up to {@code passed}. That is the furthest position of any group, or the end of the log if the queue
+     * keeps nothing without readers.
      */
     private static final String HOLDS = """
         with part as materialized (

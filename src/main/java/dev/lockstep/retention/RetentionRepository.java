@@ -114,7 +114,7 @@ public class RetentionRepository extends PipelineRepository {
                 n.now - make_interval(secs => least(q.%1$s, 3155760000))) end""".formatted(seconds);
     }
 
-    /** The first open message of any group that meets a condition. It looks no further than one transaction may delete. */
+    /** Returns SQL for the first open message, in any group, that meets a condition. It searches only what one transaction may delete. */
     private static String firstOpen(String condition) {
         return """
             (select min(o.message_offset) from lockstep.cursor c
@@ -145,7 +145,7 @@ public class RetentionRepository extends PipelineRepository {
         return !locked.list().isEmpty();
     }
 
-    /** Reads locked partitions, to delete at most so many messages of each. */
+    /** Reads locked partitions. The caller will delete at most {@code messages} messages from each. */
     List<Partition> partitions(List<Long> ids, long messages) {
         return select(PARTITIONS, RetentionRepository::partition, messages, SqlArray.bigints(ids)).list();
     }

@@ -30,10 +30,10 @@ public class DeclarationService {
     static final Duration RENEWAL = Duration.ofSeconds(15);
     /** If an instance is silent for this long, others may replace its definition. Keep this plus {@link #RENEWAL} below a minute. */
     private static final Duration PRESENCE = Duration.ofSeconds(40);
-    /** After this silence, other versions may delete its schedule. */
+    /** If an instance is silent for this long, other versions may delete its schedule. */
     private static final Duration LEASE = Duration.ofMinutes(5);
 
-    /** @param schedule its name may differ from the declared one */
+    /** @param schedule the stored schedule, whose name may differ from the declared one */
     public record Declared(Schedule schedule, List<String> warnings) {
     }
 
@@ -82,7 +82,7 @@ public class DeclarationService {
         return deployment == null ? service.put(caller, rights, named, true) : service.save(caller, rights, named, deployment, true);
     }
 
-    /** The declared name, unless another application has a job of that name. A second name stays once it is given. */
+    /** Returns the declared name, unless another running application has a job of that name. A renamed schedule keeps its new name. */
     private String chooseName(UUID tenant, CallRights rights, Declaration declaration, Instant now) {
         String declared = declaration.definition().name();
         Optional<Schedule> first = schedules.lock(tenant, declared);

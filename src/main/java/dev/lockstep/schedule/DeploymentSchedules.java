@@ -19,7 +19,7 @@ final class DeploymentSchedules {
     private static final UUID NODE = UUID.randomUUID();
 
     private final String deployment;
-    /** The same after a redeployment, which thus takes the leases over. */
+    /** This id survives a redeployment, so the new deployment takes over the leases. */
     private final UUID instance;
     private final List<ScheduleDefinition> definitions;
     private final DeclarationService service;
@@ -45,7 +45,7 @@ final class DeploymentSchedules {
         isUndeployed = true;
     }
 
-    /** Zero if it is due. */
+    /** Returns zero if the renewal is due. */
     Duration untilRenewal() {
         Duration left = DeclarationService.RENEWAL.minusNanos(System.nanoTime() - triedAt);
         return left.isNegative() ? Duration.ZERO : left;

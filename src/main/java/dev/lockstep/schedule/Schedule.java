@@ -49,9 +49,9 @@ public class Schedule {
     /** The deployment whose code declares the schedule; null for one of the HTTP interface. */
     private String declaredBy;
     private String leases;
-    /** The running instances whose code has this definition, in the form of leases; null if it came through the HTTP interface. */
+    /** The running instances whose code has this definition, as leases; null if it was saved through the HTTP API. */
     private String declarers;
-    /** The name in the code, if another application uses that one; otherwise null. */
+    /** The name in the code, if the schedule is stored under another because that name was taken; otherwise null. */
     private String declaredName;
     /** Null while it is paused, and after its last run. */
     private Instant nextRunAt;
@@ -133,7 +133,7 @@ public class Schedule {
         return new ScheduleLeases(leases).with(instance, Duration.ZERO, now).isAnyActive(now);
     }
 
-    /** The code of this instance has the stored definition. */
+    /** Records that the code of this instance has the stored definition. */
     void noteDeclarer(UUID instance, Duration duration, Instant now) {
         declarers = new ScheduleLeases(declarers).with(instance, duration, now).text();
     }

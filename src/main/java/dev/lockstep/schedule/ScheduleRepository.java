@@ -177,7 +177,7 @@ public class ScheduleRepository extends PipelineRepository {
             .setParameter("deployment", deployment).setLockMode(LockModeType.PESSIMISTIC_WRITE).getResultList();
     }
 
-    /** Locks the schedules that have another name than this one of their code. */
+    /** Locks the schedules that were declared with this name, but are stored under another. */
     List<Schedule> declaredAs(UUID tenant, String name) {
         return entities.createQuery("select s from Schedule s where s.tenant = :tenant and s.declaredName = :name order by s.name", Schedule.class)
             .setParameter("tenant", tenant).setParameter("name", name).setLockMode(LockModeType.PESSIMISTIC_WRITE).getResultList();

@@ -116,7 +116,7 @@ public class ScheduleResource {
         return new Deleted(true, decoded);
     }
 
-    /** Saves the schedule of an application's instance that starts. */
+    /** Saves the schedule that an instance of an application declares at its start. */
     @PUT
     @Audited
     @Path("{name: [^/]+}/declaration")

@@ -199,7 +199,7 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
         return conflicts;
     }
 
-    /** Beside its conflicts, the partitions that it pushes to, and the cursors that it shares with others. */
+    /** Returns the step's conflicts, the partitions that it pushes to, and the cursors that it shares with other calls. */
     @Override
     public List<Object> locks() {
         List<Object> locks = conflicts();

@@ -42,7 +42,7 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
         return new Disposition(Action.ABANDON, 0, reason, false, null);
     }
 
-    /** The same after a failure that the handler is not to blame for. */
+    /** Abandons the message without counting an attempt, after a failure that the handler did not cause. */
     static Disposition excused(Throwable failure) {
         return new Disposition(Action.ABANDON, 0, text(failure), false, failure);
     }

@@ -182,7 +182,7 @@ final class HandlerCall {
         reportLeaseLost(disposition, "the lease is lost");
     }
 
-    /** The same with the detail of its event. */
+    /** Reports a lost lease, with {@code why} as the detail of the event. */
     void reportLeaseLost(Disposition disposition, String why) {
         reportFailure(disposition);
         fire(Kind.ABANDONED, why, disposition.failure());

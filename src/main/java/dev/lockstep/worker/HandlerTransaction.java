@@ -47,7 +47,7 @@ final class HandlerTransaction {
     private volatile Optional<Disposition> rollingBack = Optional.empty();
     private final AtomicBoolean hasSettler = new AtomicBoolean();
     private boolean isFlushing;
-    /** From the end of the step until the commit has succeeded. */
+    /** True from the end of the step until the commit has succeeded. */
     private volatile boolean isCommitting;
     private volatile boolean isUnanswered;
     private Optional<Disposition> failureOfStep = Optional.empty();
@@ -76,7 +76,7 @@ final class HandlerTransaction {
         return rollingBack.filter(any -> !hasSettler.getAndSet(true));
     }
 
-    /** Whether the commit was sent, and the connection broke before its answer. Only the database knows what has become of it. */
+    /** Whether the commit was sent, and the connection broke before its answer. Only the database knows the outcome. */
     boolean isUnanswered() {
         return isUnanswered || (isCommitting && UnansweredCommitRepository.hasLostConnection(call.held()));
     }
@@ -119,12 +119,12 @@ final class HandlerTransaction {
             isCommitting = false;
             return returned;
         } catch (RuntimeException e) {
-            // WildFly closes the connection after a refusal too
+            // WildFly closes the connection after a rejected commit too
             boolean isCutOff = isUnanswered() && !DatabaseFailure.hasAnswer(e);
             isUnanswered = isCutOff || e.getCause() instanceof HeuristicMixedException;
             isCommitting = false;
             if (isUnanswered) {
-                // the server has had to guess the outcome, and the caches have believed it
+                // the server had to guess the outcome, and has updated the caches according to that guess
                 application.evictCaches();
             }
             return failureOfStep.orElseGet(() ->

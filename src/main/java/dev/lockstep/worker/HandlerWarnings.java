@@ -36,7 +36,7 @@ final class HandlerWarnings {
         return warnings;
     }
 
-    /** A message-driven bean has no such annotation. The adapter checks its names as Jakarta Messaging spells them. */
+    /** A message-driven bean has no {@link QueueHandler}. The adapter checks its names as Jakarta Messaging spells them. */
     static void checkNames(DeployedHandler handler) {
         if (handler.type().isAnnotationPresent(QueueHandler.class)) {
             Typos.checkName("queue", handler.options().queue());

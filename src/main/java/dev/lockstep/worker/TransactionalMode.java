@@ -99,7 +99,7 @@ public class TransactionalMode {
         }
     }
 
-    /** Empties the caches once more: a reader may have filled them with what a commit that was still on its way has changed since. */
+    /** Waits for the transaction to end, and empties the caches again. A reader may have cached old rows before the late commit. */
     private void evictAfterEnd(RunningHandler worker, HandlerCall call) {
         for (int tries = 1; tries <= MAX_TRIES; tries++) {
             try {

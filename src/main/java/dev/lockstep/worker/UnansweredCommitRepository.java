@@ -28,7 +28,7 @@ public class UnansweredCommitRepository extends PipelineRepository {
         }
     }
 
-    /** Locks the row by which that transaction has completed the message, and so returns when it has ended. */
+    /** Waits for the handler's transaction to end, by locking the row that it changed to complete the message. */
     void awaitEnd(HeldMessage held) {
         Pipeline pipeline = new Pipeline();
         if (held.isShared()) {

@@ -30,7 +30,7 @@ public class ExpiredLeaseRepository extends PipelineRepository {
 
     private final Bookmarks<Instant> checked = new Bookmarks<>();
 
-    /** The leases of a locked cursor that its limit need not read. */
+    /** Returns the expired leases of a locked cursor that the check of its limit can skip. */
     Abandoned abandoned(CursorKey cursor, HandOutDecision.State read) {
         if (!read.unseen().hasExpiredLeases()) {
             checked.remove(cursor);

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what a shared cursor hands out. The cursor moves over the messages of the usual priority. Those with another one become open
- * messages as soon as they are seen, ahead of the cursor, and wait there like retries. {@link Turns} has the order.
+ * messages as soon as they are seen, ahead of the cursor, and wait there like retries. {@link Turns} decides the order.
  */
 @NullMarked
 final class HandOutDecision {
@@ -38,16 +38,17 @@ final class HandOutDecision {
     }
 
     /**
-     * What the reading has left out. Nothing may overtake that.
+     * Describes the messages that the query did not read. No delivery may overtake them.
      *
-     * @param priority the highest that a message beyond the scan may have; {@link #NONE} if the scan has reached the end
-     * @param windowEnd up to where the usual messages were looked for among open ones; {@link #NONE} if that limit has left none out
-     * @param hasExpiredLeases whether more leases may have expired than were ended. Of a priority of its own, a whole page was ended
+     * @param priority the highest priority that a message beyond the scan may have; {@link #NONE} if the scan has reached the end
+     * @param windowEnd the offset at which the search for messages of the default priority stopped; {@link #NONE} if it was not cut short
+     * @param hasExpiredLeases whether expired leases may remain. Even then, the pop has ended up to a page of them for each priority except
+     *     the default
      */
     record Unseen(int priority, long windowEnd, boolean hasExpiredLeases) {
         static final int NONE = -1;
 
-        /** Whether the next reading sees more, even if nothing is delivered. */
+        /** Whether the next query will read further, even if this pop delivers nothing. */
         boolean shrinks() {
             return priority != NONE || hasExpiredLeases;
         }
@@ -59,7 +60,7 @@ final class HandOutDecision {
      * @param scanned up to where the items have all messages with a priority of their own
      * @param ahead how many messages behind the cursor had become open before
      * @param hasAllNext whether they also have all others up to there
-     * @param page the most open messages of each priority and kind that they have
+     * @param page the maximum number of open messages that were read for each priority and kind
      * @param sinceRetry see {@link Turns#sinceRetry}
      */
     record State(Instant now, long committed, long scanned, long ahead, boolean hasAllNext, long page, DeliveryRule rule, Order order,
@@ -81,7 +82,7 @@ final class HandOutDecision {
     private final List<GivenUp> givenUp = new ArrayList<>();
     /** The highest priority of which more open messages may be due than were read. Nothing may overtake them. */
     private final int unread;
-    /** The same without retries, which fresh jobs of their priority may overtake. */
+    /** Like {@link #unread}, but ignores retries, because fresh jobs of the same priority may overtake them. */
     private final int unreadButRetries;
     private long committed;
     private long ahead;
@@ -164,7 +165,7 @@ final class HandOutDecision {
         return chosen != null ? turns.mostUrgent() : turns.first(usual).filter(this::overtakesNothingUnread);
     }
 
-    /** The next message behind the cursor, if it is due. */
+    /** The next message after the cursor, if it is due. */
     private Optional<Item> usual() {
         return Optional.ofNullable(next.peekFirst()).filter(item -> state.judge(item) != Verdict.WAIT);
     }

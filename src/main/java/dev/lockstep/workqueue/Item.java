@@ -28,7 +28,7 @@ record Item(Source source, Kind kind, long offset, int priority, Instant dueAt, 
         NEXT
     }
 
-    /** Why it is due. */
+    /** Why a message is due. */
     enum Kind {
         /** No consumer has had it. */
         FRESH,
@@ -42,7 +42,7 @@ record Item(Source source, Kind kind, long offset, int priority, Instant dueAt, 
         return new Item(source, kind, offset, priority, dueAt, false, isExpired, bytes, limitValue, attempts, failures, expiries);
     }
 
-    /** The same as a message that becomes open. */
+    /** Returns a copy of this item that is about to become an open message. */
     Item ranked() {
         return new Item(Source.RANKED, kind, offset, priority, dueAt, isWanted, isExpired, bytes, limitValue, attempts, failures, expiries);
     }

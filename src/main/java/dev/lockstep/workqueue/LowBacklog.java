@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
  * A range of offsets beyond a cursor's scan in which no message has the usual priority. No index finds such messages, so a node searches
  * the log once and remembers the range. Low jobs can start as soon as the range reaches the end of the log.
  *
- * @param scanned the range begins behind this offset
+ * @param scanned the range begins after this offset
  * @param lastId the message at the last offset. If another one is there, a rollback or a restore has made the range invalid
  * @param scannedAt when the node first saw the scan at this offset, by {@link System#nanoTime}
  */

@@ -63,7 +63,10 @@ final class SharedCursorReadRepository {
     private static final String ALWAYS_SCANS =
         "(select r.scanned, 9 as priority, true as scans, null::bigint as low_end, null::uuid as low_id)";
 
-    /** Extends the node's {@link LowBacklog}, {@code k}, up to the next usual message. It has a row if the index shows only low ones. */
+    /**
+     * Extends the node's {@link LowBacklog}, {@code k}, up to the next message of the default priority. Returns a row only if the index
+     * shows nothing but low priorities.
+     */
     private static final String LOW_BACKLOG = """
         (select coalesce((select m.message_offset - 1 from lockstep.message m
                           where m.partition_id = p.id and m.message_offset > b.known and m.message_offset <= e.last and m.priority is null
@@ -74,8 +77,8 @@ final class SharedCursorReadRepository {
          where t.highest < %d offset 0)""".formatted(MAX_SCANNED, Item.USUAL_PRIORITY);
 
     /**
-     * Finds the highest priority that is not scanned. The scan goes on only if too few messages can be delivered without it. Retries of
-     * that priority do not count, or they would keep its fresh jobs from being seen.
+     * Finds the highest priority among the messages that are not scanned yet. The scan goes on only if too few messages can be delivered
+     * without it. Retries of that priority do not count, or they would keep its fresh jobs from being seen.
      */
     private static final String SCANS_IF_NEEDED = """
         (select case when t.highest is null and not q.ordered then greatest(r.scanned, r.ripe_end - 1) else r.scanned end as scanned,
@@ -102,7 +105,7 @@ final class SharedCursorReadRepository {
     /**
      * The cursor in each row, with an item if there are any. Only those who lock the cursor change open messages without a lease, so these
      * are not locked. The scan ends with the first message that delayed processing holds back. A queue that is ordered again hands out
-     * nothing new, but for what lies before open messages. The search for usual messages among open ones ends at {@code window_end}.
+     * nothing new, except what lies before open messages. The search for usual messages among open ones ends at {@code window_end}.
      */
     private static final String READ_WITH = """
         select s.*, i.*
@@ -142,10 +145,10 @@ final class SharedCursorReadRepository {
 
     static final String READ = READ_WITH.formatted(ALWAYS_SCANS, DUE);
 
-    /** The same if no open message is due. PostgreSQL sets up every part of a plan, also one that it does not run. */
+    /** A shorter query for when no open message is due. PostgreSQL initializes every part of a plan, even one that it does not run. */
     static final String READ_LOG = READ_WITH.formatted(ALWAYS_SCANS, "");
 
-    /** The same for a backlog that is deeper than one scan. It needs the index {@code message_priority}. */
+    /** The query for a backlog that is deeper than one scan. It needs the index {@code message_priority}. */
     static final String READ_DEEP = READ_WITH.formatted(SCANS_IF_NEEDED, DUE);
 
     /** {@code is true} keeps PostgreSQL from searching all queues by the index of due times. */

@@ -112,12 +112,12 @@ public class SharedCursorRepository extends PipelineRepository {
         return read.apply(READ_LOG).flatMap(locked -> locked.hasDue() ? read.apply(READ) : Optional.of(locked));
     }
 
-    /** The same for a pop of chosen messages, which must get further with each call, whatever else could be delivered. */
+    /** Locks and reads the cursor for a pop of chosen messages. Each call advances the scan, even if other messages are deliverable. */
     Optional<Locked> lockToChoose(Candidate partition, CursorKey cursor, long most) {
         return lock(partition, cursor, new Reading(READ, most, Long.MAX_VALUE, Optional.empty()), false);
     }
 
-    /** @param reach how far behind the cursor to look for usual messages among open ones */
+    /** @param reach how many offsets after the cursor are searched for messages of the default priority */
     private record Reading(String query, long most, long reach, Optional<LowBacklog> low) {
         Object[] values(CursorKey cursor) {
             List<Object> values = new ArrayList<>(List.of(cursor.partitionId(), cursor.group(), most, reach));
@@ -211,7 +211,7 @@ public class SharedCursorRepository extends PipelineRepository {
             row.getInt("failures"), row.getObject("expiries", Integer.class));
     }
 
-    /** What a node of an earlier release has given back counts as returned. */
+    /** A message that a node of an earlier version has released counts as returned. */
     private static Kind kind(ResultSet row) throws SQLException {
         if (row.getBoolean("after_delay")) {
             return Kind.RETRY;

@@ -34,7 +34,7 @@ final class Turns {
         lineOf(item).add(item);
     }
 
-    /** Keeps only the first of these messages that waits. */
+    /** Keeps only the waiting message that comes first in {@code offsets}. */
     void choose(List<Long> offsets) {
         Optional<Item> chosen = all().filter(item -> offsets.contains(item.offset()))
             .min(Comparator.comparingInt(item -> offsets.indexOf(item.offset())));
@@ -43,12 +43,12 @@ final class Turns {
         chosen.ifPresent(this::add);
     }
 
-    /** The first of those that were added, whatever its kind. */
+    /** Returns the most urgent of the added messages, whatever its kind. */
     Optional<Item> mostUrgent() {
         return Stream.concat(Stream.ofNullable(others.peek()), Stream.ofNullable(retries.peek())).min(URGENCY);
     }
 
-    /** @param usual the next message behind the cursor, if it is due */
+    /** @param usual the next message after the cursor, if it is due */
     Optional<Item> first(Optional<Item> usual) {
         Optional<Item> other = firstButRetries(usual);
         return Optional.ofNullable(retries.peek()).filter(retry -> other.map(item -> goesBefore(retry, item)).orElse(true)).or(() -> other);
@@ -78,7 +78,7 @@ final class Turns {
         }
     }
 
-    /** All priorities share the count. A retry that comes first by its priority alone leaves the turn to the retries below it. */
+    /** All priorities share one counter. A retry that wins by its priority alone does not use up the turn of lower-priority retries. */
     private boolean usesTheTurn(Item retry, Optional<Item> usual) {
         return firstButRetries(usual).filter(other -> other.priority() < retry.priority()).isEmpty();
     }

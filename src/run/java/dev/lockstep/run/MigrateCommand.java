@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 /** {@code lockstep migrate}. The launcher runs it in a JVM of its own, whose environment it prepares like that of a server. */
 @NullMarked
 public final class MigrateCommand {
-    /** The field keeps the logger, and so its level. */
+    /** This reference keeps the logger and its level from being garbage collected. */
     private static final Logger FLYWAY_LOG = Logger.getLogger("org.flywaydb");
     private static final int PENDING = 2;
     private static final String GRANT = "--grant=";

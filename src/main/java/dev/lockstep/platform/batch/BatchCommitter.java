@@ -120,7 +120,7 @@ public final class BatchCommitter<C extends BatchedCall, R> {
         }
     }
 
-    /** A call that would overtake an older one gets its own transaction, which waits for that. */
+    /** A call that would overtake an older one gets its own transaction, which waits for the older call. */
     private List<PendingCall<C, R>> inTurn(List<PendingCall<C, R>> selected) {
         List<PendingCall<C, R>> batch = new ArrayList<>();
         List<BatchTurn> turns = new ArrayList<>();

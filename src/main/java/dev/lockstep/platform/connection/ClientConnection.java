@@ -19,7 +19,10 @@ public interface ClientConnection {
     /** Call this right before responding. Returns false if the client has closed the connection and will not read the response. */
     boolean endWatch();
 
-    /** The same if the status of the response will be 200. Only then can a client of HTTP/1.0 be told from one that has gone. */
+    /**
+     * Ends the watch before a response with status 200. Only with a known status can the server probe whether an HTTP/1.0 client is still
+     * there.
+     */
     default boolean endWatchBeforeOk() {
         return endWatch();
     }

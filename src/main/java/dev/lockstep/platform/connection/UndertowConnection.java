@@ -128,8 +128,8 @@ final class UndertowConnection implements ClientConnection, ChannelListener<Cond
     }
 
     /**
-     * Whether the next thing to come from the connection is the client's next request or its end. {@link BodyReceiver} has seen to it that
-     * the body has arrived, though Undertow may not count the request as complete.
+     * Whether the connection can only deliver the client's next request or the end of the stream. {@link BodyReceiver} has already received
+     * the body, although Undertow may not count the request as complete.
      */
     private boolean isReadable() {
         return !gone && !ended && probe == null
@@ -155,7 +155,7 @@ final class UndertowConnection implements ClientConnection, ChannelListener<Cond
         PooledByteBuffer bytes = connection().getByteBufferPool().allocate();
         int read = 0;
         try {
-            // the channel would report the end of the request's body
+            // read from the conduit, because the channel would report the end of the request's body
             read = connection().getOriginalSourceConduit().read(bytes.getBuffer());
         } catch (IOException reset) {
             gone = true;

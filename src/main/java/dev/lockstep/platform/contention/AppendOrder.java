@@ -8,10 +8,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Keeps a call from overtaking an <i>older</i> one: a call that appends to one of its partitions, and had waited so long at its arrival
- * that its client may have given it up. Calls that arrive closer together run side by side.
+ * Keeps a call from overtaking an <i>older</i> one. A call is older if it appends to one of the same partitions, and arrived so much
+ * earlier that its client may have timed out. Calls that arrive closer together run side by side.
  *
- * <p>A call follows an older one until that has ended, with two exceptions:
+ * <p>A call waits until the older call has ended, with two exceptions:
  *
  * <ul>
  * <li>It may join the older call's queue of batches, if every lock that drops that call from a batch drops this one too.
@@ -28,7 +28,7 @@ final class AppendOrder {
     private final Lines lines;
     private final Duration usualWait;
 
-    /** @param usualWait a transaction that takes longer seems to wait for a lock */
+    /** @param usualWait a transaction that takes longer is assumed to wait for a lock */
     AppendOrder(Lines lines, Duration usualWait) {
         this.lines = lines;
         this.usualWait = usualWait;
@@ -38,7 +38,7 @@ final class AppendOrder {
         return older(place, any -> true).isPresent();
     }
 
-    /** Whether an older call needs a row whose first call has been in a batch for long. Batches do not wait for applications. */
+    /** Whether an older call waits for a row that a slow batch is using. A batch never waits for an application's lock. */
     boolean isBehindSlowBatch(Place place, long now) {
         return older(place, older -> older.footprint.rows().stream().map(row -> lines.places(row).iterator().next())
             .anyMatch(first -> first.number < older.number && first.stage == Stage.BATCHED
@@ -60,7 +60,7 @@ final class AppendOrder {
         return older(place, older -> !before.contains(older) && (alwaysBlocks(older, place) || isRunning(older, now))).isEmpty();
     }
 
-    /** Whether the call has met a lock, waits behind one that has, or has been in its own transaction since that time. */
+    /** Whether the call has run into a lock, waits behind a call that has, or has been in its own transaction since {@code time}. */
     static boolean waitsForLock(Place place, long time) {
         return switch (place.stage) {
             case QUEUED -> true;

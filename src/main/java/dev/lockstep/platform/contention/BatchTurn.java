@@ -5,10 +5,10 @@ import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The turn of a call that waits for a batch. With it, the thread that runs the batch keeps the {@link AppendOrder}. */
+/** The turn of a call that waits for a batch. The batch's thread uses it to keep the {@link AppendOrder}. */
 @NullMarked
 public final class BatchTurn {
-    /** Of a call that appends to no partition. */
+    /** The turn of a call that appends to no partition. */
     public static final BatchTurn ANY = new BatchTurn(null, null);
 
     private final @Nullable LockWaitQueue queue;
@@ -19,20 +19,23 @@ public final class BatchTurn {
         this.place = place;
     }
 
-    /** Says that the call is in its queue of batches now. */
+    /** Notes that the call has joined its queue of batches. */
     public void begin() {
         if (queue != null && place != null) {
             queue.noteBatched(place);
         }
     }
 
-    /** Whether a batch may store the call after those. Not if an older call is missing, which an earlier batch may have dropped. */
+    /**
+     * Whether a batch may store this call after the given ones. It may not if an older call is missing, for example because an earlier
+     * batch has dropped it.
+     */
     public boolean mayCommitAfter(List<BatchTurn> before) {
         return queue == null || place == null || !place.hadOlder
             || queue.mayCommitAfter(place, before.stream().map(turn -> turn.place).filter(Objects::nonNull).toList());
     }
 
-    /** Says that a batch has answered the call. The next batch may begin before the call's thread gives up its place. */
+    /** Notes that a batch has answered the call. The next batch may begin before the call's thread gives up its place. */
     public void end() {
         if (place != null) {
             place.isAnswered = true;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param overwritten the rows in which a later write replaces an earlier one, such as keys
  * @param partitions the rows of the partitions that it appends to
- * @param rows those of both kinds, and all others
+ * @param rows all rows that it locks, including the two kinds above
  * @param isExact false if the rows only tell similar calls, which may or may not need the same locks
  */
 @NullMarked

@@ -87,7 +87,7 @@ final class Lines {
         return line(row).places;
     }
 
-    /** Whether a call has met a lock since one of these rows was last written. */
+    /** Whether a call has run into a lock since one of these rows was last written. */
     boolean isHeld(Place place) {
         return place.footprint.rows().stream().anyMatch(row -> line(row).isHeld);
     }

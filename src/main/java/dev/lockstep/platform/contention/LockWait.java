@@ -77,7 +77,7 @@ public final class LockWait {
     /**
      * Waits until the write of this thread may join a queue of batches.
      *
-     * @param batches equal for the calls that this queue stores in the order in which they join it
+     * @param batches identifies the queue, which stores its calls in the order in which they join
      * @throws PostponedException if the whole request has to run again
      */
     public static BatchTurn awaitBatchTurn(Object batches) {
@@ -281,7 +281,7 @@ public final class LockWait {
         };
     }
 
-    /** Also waits for the older calls of its partitions. */
+    /** Takes the call's turn, and also waits for older calls that append to its partitions. */
     private Place takeTurnInOrder(@Nullable Object batches) {
         Place own = takeTurn(otherRows);
         while (!queue.awaitOlder(own, batches)) {

@@ -113,8 +113,8 @@ final class LockWaitQueue {
     }
 
     /**
-     * Whether the call may go on in the {@link AppendOrder}; if not, it must be queued. Behind a slow commit it waits in its thread, as the
-     * calls of a batch do, so that no limit of this queue refuses a burst. Behind a held row it does not.
+     * Whether the call may go on in the {@link AppendOrder}; if not, it must be queued. A call waits for a slow commit in its own thread,
+     * so that the limits of this queue do not reject a burst. A call that waits for a locked row is queued.
      *
      * @param batches names the queue of batches that it is about to join; null for a transaction of its own
      */
@@ -134,7 +134,7 @@ final class LockWaitQueue {
         return place.footprint.partitions().isEmpty() || place.stage != Stage.QUEUED;
     }
 
-    /** Gives the call its next stage. Returns what it has to wait for in its thread. */
+    /** Moves the call to its next stage. Returns the future that its thread must wait for, if any. */
     private Optional<CompletableFuture<Boolean>> follow(Place place) {
         place.hadOlder = order.hasOlder(place);
         place.wasBehindSlowBatch = place.wasBehindSlowBatch || (place.hadOlder && order.isBehindSlowBatch(place, now()));
@@ -148,7 +148,7 @@ final class LockWaitQueue {
         return ahead.map(Place::nextMove);
     }
 
-    /** Says that the call has joined its queue of batches, so that later calls can join behind it. */
+    /** Notes that the call has joined its queue of batches, so that later calls can join behind it. */
     void noteBatched(Place place) {
         change(() -> {
             move(place, Stage.BATCHED);

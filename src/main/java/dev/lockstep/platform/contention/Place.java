@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
 /** A call's place in the {@link Lines} of its rows, which it keeps over its attempts. The monitor of {@link LockWaitQueue} guards it. */
 @NullMarked
 final class Place {
-    /** Where the call is. {@code FOLLOWING} waits in its thread for an older call, and {@code ALONE} runs its own transaction. */
+    /**
+     * The stage of a call. A {@code FOLLOWING} call waits in its thread for an older one. An {@code ALONE} call runs its own transaction.
+     */
     enum Stage { ARRIVED, FOLLOWING, QUEUED, BATCHED, ALONE }
 
     /** In the order of arrival. */
@@ -36,15 +38,15 @@ final class Place {
     long stageSince;
     /** Completes when the stage changes or the call has left. Null while nobody waits for that. */
     @Nullable CompletableFuture<Boolean> moved;
-    /** Whether it has asked for its turn in the {@link AppendOrder}. */
+    /** Whether the call has asked for its turn in the {@link AppendOrder}. */
     boolean keepsOrder;
-    /** Names the queue of batches that it is in, or wants to join. Null if it needs a transaction of its own. */
+    /** Names the queue of batches that the call is in, or wants to join. Null if it needs a transaction of its own. */
     @Nullable Object batches;
-    /** Whether there was an older call when it joined that queue. */
+    /** Whether there was an older call when this call joined its queue of batches. */
     volatile boolean hadOlder;
-    /** Stays set when that batch has ended, because the older call has yet to take its locks then. */
+    /** Stays set after the slow batch has ended, because the older call must then still take its locks. */
     boolean wasBehindSlowBatch;
-    /** Whether a batch has answered it. */
+    /** Whether a batch has answered the call. */
     volatile boolean isAnswered;
 
     Place(long number, long since, Footprint footprint) {

@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Empties the second-level caches of an application's persistence units. Jakarta EE has no list of those units, so this asks the server,
- * through public methods. By reflection, because each server lacks the classes of the other.
+ * through public methods. It uses reflection, because each server lacks the classes of the other.
  */
 @NullMarked
 public final class ApplicationCaches {
     private static final System.Logger LOG = System.getLogger(ApplicationCaches.class.getName());
-    /** Its group is the WAR, JAR or EAR that was deployed. */
+    /** The capturing group matches the name of the deployed WAR, JAR or EAR. */
     private static final Pattern WILDFLY_UNIT = Pattern.compile("jboss\\.persistenceunit\\.\"([^/#]+)[^\"]*\"");
 
     private ApplicationCaches() {
     }
 
-    /** For the application that has this class. A failure is only logged. */
+    /** Empties the caches of the application that contains this class. A failure is only logged. */
     public static void evict(Class<?> ofApplication) {
         try {
             for (EntityManagerFactory unit : units(ofApplication.getClassLoader())) {
@@ -43,7 +43,7 @@ public final class ApplicationCaches {
             Cache cache = unit.isOpen() ? unit.getCache() : null;
             if (cache != null) {
                 cache.evictAll();
-                // with Hibernate that leaves collections, natural ids and the results of queries
+                // Hibernate's evictAll keeps collections, natural ids and query results
                 Optional<Method> ofHibernate =
                     Stream.of(cache.getClass().getMethods()).filter(method -> method.getName().equals("evictAllRegions")).findAny();
                 if (ofHibernate.isPresent()) {
@@ -99,7 +99,7 @@ public final class ApplicationCaches {
         for (Object name : all(registry, "getAllApplicationNames")) {
             Object deployed = registries.getMethod("get", String.class).invoke(registry, name);
             Object loader = deployed == null ? null : get(deployed, "getAppClassLoader");
-            // the class loader of an EAR is a child of that of its libraries, and a parent of those of its WARs
+            // an EAR's class loader is a child of its libraries' loader, and the parent of its WARs' loaders
             boolean isOwn = deployed != null && loader instanceof ClassLoader own
                 && (loaders.contains(own) || application.equals(own.getParent()) || all(deployed, "getClassLoaders").contains(application));
             if (isOwn && deployed != null) {

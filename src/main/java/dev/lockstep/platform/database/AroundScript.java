@@ -10,8 +10,9 @@ import org.flywaydb.core.api.callback.Event;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Prepares and ends each script in the script's transaction. A script gets its tables locked, and runs as their owner for as long as it
- * needs. It waits only 10 seconds for another lock, because calls queue behind it. Then the nodes' roles get its new objects.
+ * Runs before and after each script, in the script's transaction. Beforehand, it locks the script's tables and takes their owner's role.
+ * The script has no time limit, but waits only 10 seconds for any other lock, because calls queue behind it. Afterwards, this class grants
+ * the new objects to the nodes' roles.
  */
 @NullMarked
 final class AroundScript implements Callback {

@@ -90,7 +90,7 @@ public class DeferredIndexes {
         return areReady;
     }
 
-    /** Whether an optional one is ready, as of the last check. */
+    /** Whether an optional index is ready, as of the last check. */
     public boolean has(String name) {
         List<String> missing = missingOptional;
         return missing != null && !missing.contains(name);
@@ -115,7 +115,7 @@ public class DeferredIndexes {
         }
     }
 
-    /** Builds all, and waits for those that somebody else is building. */
+    /** Builds all missing indexes, and waits for those that another session is building. */
     void complete() {
         int collisions = 0;
         while (!check()) {
@@ -135,7 +135,7 @@ public class DeferredIndexes {
     record Index(String name, String command) {
     }
 
-    /** Lists those that are not ready, in a schema of any release. */
+    /** Lists the indexes that are not ready, in a schema of any release. */
     static List<Index> missing(MigrationSession session, Schema schema) {
         return Stream.of("lockstep.missing_indexes()", "lockstep.missing_optional_indexes()").map(schema::sql)
             .filter(function -> session.finds("select where to_regprocedure(?) is not null", function))

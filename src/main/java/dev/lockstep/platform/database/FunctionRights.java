@@ -38,7 +38,7 @@ final class FunctionRights {
         }
     }
 
-    /** Fails if a function of these scripts is open. */
+    /** Fails if every role may call one of the functions that these scripts create. */
     static void requireClosed(MigrationSession session, Schema schema, List<MigrationScript> scripts) {
         List<String> ours = scripts.stream().flatMap(MigrationScript::functions).toList();
         List<String> open = session.rows(OPEN_TO_ALL, schema.quotedName()).stream()

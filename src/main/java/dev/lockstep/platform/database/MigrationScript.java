@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.flywaydb.core.api.MigrationInfo;
 import org.jspecify.annotations.NullMarked;
 
-/** A file of {@code db-migrations}. Its text tells Lockstep's objects from those that an application keeps in the same schema. */
+/** A file of {@code db-migrations}. Its text distinguishes Lockstep's objects from those that an application keeps in the same schema. */
 @NullMarked
 record MigrationScript(int version, String file, String text) {
     /** The last script of 1.4.0, and the last that has a transaction of its own. */
@@ -21,7 +21,7 @@ record MigrationScript(int version, String file, String text) {
     private static final Pattern RELATION = Pattern.compile("create [a-z ]*(?:table|view|sequence) \\$\\{schema}\\.(\\w+)");
     private static final Pattern FUNCTION = Pattern.compile("create [a-z ]*function \\$\\{schema}\\.(\\w+)\\(\\s*(?:out )?(\\w*)");
 
-    /** Leaves out the entries of a history that are no script of this release. */
+    /** Reads the scripts of these history entries, and skips entries for which this release has no script. */
     static List<MigrationScript> of(MigrationInfo... entries) {
         return Stream.of(entries).filter(entry -> entry.getVersion() != null).flatMap(MigrationScript::read).toList();
     }

@@ -5,10 +5,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Gives and checks the rights of a node that owns nothing.
+ * Grants and checks the permissions of a node that owns nothing.
  *
- * <p>A grant on the column {@code disk_reserve.filler} marks the roles whose rights later migrations extend. Like the rights themselves,
- * that mark follows a renamed role, moves with a dump, and ends with {@code drop owned}. A {@code grant all} does not set it.
+ * <p>A grant on the column {@code disk_reserve.filler} marks the roles whose permissions later migrations extend. Like the permissions
+ * themselves, that mark follows a renamed role, moves with a dump, and ends with {@code drop owned}. A {@code grant all} does not set it.
  */
 @NullMarked
 final class NodeGrants {
@@ -72,7 +72,7 @@ final class NodeGrants {
         }
     }
 
-    /** Gives the role its rights, now and in later migrations. */
+    /** Grants the role a node's permissions, and marks it so that later migrations extend them. */
     void give(String role) {
         find(COMMANDS, role).forEach(session::execute);
         session.texts(schema.sql(MARK), role).forEach(session::execute);
@@ -83,12 +83,12 @@ final class NodeGrants {
         }
     }
 
-    /** Completes the rights of all roles that have been given them. */
+    /** Grants the missing permissions to all marked roles. */
     void extend() {
         session.texts(schema.sql(MARKED)).forEach(role -> find(COMMANDS, role).forEach(session::execute));
     }
 
-    /** Fails if the session's user lacks one of the rights. */
+    /** Fails if the session's user lacks one of the permissions. */
     void requireOwn() {
         String role = session.texts("select current_user").get(0);
         require(role, "As the schema's owner, run lockstep migrate --grant=" + role);

@@ -12,7 +12,7 @@ final class SequenceCheck {
     /** Clients may still hold higher numbers than the tables do: the id of a dropped partition, the version of a deleted key. */
     private static final long GAP = 1_000_000_000;
 
-    /** The tables whose ids come from a sequence. The user may have no rights on those of an application. */
+    /** The tables whose ids come from a sequence. The user may have no permissions on an application's tables. */
     private static final String IDENTITIES = """
         select c.oid::regclass from pg_class c join pg_attribute a on a.attrelid = c.oid
         where c.relnamespace = ?::regnamespace and c.relkind = 'r' and a.attname = 'id' and a.attidentity <> ''

@@ -15,11 +15,12 @@ import org.jspecify.annotations.NullMarked;
  * Locks tables for a migration while nodes work on them. New transactions queue behind a request for a lock, so a try succeeds if it
  * outlasts the running jobs. The tries grow longer, and the nodes work in the pauses between them.
  *
- * <p>A try waits long only for its first table. If a later table is in use, the try gives all back, and the next begins with that table.
+ * <p>A try waits long only for its first table. If a later table is in use, the try releases all its locks, and the next try begins with
+ * that table.
  */
 @NullMarked
 final class TableLocks {
-    /** The migration gives up when one table has been in its way for so long. */
+    /** The migration gives up when one table has blocked it for this long. */
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private static final System.Logger LOG = System.getLogger(TableLocks.class.getName());
@@ -33,10 +34,10 @@ final class TableLocks {
     private final TableUsers users;
     private final List<String> order;
     private final long patienceMillis;
-    /** A session that begins to wait for us during such a wait looks for deadlocks only after it. */
+    /** A wait of this length ends before a session that starts waiting for the migration meanwhile checks for deadlocks. */
     private final long safeWaitMillis;
     private final Map<String, Long> lostMillis = new HashMap<>();
-    /** These tables were in the way, and then a try has outlasted their users. */
+    /** The tables that blocked one try, but that a later try could lock. */
     private final Set<String> usedByShortJobs = new HashSet<>();
 
     /** The migration has given up. */
@@ -57,9 +58,9 @@ final class TableLocks {
     }
 
     /**
-     * Locks those of the tables that exist, until the transaction ends. Citus has its locks on the workers, so there this does nothing.
+     * Locks the tables until the transaction ends, and skips missing ones. Does nothing on Citus, whose locks are on the workers.
      *
-     * @param tables as SQL writes them
+     * @param tables their names in SQL syntax
      */
     static void take(MigrationSession session, List<String> tables, Duration patience) {
         List<String> existing = tables.stream().filter(table -> session.finds("select where to_regclass(?) is not null", table)).toList();
@@ -72,7 +73,7 @@ final class TableLocks {
         }
     }
 
-    /** This mode stops no writer, and an autovacuum gives way to it. */
+    /** Takes a lock that blocks no writer, but makes PostgreSQL cancel an autovacuum. */
     private void stopVacuums() {
         for (String table : order) {
             if (!lock(table, "share update exclusive", patienceMillis)) {

@@ -26,7 +26,7 @@ final class TableUsers {
     private final MigrationSession session;
     private final Map<String, Long> firstSeenNanos = new HashMap<>();
 
-    /** PostgreSQL may hide when another role's transaction began. Its age then counts from the first look that has found it. */
+    /** PostgreSQL may hide when another role's transaction began. Its age then counts from when this class first saw it. */
     record User(String session, Duration age) {
         String description() {
             return session + ", for at least " + age.toSeconds() + " s";
@@ -37,7 +37,7 @@ final class TableUsers {
         this.session = session;
     }
 
-    /** Returns the oldest first. */
+    /** Returns the transactions that use the table, the oldest first. */
     List<User> of(String table) {
         session.execute("select pg_stat_clear_snapshot()");
         long now = System.nanoTime();

@@ -13,14 +13,14 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class DatabaseWatchJob implements PeriodicJob {
-    /** Not the interval of the metrics, which may be much longer than an alert should take. */
+    /** This is independent of the metrics' interval, which may be too long for a timely alert. */
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     @Inject
     private DatabaseProbe probe;
     @Inject
     private Metrics metrics;
-    /** A node starts only with its database, so the first run does not ask. */
+    /** A node starts only if its database is up, so the first run skips the probe. */
     private volatile boolean isUp = true;
     private boolean isStarting = true;
 

@@ -35,7 +35,7 @@ public class AdviceJob implements PeriodicJob {
         return Duration.ofMinutes(1);
     }
 
-    /** Soon runs the check once, in a transaction, and logs the warning that it returns. Drops it if too many are waiting. */
+    /** Queues a check, which runs once in a transaction, and logs its warning. Drops the check if too many are waiting. */
     public void check(Supplier<Optional<String>> check) {
         boolean isAccepted = pending.offer(check);
         Run run = latest;

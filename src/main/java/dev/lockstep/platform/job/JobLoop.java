@@ -22,7 +22,7 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
     private boolean wanted;
     private boolean running;
     private boolean paused;
-    /** Counts the calls of {@link #runAndWait}: all, those before the latest run began, and those whose run has ended. */
+    /** These count the calls of {@link #runAndWait}: all calls, those whose run has begun, and those whose run has ended. */
     private long requests;
     private long requestsBegun;
     private long requestsServed;
@@ -190,7 +190,7 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
         }
     }
 
-    /** For tests. A paused job runs at once, and then by itself again. */
+    /** For tests. Runs a paused job at once, and then periodically again. */
     synchronized void resume() {
         if (paused) {
             paused = false;

@@ -11,11 +11,14 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Writes JSON text as {@code @JsonRawValue} does, but lets the JDK encode it: Jackson does that character by character, and sends 8 kB
- * at a time. The field still needs that annotation, by which payloads are hidden.
+ * at a time. The field still needs that annotation, because the code that hides payloads looks for it.
  */
 @NullMarked
 public final class RawText extends JsonSerializer<String> {
-    /** In characters. A payload is not copied as a whole, because the call has no memory reserved for that. */
+    /**
+     * The number of characters that are encoded at a time. A payload is not copied as a whole, because the call has no memory reserved for
+     * that.
+     */
     static final int PIECE = 1 << 17;
 
     @Override

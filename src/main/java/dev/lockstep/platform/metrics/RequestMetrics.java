@@ -54,7 +54,7 @@ public class RequestMetrics implements ContainerRequestFilter, ContainerResponse
     @Inject
     private Metrics metrics;
 
-    /** Prometheus sees no increase in the first value of a series. */
+    /** Registers the counters at zero, because Prometheus does not count the first value of a series as an increase. */
     void start(@Observes @Initialized(ApplicationScoped.class) Object started) {
         Cell.all().forEach(cell -> cell.run(this::refusals));
     }

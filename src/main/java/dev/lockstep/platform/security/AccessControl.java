@@ -77,7 +77,7 @@ public class AccessControl {
         }
     }
 
-    /** What to set, if a token that the identity provider has issued for somebody else would pass. */
+    /** Returns a warning that names the missing settings, if a token for another tenant or application would be accepted. */
     public Optional<String> foreignTokens() {
         return tokens == null ? Optional.empty() : tokens.foreignTokens();
     }

@@ -50,7 +50,7 @@ final class AccessRefusedException extends Exception {
     /** The response: one field and no error code, unless the call should be repeated. */
     Response response() {
         if (reason == Reason.KEYS_UNAVAILABLE) {
-            // by the code, clients know that nothing was written
+            // the error code tells clients that nothing was written
             return Response.status(reason.status).type(MediaType.APPLICATION_JSON)
                 .header(HttpHeaders.RETRY_AFTER, new RetryAfter(1, ErrorCode.RETRY))
                 .entity(Map.of("error", reason.message, "code", ErrorCode.RETRY.wireName())).build();

@@ -30,7 +30,7 @@ final class PublishedKeys implements VerificationKeyResolver {
     private final Executor background;
     private volatile Fetched keys = new Fetched(new JwksVerificationKeyResolver(List.of()), 0);
     private volatile long fetchedAt = System.nanoTime();
-    /** Why the last fetch has failed, so that an outage is not logged every five seconds. Empty if it has not. */
+    /** The error of the last fetch, or empty after a success. It is kept so that an outage is not logged every five seconds. */
     private volatile String failure = "";
     private boolean fetching;
     private long startedAt = System.nanoTime() - PAUSE_NANOS;

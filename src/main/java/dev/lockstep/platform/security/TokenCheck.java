@@ -78,7 +78,7 @@ final class TokenCheck {
             .map(Setting::name).toList();
     }
 
-    /** What to set, if a token that the identity provider has issued for somebody else would pass. */
+    /** Returns a warning that names the missing settings, if a token for another tenant or application would be accepted. */
     Optional<String> foreignTokens() {
         return !keys.trustsProvider() || unchecked.isEmpty() ? Optional.empty()
             : Optional.of("A token that your identity provider has issued for another tenant or application may be accepted here, even as"
