@@ -66,7 +66,7 @@ final class TestCosts {
         build.print("in total");
     }
 
-    /** By the name of their folder. The tests' class {@code ForkTimes} writes the files. */
+    /** Returns the time span of each fork by the name of its folder. The test class {@code ForkTimes} writes the files. */
     private static Map<String, Span> forks(Path folder) throws IOException {
         Map<String, Span> forks = new TreeMap<>();
         for (Path file : writtenByThisBuild(folder, "it-\\d+|fork-.*", ".*/fork-\\d+\\.times")) {

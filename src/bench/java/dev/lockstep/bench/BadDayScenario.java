@@ -4,7 +4,7 @@ import dev.lockstep.bench.PlainTurn.Backlog;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** Consumers that start on a hard backlog of plain jobs, by turns with db-scheduler. The short mode has a tenth of the jobs. */
+/** Measures how Lockstep and db-scheduler, in turns, start on a difficult backlog. The short mode has a tenth of the jobs. */
 @NullMarked
 record BadDayScenario(String name, PlainJobs.Side product, Backlog full) implements Scenario {
     private static final int TURNS = 2;

@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
  * @param slices how many slices each side of a scenario gets
  * @param slice the length of a slice
  * @param firstWarmUp the longest warm-up of a system before its first measurement
- * @param warmUp the longest warm-up of each side before a further one
+ * @param warmUp the longest warm-up of each side before each later measurement
  * @param roundTrips whether to count the round trips to the database, in a second, shorter pass on its own server
  * @param stored how many stored messages the scenario {@code stored} adds
  * @param partitions the number of partitions of {@code many-partitions}

@@ -11,10 +11,10 @@ interface PlainJobs {
         PlainJobs open(Bench bench) throws Exception;
     }
 
-    /** Adds the jobs 0 to {@code jobs - 1}, which have so many priorities by turns. The middle one is the default. */
+    /** Adds the jobs 0 to {@code jobs - 1}. They cycle through the given number of priorities, centred on the default priority. */
     void add(int jobs, int priorities) throws Exception;
 
-    /** Leases all jobs as a consumer does that crashes, and returns when the leases have ended. */
+    /** Simulates a consumer that leases all jobs and crashes. Returns when the leases have expired. */
     void abandon(int jobs) throws Exception;
 
     /** Runs {@link Jobs#AT_ONCE} jobs at once until the result is closed. */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/** Jobs without a transaction that do nothing, by turns with db-scheduler. */
+/** Runs empty jobs without a transaction, alternating between Lockstep and db-scheduler. */
 @NullMarked
 record PlainScenario(String name, Side product) implements Scenario {
     static final Side CLIENT = client(0, false, false);
@@ -58,7 +58,7 @@ record PlainScenario(String name, Side product) implements Scenario {
         return Result.of(name, "jobs", JobScenario.SCHEDULER, Jobs.AT_ONCE, products, peers);
     }
 
-    /** Warms this side up, and db-scheduler. */
+    /** Warms up both the given side and db-scheduler. */
     static void warmUp(Bench bench, Side product) throws Exception {
         for (Side side : List.of(product, SCHEDULER)) {
             Duration longest = RATES.containsKey(side) ? bench.options().warmUp() : bench.options().firstWarmUp();
@@ -66,7 +66,7 @@ record PlainScenario(String name, Side product) implements Scenario {
         }
     }
 
-    /** Runs as many jobs as take about so long. */
+    /** Runs enough jobs to take about {@code length}. */
     private static Totals turn(Bench bench, Side side, Duration length) throws Exception {
         int jobs = (int) Math.max(LEAST_JOBS, RATES.getOrDefault(side, 0.0) * length.toMillis() / 1000);
         Totals totals = PlainTurn.take(bench, side, Backlog.calm(jobs)).fromFirstJob();

@@ -15,8 +15,8 @@ final class PlainTurn {
     /**
      * What the consumers find when they start.
      *
-     * @param failing so many jobs at the front fail in every attempt
-     * @param measured the turn ends when so many jobs have succeeded
+     * @param failing how many jobs at the front fail in every attempt
+     * @param measured the turn ends when this many jobs have succeeded
      */
     record Backlog(int jobs, int failing, int priorities, boolean isAbandoned, int measured) {
         static Backlog calm(int jobs) {
@@ -77,7 +77,7 @@ final class PlainTurn {
         assertEquals(backlog.jobs() - successes, left, "jobs that are left");
     }
 
-    /** Without the start of the consumers, which for Spring is that of an application. */
+    /** Leaves out the startup of the consumers, which in Spring includes that of the application. */
     Totals fromFirstJob() {
         return totals(succeededAt[0], new Latencies());
     }

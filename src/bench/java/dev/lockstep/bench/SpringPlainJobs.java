@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 /** Plain jobs for a listener of Spring Boot in regular mode. */
 @NullMarked
 final class SpringPlainJobs extends ClientPlainJobs {
-    /** The listener starts with its application, before a bean could be given this. */
+    /** This is static because the listener starts with its application, before the job could be passed to a bean. */
     private static volatile IntConsumer current = number -> { };
 
     static final class Listener {

@@ -39,7 +39,7 @@ final class SchedulerPlainJobs implements PlainJobs {
         bench.execute("analyze plain_tasks");
     }
 
-    /** A scheduler looks for such tasks when it starts. */
+    /** Marks all tasks as picked by a dead scheduler. A new scheduler looks for such tasks when it starts. */
     @Override
     public void abandon(int jobs) throws SQLException {
         bench.execute("update plain_tasks set picked = true, picked_by = 'gone', last_heartbeat = now() - interval '1 day';"
